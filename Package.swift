@@ -114,6 +114,7 @@ let package = Package(
         // No pkgConfig: minizip's adds a folder of its own, from which other headers would be taken.
         library("CWorkbook", from: "libminizip-dev", "libexpat1-dev"),
         library("CZlib", from: "zlib1g-dev"),
+        library("CMalloc", from: "libc6-dev"),
 
         shared("Connections"),
         shared("Contract"),
@@ -129,7 +130,8 @@ let package = Package(
         shared(
             "Runtime",
             [
-                "CarameloAMQP", "CarameloCZlib", "CarameloConnections", "CarameloContract", log, metrics, coreMetrics,
+                "CarameloAMQP", "CarameloCMalloc", "CarameloCZlib", "CarameloConnections", "CarameloContract", log,
+                metrics, coreMetrics,
                 lifecycle, tracing,
                 signals, hummingbird, .product(name: "HummingbirdCore", package: "hummingbird"), nioCore, nioHTTP,
                 .product(name: "NIOPosix", package: "swift-nio"),

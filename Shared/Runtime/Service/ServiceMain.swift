@@ -96,6 +96,7 @@ public func runService(
 ) async -> Never {
     // Before the service consumes anything there is nothing to drain.
     for number in [SIGTERM, SIGINT] { signal(number) { _ in _exit(0) } }
+    returnFreeMemory()
     do {
         let settings = try Settings(defaultPort: defaultPort)
         let registry = PrometheusRegistry()
