@@ -98,9 +98,10 @@ import Glibc
     deinit { unsafe amqp_destroy_connection(state) }
 
     /// Closes the connection. The broker returns unacknowledged messages to their queues.
-    public consuming func close() {
-        unsafe amqp_connection_close(state, AMQP_REPLY_SUCCESS)
-    }
+    public consuming func close() { logOut() }
+
+    /// The same for a connection that a class holds, and so can't give away. The socket is closed with the class.
+    package func logOut() { unsafe amqp_connection_close(state, AMQP_REPLY_SUCCESS) }
 
     /// The socket, for poll(2). Call ``next()`` until it returns `nil` before waiting for it.
     public var socket: Int32 { unsafe amqp_get_sockfd(state) }

@@ -5,10 +5,9 @@ import CarameloCommandLine
 import CarameloConnections
 import CarameloContract
 import Glibc
-import Synchronization
 
 /// `dead-letter migrate`
-struct Migrate: AsyncParsableCommand {
+struct Migrate: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Copies all letters, with their history, from another broker.",
         discussion: """
@@ -27,19 +26,17 @@ struct Migrate: AsyncParsableCommand {
             Exit status: 0 every letter is there, 1 refused, 78 a wrong URL, 69 a broker can't be reached.
             """)
 
-    func run() async throws {
+    func run() throws {
         do {
             let new = try BrokerAddresses.find()
             let old = try Self.oldBroker(new[0].files)
-            let last = Mutex(ContinuousClock.now)
-            let result = try await Migration(from: old, to: new).run { done, all in
-                let isDue = last.withLock { last in
-                    guard .now - last > .seconds(5) else { return false }
-                    last = .now
-                    return true
-                }
-                if isDue { Output.error.line("\(Figures.count(done)) of \(Figures.count(all)) letters") }
+            var last = ContinuousClock.now
+            let migration = Migration(old: old, new: new) { done, all in
+                guard .now - last > .seconds(5) else { return }
+                last = .now
+                Output.error.line("\(Figures.count(done)) of \(Figures.count(all)) letters")
             }
+            let result = try migration.run()
             Output.standard.line(
                 "\(Figures.count(result.letters)) letters are there, \(Figures.count(result.copied)) of them new")
         } catch {

@@ -86,7 +86,7 @@ extension LetterDetail {
 
 extension AMQPValue {
     /// For people.
-    fileprivate var readable: String {
+    var readable: String {
         switch self {
         case .bool(let value): "\(value)"
         case .int(let value): "\(value)"

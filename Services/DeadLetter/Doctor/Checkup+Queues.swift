@@ -37,7 +37,8 @@ extension Checkup {
             checkConsumers(of: queue)
         }
         for store in state.queues where Topology.isStore(store.name) {
-            compare(store, Journal.isJournal(store.name) ? Journal.shownArguments : ["x-queue-type": "stream"])
+            let isJournal = store.name.hasPrefix(Journal.name)
+            compare(store, isJournal ? Journal.arguments.mapValues(\.readable) : ["x-queue-type": "stream"])
             checkPolicies(of: store)
             checkMembers(of: store)
         }

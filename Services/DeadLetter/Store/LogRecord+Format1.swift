@@ -5,7 +5,7 @@ import CarameloContract
 ///
 /// It is read so that the letters can move into a stream of format 2. Only the entries that the move needs are still written in it.
 extension LogRecord {
-    private static let kindHeader = "caramelo-record"
+    static let kindHeader = "caramelo-record"
     private static let idHeader = "caramelo-record-id"
     private static let redeliveredHeader = "caramelo-record-redelivered"
     /// The header that holds other headers as JSON, since streams did not keep them.

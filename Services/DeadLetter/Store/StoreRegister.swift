@@ -20,62 +20,9 @@ struct StoreRegister {
 
     enum Kind: String { case begun, complete }
 
-    private static let channel: UInt16 = 1
-    private static let arguments: AMQPTable = ["x-queue-type": .text("stream")]
-
     /// Streams that are no longer needed: former stores, and copies that did not become one.
     var leftOver: [String] {
         begun.filter { $0.queue != current?.queue && $0.after != current?.queue }.map(\.stream)
-    }
-
-    /// Reads the register to its end.
-    /// - Parameters:
-    ///   - kind: what to register of a store before that.
-    ///   - broker: the nodes. Each reading has its own connection.
-    static func read(
-        noting kind: Kind? = nil, _ store: Store? = nil, at broker: [AMQPAddress]
-    ) throws(AMQPError) -> StoreRegister {
-        if let kind, let store {
-            var entry = AMQPMessage(body: JSON.encode(store))
-            entry.type = kind.rawValue
-            try Journal.append([entry], to: QueueName.deadLetterStore, at: broker)
-        }
-        var marker = AMQPMessage()
-        marker.type = "marker"
-        marker.messageID = MessageID.random()
-        var register = StoreRegister()
-        try AMQPConnection.read(
-            QueueName.deadLetterStore, at: broker, for: "dead-letter register", after: [marker]
-        ) { message, _ in
-            if message.messageID == marker.messageID { return true }
-            register.take(message)
-            return false
-        }
-        if let kind { CrashPoints.pass("\(kind.rawValue):letters") }
-        return register
-    }
-
-    /// The store, complete; if there is none, the first is made.
-    static func findStore(at broker: [AMQPAddress]) throws(AMQPError) -> Store {
-        try Journal.restore(QueueName.deadLetterStore, at: broker)
-        guard let store = try read(at: broker).current else {
-            let first = try begin(after: "", at: broker)
-            return try complete(first, at: broker) ?? first
-        }
-        // The broker may also have forgotten a stream that it had just made. An older one was deleted on purpose.
-        if store.since > Timestamp.now.advanced(bySeconds: -Journal.seconds) {
-            var connection = try connect(broker)
-            try connection.declareQueue(store.stream, arguments: arguments, channel: channel)
-            connection.close()
-        }
-        try Journal.restore(store.stream, at: broker)
-        return store
-    }
-
-    private static func connect(_ broker: [AMQPAddress]) throws(AMQPError) -> AMQPConnection {
-        let connection = try AMQPConnection.open(broker, name: "dead-letter register")
-        try connection.openChannel(channel)
-        return connection
     }
 
     mutating func take(_ entry: AMQPMessage) {
@@ -83,40 +30,48 @@ struct StoreRegister {
         let isOld = entry.restoreProperties()
         guard let kind = entry.type.flatMap(Kind.init), let store = try? JSON.decode(Store.self, from: entry.body)
         else { return }
-        switch kind {
-        case .begun: begun.append(store)
-        case .complete:
-            if store.after.isEmpty, isUnreadable, !isOld {
-                overlooked = current
-            } else if store.after != current?.queue ?? "" {
-                return
-            }
-            (current, isUnreadable) = (store, isOld)
+        if kind == .begun { return begun.append(store) }
+        if store.after.isEmpty, isUnreadable, !isOld {
+            overlooked = current
+        } else if store.after != current?.queue ?? "" {
+            return
         }
+        (current, isUnreadable) = (store, isOld)
     }
+}
 
-    /// Registers and declares a stream that is to follow another.
-    static func begin(after queue: String, at broker: [AMQPAddress]) throws(AMQPError) -> Store {
-        let store = Store(after: queue)
-        _ = try read(noting: .begun, store, at: broker)
-        var connection = try connect(broker)
-        try connection.declareQueue(store.stream, arguments: arguments, channel: channel)
-        connection.close()
-        try Journal.restore(store.stream, at: broker)
+extension StoreRegister {
+    private static let journal = Journal(stream: QueueName.deadLetterStore)
+
+    init(on link: StoreLink) throws { try link.read(QueueName.deadLetterStore) { entry, _ in take(entry) } }
+
+    /// The store, with all that a loss of power has taken from it. If there is none, the first is made.
+    static func restoredStore(at broker: [AMQPAddress], on link: StoreLink) throws -> Store {
+        let isNew = try journal.restore(at: broker, on: link)
+        let store = try StoreRegister(on: link).current ?? add(after: "", on: link) { _ in }
+        // The broker may also have forgotten a stream that it had just made. An older one was deleted on purpose.
+        if isNew { try link.declare(store.stream) }
+        try Journal(stream: store.stream).restore(at: broker, on: link)
         return store
     }
 
-    /// Registers that a stream is complete.
+    /// Makes a stream that is to follow another, and lets `fill` write into it.
     /// - Returns: the store. If another replica was faster, that is another stream, and this one is deleted.
-    static func complete(_ store: Store, at broker: [AMQPAddress]) throws(AMQPError) -> Store? {
-        let current = try read(noting: .complete, store, at: broker).current
-        if current != store { try delete([store.stream], at: broker) }
+    static func add(after old: String, on link: StoreLink, fill: (inout Store) throws -> Void) throws -> Store {
+        var store = Store(after: old)
+        func note(_ kind: Kind) throws {
+            var entry = AMQPMessage(body: JSON.encode(store))
+            entry.type = kind.rawValue
+            try journal.send([entry], on: link)
+            try link.settle()
+            CrashPoints.pass("\(kind.rawValue):letters")
+        }
+        try note(.begun)
+        try link.declare(store.stream)
+        try fill(&store)
+        try note(.complete)
+        let current = try StoreRegister(on: link).current ?? store
+        if current != store { try link.use { try $0.deleteQueue(store.stream, channel: $1) } }
         return current
-    }
-
-    static func delete(_ queues: [String], at broker: [AMQPAddress]) throws(AMQPError) {
-        var connection = try connect(broker)
-        for queue in queues { try connection.deleteQueue(queue, channel: channel) }
-        connection.close()
     }
 }

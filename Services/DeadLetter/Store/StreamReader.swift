@@ -7,83 +7,51 @@ actor StreamReader {
     private let thread = ConnectionThread(name: "letter-reader")
     nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
     private let addresses: [AMQPAddress]
-    private let log: any LedgerSource
-    private var connection: AMQPConnection?
-    private var channel: UInt16 = 0
+    private let log: LetterLog
+    private var link: StoreLink?
     /// The last result, if it was one large message: an export asks for it again with each piece.
-    private var last: (store: Store, messages: [Int: AMQPMessage])?
+    private var last: [Int: AMQPMessage] = [:]
 
-    /// A longer gap between wanted entries is skipped by consuming again behind it, which takes milliseconds.
-    private static let longestGap = 2_000
-    /// How many messages the broker may send ahead: each can have 128 kB, and those that are not wanted are read as well.
-    private static let mostAhead = 100
+    init(addresses: [AMQPAddress], log: LetterLog) { (self.addresses, self.log) = (addresses, log) }
 
-    init(addresses: [AMQPAddress], log: any LedgerSource) {
-        self.addresses = addresses
-        self.log = log
-    }
-
-    deinit { thread.stop() }
-
-    /// The messages at some places.
     /// - Throws: `DependencyAway` if the broker can't be reached, a message does not come, or the places belong to a former store.
     func messages(at places: [Int]) throws -> [Int: AMQPMessage] {
-        if places.isEmpty { return [:] }
-        let (store, starts) = try log.look { ledger in (ledger.store, places.map { ledger.starts[$0] ?? $0 }) }
-        if let last, last.store == store, places.allSatisfy({ last.messages[$0] != nil }) { return last.messages }
-        last = nil
-        guard places.allSatisfy({ $0 >= store.base }) else {
-            throw DependencyAway("the store", AMQPError(.connectionLost, "the letters stand in another stream now"))
-        }
-        // From its first message to its last one.
-        let wanted = zip(starts, places).map { $0...$1 }.sorted { $0.upperBound < $1.upperBound }
-        do throws(AMQPError) {
-            var kept: [Int: AMQPMessage]?
-            // The broker may have closed the connection that was kept.
-            if let known = connection.take() { kept = try? read(wanted, of: store, on: known) }
-            let found =
-                if let kept { kept } else {
-                    try read(wanted, of: store, on: .open(addresses, name: "dead-letter reader"))
-                }
-            if found.count == 1, found.values.contains(where: { $0.body.count > 1 << 20 }) { last = (store, found) }
+        if places.allSatisfy({ last[$0] != nil }) { return last }
+        let (store, starts) = try log.look { ($0.store, $0.starts) }
+        let wasKept = link != nil
+        do {
+            let current = try link.take() ?? StoreLink.open(addresses, "reader")
+            let found = try current.messages(at: places, of: store, starts)
+            link = current
+            last = found.count == 1 ? found.filter { $0.value.body.count > 1 << 20 } : [:]
             return found
         } catch {
+            // The broker closes a connection that was idle.
+            if wasKept { return try messages(at: places) }
             throw DependencyAway("the store", error)
         }
     }
+}
 
-    /// Reads messages on a connection, and keeps it for the next time.
-    private func read(
-        _ wanted: [ClosedRange<Int>], of store: Store, on connection: consuming AMQPConnection
-    ) throws(AMQPError) -> [Int: AMQPMessage] {
-        while try connection.next() != nil {}
-        var messages: [Int: AMQPMessage] = [:]
-        var rest = wanted[...]
-        while let first = rest.first {
-            // Those that are near to each other are read together.
-            var end = rest.startIndex + 1
-            while end < rest.endIndex, rest[end].lowerBound - rest[end - 1].upperBound <= Self.longestGap { end += 1 }
-            let places = Set(rest[..<end].map(\.upperBound))
-            let start = rest[..<end].map(\.lowerBound).min() ?? first.lowerBound
-            let last = rest[end - 1].upperBound
-            rest = rest[end...]
-            // Not the channel of the last time, which may still get deliveries. Nor a new one each time, since librabbitmq keeps some
-            // hundred kilobytes for each.
-            channel = channel == 1 ? 2 : 1
+extension StoreLink {
+    /// The messages of the entries at some places.
+    /// - Parameter starts: see ``Ledger/starts``.
+    func messages(at places: [Int], of store: Store, _ starts: [Int: Int]) throws -> [Int: AMQPMessage] {
+        var (wanted, messages) = (Set(places), [Int: AMQPMessage]())
+        var rest = wanted.map { (first: starts[$0] ?? $0, last: $0) }.sorted { $0.first < $1.first }[...]
+        while let next = rest.popFirst(), next.first >= store.base {
+            var last = next.last
+            // A longer gap is skipped by subscribing again behind it, which takes milliseconds.
+            while let near = rest.first, near.first - last <= 2_000 { last = max(last, rest.removeFirst().last) }
             var entries = EntryReader()
-            try connection.read(
-                store.stream, from: start - store.base, prefetch: min(Self.mostAhead, last - start + 1),
-                channel: channel
-            ) { message, offset in
-                let place = offset + store.base
-                // A stream begins to deliver before the offset that it was asked for.
-                if place >= start, let (record, _) = entries.take(message, at: place), places.contains(place) {
-                    messages[place] = record.message
-                }
-                return place >= last
+            // A small prefetch: each message can have 128 kB, and those that are not wanted are sent as well.
+            try read(store.stream, from: next.first - store.base, to: last - store.base, prefetch: 100) {
+                message, offset in
+                let (place, entry) = (store.base + offset, entries.take(message, at: offset))
+                if let entry, wanted.remove(place) != nil { messages[place] = entry.record.message }
             }
         }
-        self.connection = consume connection
+        guard wanted.isEmpty else { throw AMQPError(.connectionLost, "the letters stand at other places now") }
         return messages
     }
 }

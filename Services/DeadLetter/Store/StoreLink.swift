@@ -1,0 +1,138 @@
+import CarameloAMQP
+import CarameloRuntime
+
+/// A connection to the store's streams and queues, which reads one of them at a time. Its methods block their thread. After an error it
+/// is of no use.
+final class StoreLink {
+    /// How long a confirm may take, and the next message that is awaited.
+    private static let patience = Duration.seconds(20)
+    private var amqp: AMQPConnection
+    private var published: (count: UInt64, unconfirmed: Set<UInt64>, at: ContinuousClock.Instant) = (0, [], .now)
+    /// `prefetch` is `nil` for a queue, whose messages stay until ``acknowledge(but:)``.
+    private var reading: (channel: UInt16, prefetch: Int?, delivered: UInt64, acknowledged: UInt64) = (0, nil, 0, 0)
+    private var lastChannel: UInt16 = 0
+
+    static func open(_ broker: [AMQPAddress], _ name: String) throws -> StoreLink {
+        do {
+            let amqp = try AMQPConnection(to: broker[0], name: "dead-letter " + name)
+            try amqp.openChannel(1)
+            try amqp.selectConfirms(channel: 1)
+            return StoreLink(amqp)
+        } catch {
+            if broker.count == 1 { throw error }
+            return try open(Array(broker.dropFirst()), name)
+        }
+    }
+
+    private init(_ amqp: consuming AMQPConnection) { self.amqp = amqp }
+
+    /// Runs `body` with a new connection.
+    static func with<T>(_ broker: [AMQPAddress], _ body: (StoreLink) throws -> T) throws -> T {
+        let link = try StoreLink.open(broker, "store")
+        let result = try body(link)
+        link.close()
+        return result
+    }
+
+    func close() { amqp.logOut() }
+
+    var socket: Int32 { amqp.socket }
+
+    /// Declares a stream, or another kind of queue.
+    func declare(_ name: String, _ arguments: AMQPTable = ["x-queue-type": .text("stream")]) throws {
+        try amqp.declareQueue(name, arguments: arguments, channel: 1)
+    }
+
+    /// Lends the connection and a channel, for other methods of AMQP.
+    func use<T>(_ body: (inout AMQPConnection, UInt16) throws -> T) throws -> T { try body(&amqp, 1) }
+
+    /// Publishes messages. ``next(isAwaited:)`` waits for their confirms.
+    func send(_ messages: [AMQPMessage], to queue: String) throws {
+        for message in messages {
+            try amqp.publish(message, to: "", routingKey: queue, isMandatory: true, isHeld: true, channel: 1)
+            published.count += 1
+            published.unconfirmed.insert(published.count)
+        }
+        try amqp.flush()
+        published.at = .now
+    }
+
+    /// Waits until all that was sent is confirmed, and drops what is read meanwhile.
+    func settle() throws { while try next(isAwaited: false) != nil {} }
+
+    // MARK: Reading
+
+    /// Begins to read a stream from an offset, or a queue.
+    func subscribe(_ name: String, from offset: AMQPValue?, prefetch: Int = 1_000) throws {
+        try unsubscribe()
+        // Not the channel of the last time, which may still get deliveries. Nor a new one each time, since librabbitmq keeps some
+        // hundred kilobytes for each.
+        reading = (lastChannel == 2 ? 3 : 2, offset == nil ? nil : prefetch, 0, 0)
+        lastChannel = reading.channel
+        try amqp.openChannel(lastChannel)
+        let arguments = offset.map { ["x-stream-offset": $0] } ?? [:]
+        try amqp.consume(name, prefetch: UInt16(prefetch), channel: lastChannel, arguments: arguments)
+    }
+
+    func unsubscribe() throws {
+        if reading.channel != 0 { try amqp.closeChannel(reading.channel) }
+        reading = (0, nil, 0, 0)
+    }
+
+    /// The next message, with its offset if it is of a stream.
+    /// - Returns: `nil` if none has arrived, none is awaited, and all that was sent is confirmed.
+    func next(isAwaited: Bool = true) throws -> (message: AMQPMessage, offset: Int)? {
+        while true {
+            let isIdle = !isAwaited && published.unconfirmed.isEmpty
+            let since = published.unconfirmed.isEmpty ? .now : published.at
+            switch try amqp.next(before: isIdle ? since : since + Self.patience) {
+            case .delivery(let delivery) where delivery.channel == reading.channel:
+                reading.delivered = delivery.tag
+                if (reading.delivered - reading.acknowledged) * 2 >= reading.prefetch ?? .max { try acknowledge() }
+                return (delivery.message, delivery.message.headers["x-stream-offset"]?.int ?? 0)
+            case .confirmed(let tag, true): published.unconfirmed = published.unconfirmed.filter { $0 > tag }
+            case .confirmed(let tag, false): published.unconfirmed.remove(tag)
+            case .refused, .returned: throw AMQPError(.connectionLost, "the store refuses an entry")
+            case .consumerCancelled: throw AMQPError(.server(404), "a stream of the store was deleted")
+            case nil where isIdle:
+                // The broker closes channels that hold a delivery for long, up to RabbitMQ 4.2 those of streams, too.
+                if reading.prefetch != nil { try acknowledge() }
+                return nil
+            case nil: throw AMQPError(.timedOut, "an entry of the store does not come")
+            default: break
+            }
+        }
+    }
+
+    /// Acknowledges what was read, except for the latest messages.
+    func acknowledge(but latest: UInt64 = 0) throws {
+        guard reading.delivered > reading.acknowledged + latest else { return }
+        reading.acknowledged = reading.delivered - latest
+        try amqp.acknowledge(reading.acknowledged, multiple: true, channel: reading.channel)
+    }
+
+    /// Finds the last offset of a stream. AMQP has no way to ask for it, so this appends a message that is no entry of any format.
+    func end(of stream: String) throws -> Int {
+        var marker = AMQPMessage(body: Array(MessageID.random().utf8))
+        // 0.1 takes a message without a kind for a letter.
+        marker.headers[LogRecord.kindHeader] = .text("end")
+        try subscribe(stream, from: .text("next"))
+        try send([marker], to: stream)
+        while true { if let (message, offset) = try next(), message.body == marker.body { return offset } }
+    }
+
+    /// Reads a stream, by default to its end.
+    func read(
+        _ stream: String, from first: Int = 0, to last: Int? = nil, prefetch: Int = 1_000,
+        each take: (AMQPMessage, Int) throws -> Void
+    ) throws {
+        let last = try last ?? end(of: stream)
+        let first = min(first, last)
+        try subscribe(stream, from: .int(Int64(first)), prefetch: min(prefetch, last - first + 1))
+        while let (message, offset) = try next() {
+            // A stream may begin to deliver before the offset that it was asked for.
+            if offset >= first { try take(message, offset) }
+            if offset >= last { return try unsubscribe() }
+        }
+    }
+}
