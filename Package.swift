@@ -70,8 +70,9 @@ func tests(
 }
 
 /// What booking-intake has compiled in.
-let intakeFiles =
+let intakeFiles: [String] =
     ["Aftersales/words.tsv"]
+    + ["booking", "aftersales", "sales", "queries", "background"].map { "SQL/\($0).sql" }
     + [
         "v1_initial", "v2_checkpoints", "v3_unannounced", "v4_records", "v5_publishers", "v6_announcements",
         "v7_latest", "v8_aftersales", "v9_forgetting",
@@ -160,7 +161,8 @@ let package = Package(
         service(
             "Assistant",
             [
-                "CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloHTTP", "CarameloLanguages",
+                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloHTTP",
+                "CarameloLanguages",
             ]),
         service(
             "Notifier",

@@ -129,16 +129,8 @@ extension PostgresConnection {
         let id = PostgresParameter.text(groupID)
         if isLocked {
             // All replicas lock bookings in the order of their numbers.
-            _ = try query(
-                """
-                SELECT 1 FROM bookings WHERE number = ANY(SELECT unnest(members) FROM groups WHERE group_id = $1)
-                ORDER BY number FOR UPDATE
-                """, [id])
+            _ = try query(SQL.lockMembers, [id])
         }
-        return try bookings(
-            """
-            SELECT \(StoredBooking.columns) FROM groups g CROSS JOIN LATERAL unnest(g.members) WITH ORDINALITY AS m(number, place)
-            JOIN bookings b ON b.number = m.number WHERE g.group_id = $1 ORDER BY m.place
-            """, [id])
+        return try bookings(SQL.members, [id])
     }
 }

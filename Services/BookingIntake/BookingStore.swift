@@ -53,20 +53,12 @@ extension BookingStore {
         repeat {
             await work.attempt {
                 // Those of the oldest bookings, by the primary key, until few are left: all at once may take too long.
-                while try await query(Self.forgetAskers)[0].int(0) > 0 {}
+                while try await query(SQL.forgetAskers)[0].int(0) > 0 {}
                 _ = try await query("DELETE FROM group_askers WHERE asked_at < now() - interval '1 day'")
                 _ = try await query("DELETE FROM commands WHERE at < now() - interval '30 days'")
             }
         } while (try? await Task.sleep(for: .seconds(3600))) != nil
     }
-
-    private static let forgetAskers = """
-        WITH gone AS (
-            DELETE FROM askers WHERE ctid = ANY(ARRAY(SELECT ctid FROM askers ORDER BY booking_number LIMIT 10000))
-                AND asked_at < now() - interval '1 day'
-            RETURNING 1)
-        SELECT count(*) FROM gone
-        """
 
     /// Asks the database for an answer every 5 s, also while there is nothing to do, so that the service isn't ready when it
     /// could not handle the next message.

@@ -85,11 +85,7 @@ extension BookingStore {
         let others = bookings.filter { !numbers.contains($0.number) }
         return try await others
             + inTransaction { connection throws(PostgresError) in
-                let sql = """
-                    SELECT \(StoredBooking.columns) FROM bookings b WHERE number = ANY($1::bigint[])
-                    ORDER BY number FOR UPDATE
-                    """
-                let stored = try connection.bookings(sql, [.ints(numbers)])
+                let stored = try connection.bookings(SQL.lockBookings, [.ints(numbers)])
                 let cancelled = try Self.cancel(stored.filter { $0.status == .confirmed }, on: connection)
                 return stored.filter { $0.status != .confirmed } + cancelled
             }
@@ -114,33 +110,14 @@ extension BookingStore {
             }
         }
         _ = try connection.query(
-            """
-            WITH left_behind AS (
-                SELECT c.email, t.points, t.bookings FROM customers c
-                JOIN unnest($1::text[], $2::bigint[], $3::bigint[]) AS t(email, points, bookings) USING (email)
-                WHERE c.email = ANY($1::text[]) ORDER BY c.email FOR UPDATE OF c)
-            UPDATE customers c SET points = c.points - l.points, bookings = c.bookings - l.bookings
-            FROM left_behind l WHERE c.email = l.email
-            """,
+            SQL.takePointsBack,
             [
                 .texts(customers.map(\.key.text)), .ints(customers.map(\.value.points)),
                 .ints(customers.map(\.value.bookings)),
             ])
         if !seats.isEmpty {
-            _ = try connection.query(
-                """
-                WITH freed AS (
-                    SELECT f.flight_id, t.seats FROM flights f
-                    JOIN unnest($1::text[], $2::int[]) AS t(flight_id, seats) USING (flight_id)
-                    ORDER BY f.flight_id FOR UPDATE OF f)
-                UPDATE flights f SET seats_taken = seats_taken - freed.seats
-                FROM freed WHERE f.flight_id = freed.flight_id
-                """, [.texts(seats.map(\.key.text)), .ints(seats.map(\.value))])
+            _ = try connection.query(SQL.freeSeats, [.texts(seats.map(\.key.text)), .ints(seats.map(\.value))])
         }
-        return try connection.bookings(
-            """
-            UPDATE bookings b SET status = 'cancelled', cancelled_at = now() WHERE number = ANY($1::bigint[])
-            RETURNING \(StoredBooking.columns)
-            """, [.ints(bookings.map(\.number))])
+        return try connection.bookings(SQL.cancel, [.ints(bookings.map(\.number))])
     }
 }

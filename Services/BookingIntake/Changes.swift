@@ -75,14 +75,7 @@ extension BookingStore {
         _ command: DestinationSet, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> Bool {
         try connection.query(
-            """
-            INSERT INTO destinations AS d (destination, base_fare, tax, pet_tax, revision)
-            VALUES ($1, $2, $3, $4, $5)
-            ON CONFLICT (destination) DO UPDATE SET
-                base_fare = excluded.base_fare, tax = excluded.tax, pet_tax = excluded.pet_tax,
-                revision = coalesce(excluded.revision, d.revision)
-            WHERE excluded.revision IS NULL OR d.revision IS NULL OR excluded.revision > d.revision
-            """,
+            SQL.setDestination,
             [
                 .text(command.destination), .int(command.baseFare), .int(command.tax),
                 .int(command.petTax), .int(command.revision),
@@ -125,13 +118,7 @@ extension BookingStore {
                 return (.failed(.seatsTaken, "seats to '\(destination)' are taken: \(taken)"), [])
             }
             _ = try connection.query(
-                """
-                INSERT INTO flights AS f (flight_id, destination, departs_at, seats, revision)
-                VALUES ($1, $2, to_timestamp($3::bigint / 1000.0), $4, $5)
-                ON CONFLICT (flight_id) DO UPDATE SET
-                    destination = excluded.destination, departs_at = excluded.departs_at, seats = excluded.seats,
-                    revision = coalesce(excluded.revision, f.revision)
-                """,
+                SQL.scheduleFlight,
                 [
                     key, .text(command.destination), .int(Int(command.departsAt.milliseconds)),
                     .int(command.seats), .int(command.revision),

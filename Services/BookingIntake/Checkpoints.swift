@@ -97,12 +97,7 @@ extension BookingStore {
     /// - Returns: the number and the database's time, or `nil`.
     fileprivate func nextCheckpoint(after interval: Duration) async throws -> (number: Int, madeAt: Timestamp)? {
         // A latest checkpoint in the future means that the clock was set back.
-        let sql = """
-            UPDATE checkpoints SET number = number + 1, made_at = clock_timestamp()
-            WHERE made_at NOT BETWEEN now() - $1 * interval '1 second' AND now() + $1 * interval '1 second'
-            RETURNING number, (extract(epoch FROM made_at) * 1000)::bigint
-            """
-        return try await query(sql, [.int(Int(interval.components.seconds))]).first.map { row in
+        return try await query(SQL.nextCheckpoint, [.int(Int(interval.components.seconds))]).first.map { row in
             (try row.int(0), try row.time(1))
         }
     }
@@ -114,21 +109,10 @@ extension BookingStore {
 
     /// The counts and sums of a chunk of booking numbers. A record changes it when it is brought in, not when it was confirmed.
     func settled(chunk: Int) async throws -> SettledChunk {
-        let sql = """
-            SELECT count(*) FILTER (WHERE status IN ('confirmed', 'cancelled')),
-                count(*) FILTER (WHERE status = 'rejected'), count(*) FILTER (WHERE status = 'cancelled'),
-                coalesce(sum(total_price % $3), 0)::bigint, coalesce(sum(s.time % $3), 0)::bigint
-                    + coalesce(sum(c.time % $3), 0)::bigint,
-                greatest(max(s.time), max(c.time), (extract(epoch FROM max(accepted_at) FILTER (WHERE is_record)) * 1000)::bigint)
-            FROM bookings,
-                LATERAL (SELECT (extract(epoch FROM settled_at) * 1000)::bigint AS time) s,
-                LATERAL (SELECT (extract(epoch FROM cancelled_at) * 1000)::bigint AS time) c
-            WHERE number >= $1 AND number < $2
-            """
         let numbers = [
             PostgresParameter.int(chunk * SettledChunk.size), .int((chunk + 1) * SettledChunk.size),
         ]
-        let row = try await query(sql, numbers + [.int(SettledChunk.divisor)])[0]
+        let row = try await query(SQL.settledSums, numbers + [.int(SettledChunk.divisor)])[0]
         let (ages, confirmedFrom) = try await passengers(numbers)
         return SettledChunk(
             chunk: chunk, confirmed: try row.int(0), rejected: try row.int(1), cancelled: try row.int(2),
@@ -139,15 +123,9 @@ extension BookingStore {
 
     /// The passengers of confirmed bookings by age, and when the first of these bookings was confirmed.
     private func passengers(_ numbers: [PostgresParameter]) async throws -> (ages: [Int], since: Timestamp?) {
-        let sql = """
-            SELECT passenger_age, count(*),
-                (extract(epoch FROM min(CASE WHEN is_record THEN accepted_at ELSE settled_at END)) * 1000)::bigint
-            FROM bookings
-            WHERE number >= $1 AND number < $2 AND status = 'confirmed' GROUP BY passenger_age
-            """
         var ages: [Int] = []
         var since: Int?
-        for row in try await query(sql, numbers) {
+        for row in try await query(SQL.settledAges, numbers) {
             let age = try row.int(0)
             if ages.count <= age { ages += Array(repeating: 0, count: age + 1 - ages.count) }
             ages[age] = try row.int(1)
@@ -158,12 +136,8 @@ extension BookingStore {
 
     /// The settled bookings of a range of numbers, for a rebuild.
     fileprivate func settledBookings(_ numbers: Range<Int>) async throws -> [BookingOutcome] {
-        let sql = """
-            SELECT \(StoredBooking.columns) FROM bookings b
-            WHERE number >= $1 AND number < $2 AND status <> 'pending' ORDER BY number
-            """
         let parameters = [PostgresParameter.int(numbers.lowerBound), .int(numbers.upperBound)]
-        return try await query(sql, parameters).compactMap { try StoredBooking($0).figures }
+        return try await query(SQL.settledBookings, parameters).compactMap { try StoredBooking($0).figures }
     }
 }
 

@@ -25,7 +25,7 @@ struct Lists: Sendable {
 
 extension BookingStore {
     /// The most bookings of a page, and how many rows are looked through for it: a publisher may have few of a great many.
-    private static let (longestPage, longestSearch) = (300, 100_000)
+    static let (longestPage, longestSearch) = (300, 100_000)
 
     /// A page of bookings by number.
     fileprivate func bookings(_ query: BookingsQuery, _ clock: LocalClock) async throws -> BookingList {
@@ -38,17 +38,8 @@ extension BookingStore {
         }
         let after = max(query.after.flatMap { Int($0) } ?? 0, first)
         let end = min(last, after + Self.longestSearch)
-        let sql = """
-            SELECT number, request_id, status, total_price,
-                (extract(epoch FROM coalesce(cancelled_at, settled_at, accepted_at)) * 1000)::bigint
-            FROM bookings WHERE number > $1 AND number <= $2 AND ($3::text IS NULL OR publisher = $3)
-                AND ($4::text IS NULL OR status = $4)
-                AND ($5::bigint IS NULL OR accepted_at >= to_timestamp($5::bigint / 1000.0)
-                    AND accepted_at < to_timestamp($6::bigint / 1000.0))
-            ORDER BY number LIMIT \(Self.longestPage)
-            """
         let rows = try await self.query(
-            sql,
+            SQL.listBookings,
             [
                 .int(after), .int(end), .text(query.publisher), .text(query.status?.rawValue),
                 .int(days.map { Int($0.lowerBound.milliseconds) }), .int(days.map { Int($0.upperBound.milliseconds) }),
@@ -71,12 +62,7 @@ extension BookingStore {
         var (low, high) = (0, try await lastBooking() + 1)
         while low < high {
             let middle = low + (high - low) / 2
-            let row = try await query(
-                """
-                SELECT number, (extract(epoch FROM accepted_at) * 1000)::bigint FROM bookings WHERE number >= $1
-                ORDER BY number LIMIT 1
-                """, [.int(middle)]
-            ).first
+            let row = try await query(SQL.nextAccepted, [.int(middle)]).first
             guard let row, try row.time(1) < time else {
                 high = middle
                 continue
@@ -92,16 +78,8 @@ extension BookingStore {
         // The departure of the last flight of the page before, and its id.
         let place = query.after?.split(separator: " ", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
         let departure = place?.first.flatMap { Int($0) }
-        let sql = """
-            SELECT \(Self.flightColumns) FROM flights
-            WHERE ($1::text IS NULL OR destination = $1)
-                AND ($2::bigint IS NULL OR departs_at >= to_timestamp($2::bigint / 1000.0)
-                    AND departs_at < to_timestamp($3::bigint / 1000.0))
-                AND ($4::bigint IS NULL OR (departs_at, flight_id) > (to_timestamp($4::bigint / 1000.0), $5::text))
-            ORDER BY departs_at, flight_id LIMIT \(Self.longestPage + 1)
-            """
         let flights = try await self.query(
-            sql,
+            SQL.listFlights,
             [
                 .text(query.destination), .int(days.map { Int($0.lowerBound.milliseconds) }),
                 .int(days.map { Int($0.upperBound.milliseconds) }), .int(departure),

@@ -84,8 +84,8 @@ extension BookingStore {
             var settlements = Settlements()
             let confirmed =
                 try distinct.count == 1
-                ? connection.bookings(Self.confirmOne, parameters.map(\.only))
-                : connection.bookings(Self.confirm, parameters)
+                ? connection.bookings(SQL.confirmOne, parameters.map(\.only))
+                : connection.bookings(SQL.confirm, parameters)
             for booking in confirmed {
                 settlements.bookings[booking.number] = booking
                 settlements.confirmed.append(booking.number)
@@ -104,6 +104,20 @@ extension BookingStore {
             settlements.bookings[booking.number] = booking
         }
         return settlements
+    }
+
+    /// The parameters of both statements that confirm.
+    private static func confirmation(_ prices: [BookingPriced]) -> [PostgresParameter] {
+        [
+            .ints(prices.map(\.bookingNumber)), .texts(prices.map(\.requestID)), .ints(prices.map(\.discount)),
+            .ints(prices.map(\.totalPrice)), .ints(prices.map { Loyalty.points(forTotal: $0.totalPrice) }),
+        ]
+    }
+
+    /// As ``warmUpForRequests()``.
+    func warmUpForPrices() async {
+        _ = try? await query(SQL.confirmOne, Self.confirmation([]).map(\.only))
+        _ = try? await query(SQL.confirm, Self.confirmation([]))
     }
 
     /// The answers to those who wait for the outcomes of bookings.

@@ -90,13 +90,9 @@ extension BookingStore {
 
     /// A flight; `nil` if it is not scheduled.
     func flight(_ id: String) async throws -> Flight? {
-        try await query("SELECT \(Self.flightColumns) FROM flights WHERE flight_id = $1", [.text(id)]).first
+        try await query("SELECT \(SQL.flightColumns) FROM flights WHERE flight_id = $1", [.text(id)]).first
             .map(Self.flight)
     }
-
-    static let flightColumns = """
-        flight_id, destination, (extract(epoch FROM departs_at) * 1000)::bigint, seats, seats_taken
-        """
 
     static func flight(_ row: PostgresRow) throws -> Flight {
         Flight(
@@ -115,19 +111,8 @@ extension BookingStore {
     /// The confirmed bookings that rows look like, among the latest of each address: for the same destination and flight, and of the
     /// last month; for rows of another system those that were confirmed at the same time.
     func alike(_ rows: [AlikeQuery.Row]) async throws -> [AlikeAnswer.Booking] {
-        let sql = """
-            SELECT r.place, b.request_id, b.number, b.passenger_name, b.passenger_age
-            FROM unnest($1::text[], $2::text[], $3::text[], $4::bigint[]) WITH ORDINALITY
-                AS r(email, destination, flight_id, confirmed_at, place)
-            JOIN customers c ON c.email = r.email JOIN bookings b ON b.number = ANY(c.latest)
-            WHERE b.status = 'confirmed' AND b.destination = r.destination AND b.passenger_name IS NOT NULL
-                AND CASE WHEN r.confirmed_at IS NULL
-                    THEN b.flight_id IS NOT DISTINCT FROM r.flight_id AND NOT b.is_record
-                        AND b.accepted_at > now() - interval '30 days'
-                    ELSE b.settled_at = to_timestamp(r.confirmed_at / 1000.0) END
-            """
         let found = try await query(
-            sql,
+            SQL.alike,
             [
                 .texts(rows.map { $0.email.lowercased() }), .texts(rows.map(\.destination)),
                 .texts(rows.map(\.flightID)), .ints(rows.map { $0.confirmedAt.map { Int($0.milliseconds) } }),

@@ -66,7 +66,7 @@ extension BookingStore {
         ]
         return try await inTransaction { connection throws(PostgresError) in
             var (new, firsts): (Set<String>, [Int]) = ([], [])
-            for row in try connection.query(Self.insertRecords, parameters) {
+            for row in try connection.query(SQL.insertRecords, parameters) {
                 new.insert(try row.string(0))
                 if try row.bool(2) { firsts.append(try row.int(1)) }
             }
@@ -79,35 +79,4 @@ extension BookingStore {
             return (Dictionary(uniqueKeysWithValues: stored.map { ($0.requestID, $0) }), new)
         }
     }
-
-    /// Returns for each new booking its id, its number, and whether it is the first one of its customer.
-    private static let insertRecords = """
-        WITH new AS (
-            INSERT INTO bookings (request_id, content_hash, passenger_name, passenger_age, email, customer,
-                destination, has_pet, has_promotion, settled_at, base_fare, discount, tax, pet_tax, total_price,
-                accepted_at, status, loyalty_points, first_booking, is_record, publisher)
-            SELECT r.request_id, r.content_hash, r.passenger_name, r.passenger_age, r.email,
-                nullif(r.customer, r.email), r.destination, r.has_pet, r.has_promotion,
-                to_timestamp(r.confirmed_at / 1000.0), r.base_fare, r.discount, r.tax, r.pet_tax, r.total_price,
-                now(), 'confirmed', 0, false, true, r.publisher
-            FROM unnest($1::text[], $2::bigint[], $3::text[], $4::smallint[], $5::text[], $6::text[], $7::text[],
-                    $8::boolean[], $9::boolean[], $10::bigint[], $11::bigint[], $12::bigint[], $13::bigint[],
-                    $14::bigint[], $15::bigint[], $16::text[])
-                AS r(request_id, content_hash, passenger_name, passenger_age, email, customer, destination,
-                    has_pet, has_promotion, confirmed_at, base_fare, discount, tax, pet_tax, total_price, publisher)
-            ORDER BY r.request_id
-            ON CONFLICT (request_id) DO NOTHING
-            RETURNING request_id, number, coalesce(customer, email) AS customer
-        ), earned AS (
-            SELECT customer, min(number) AS first, count(*) AS bookings, array_agg(number) AS numbers
-            FROM new GROUP BY customer
-        ), served AS (
-            INSERT INTO customers AS c (email, points, bookings, latest)
-            SELECT customer, 0, bookings, numbers FROM earned ORDER BY customer
-            ON CONFLICT (email) DO UPDATE SET bookings = c.bookings + excluded.bookings, \(noteLatest)
-            RETURNING email, xmax = 0 AS is_new
-        )
-        SELECT n.request_id, n.number, n.number = e.first AND s.is_new
-        FROM new n JOIN earned e USING (customer) JOIN served s ON s.email = n.customer
-        """
 }

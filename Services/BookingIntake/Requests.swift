@@ -108,7 +108,7 @@ extension BookingStore {
             let missing = distinct.map(\.request.requestID).filter { acceptances.bookings[$0] == nil }
             if !missing.isEmpty {
                 // Locked, so that the booking isn't settled between this look and the note of who asks for it.
-                for booking in try connection.bookings(Self.selectStored, [.texts(missing)]) {
+                for booking in try connection.bookings(SQL.lockStored, [.texts(missing)]) {
                     acceptances.bookings[booking.requestID] = booking
                 }
             }
@@ -122,10 +122,6 @@ extension BookingStore {
         }
         return try await isOneStatement ? inStatements(accept) : inTransaction(accept)
     }
-
-    private static let selectStored = """
-        SELECT \(StoredBooking.columns) FROM bookings b WHERE request_id = ANY($1::text[]) ORDER BY number FOR UPDATE
-        """
 
     private static func rememberAskers(
         _ entries: [Requests.Entry], _ acceptances: Acceptances, on connection: isolated PostgresConnection
@@ -144,12 +140,6 @@ extension BookingStore {
             correlations.append(message.correlationID ?? "")
         }
         if numbers.isEmpty { return }
-        _ = try connection.query(
-            """
-            WITH asked AS (
-                INSERT INTO askers (booking_number, reply_to, correlation_id)
-                SELECT * FROM unnest($1::bigint[], $2::text[], $3::text[]) ORDER BY 1 ON CONFLICT DO NOTHING)
-            UPDATE bookings SET has_askers = true WHERE number = ANY($1::bigint[])
-            """, [.ints(numbers), .texts(addresses), .texts(correlations)])
+        _ = try connection.query(SQL.rememberAskers, [.ints(numbers), .texts(addresses), .texts(correlations)])
     }
 }

@@ -30,7 +30,7 @@ extension BookingStore {
     ) throws(PostgresError) -> [StoredKey: SeatedFlight] {
         var flights: [StoredKey: SeatedFlight] = [:]
         if ids.isEmpty { return flights }
-        for row in try connection.query(selectFlights + " FOR UPDATE", [.texts(ids.map(\.text))]) {
+        for row in try connection.query(SQL.seatedFlights + " FOR UPDATE", [.texts(ids.map(\.text))]) {
             flights[StoredKey(try row.string(0))] = try SeatedFlight(row)
         }
         return flights
@@ -44,10 +44,4 @@ extension BookingStore {
         if flight.hasDeparted { return .flightDeparted }
         return flight.free > 0 ? nil : .flightFull
     }
-
-    static let selectFlights = """
-        SELECT flight_id, destination, departs_at <= now(), seats - seats_taken, cancelled_at IS NOT NULL, seats,
-            (date_part('epoch', departs_at) * 1000)::bigint
-        FROM flights WHERE flight_id = ANY($1::text[]) ORDER BY flight_id
-        """
 }

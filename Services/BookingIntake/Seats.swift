@@ -39,25 +39,16 @@ extension BookingStore {
     ) throws(PostgresError) -> [StoredBooking] {
         if !plan.taken.isEmpty {
             _ = try connection.query(
-                """
-                UPDATE flights f SET seats_taken = seats_taken + t.seats
-                FROM unnest($1::text[], $2::int[]) AS t(flight_id, seats) WHERE f.flight_id = t.flight_id
-                """, [.texts(plan.taken.map(\.key.text)), .ints(plan.taken.map(\.value))])
+                SQL.takeSeats, [.texts(plan.taken.map(\.key.text)), .ints(plan.taken.map(\.value))])
         }
         if plan.rejections.isEmpty { return [] }
         return try connection.bookings(
-            """
-            UPDATE bookings b SET status = 'rejected', settled_at = now(), reason = r.reason
-            FROM unnest($1::bigint[], $2::text[]) AS r(number, reason)
-            WHERE b.number = r.number AND b.number = ANY($1::bigint[])
-            RETURNING \(StoredBooking.columns)
-            """,
-            [.ints(plan.rejections.map(\.key)), .texts(plan.rejections.map(\.value.rawValue))])
+            SQL.reject, [.ints(plan.rejections.map(\.key)), .texts(plan.rejections.map(\.value.rawValue))])
     }
 
     /// Why a booking on a flight would be rejected now; `nil` where it would get a seat.
     func refusal(of flightID: String, to destination: String) async throws -> BookingOutcome.Reason? {
-        let row = try await query(Self.selectFlights, [.texts([flightID])]).first
+        let row = try await query(SQL.seatedFlights, [.texts([flightID])]).first
         return Self.refusal(to: destination, try row.map { try SeatedFlight($0) })
     }
 }

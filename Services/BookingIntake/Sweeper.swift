@@ -101,15 +101,9 @@ extension BookingStore {
 
     /// Bookings that have been pending for longer than `patience`, the oldest first, 500 at most.
     fileprivate func stuck(from number: Int, for patience: Duration) async throws -> [StoredBooking] {
-        let sql = """
-            SELECT \(StoredBooking.columns) FROM bookings b
-            WHERE number >= $1 AND number < $1 + 100000 AND status = 'pending'
-                AND accepted_at < now() - $2::int * interval '1 second'
-            ORDER BY number LIMIT 500
-            """
         // One booking that stays pending must not make a statement read all after it.
         for start in stride(from: number, through: try await lastBooking(), by: 100_000) {
-            let rows = try await query(sql, [.int(start), .int(Int(patience.components.seconds))])
+            let rows = try await query(SQL.stuck, [.int(start), .int(Int(patience.components.seconds))])
             if !rows.isEmpty { return try rows.map { try StoredBooking($0) } }
         }
         return []
@@ -122,36 +116,16 @@ extension BookingStore {
     /// - Parameter numbers: the bookings whose events the broker has.
     func forgetAnnounced(_ numbers: [Int]) async {
         do {
-            _ = try await query(Self.forget, [.ints(numbers)])
+            _ = try await query(SQL.forgetAnnounced, [.ints(numbers)])
         } catch {
             logger.debug("outcomes may be announced again", metadata: ["error": "\(error)"])
         }
     }
 
-    /// Without waiting for the disk: after a crash some confirmations are announced again, which does no harm.
-    private static let forget = """
-        DELETE FROM announcements USING (SELECT set_config('synchronous_commit', 'off', true)) AS unhurried
-        WHERE first_number = ANY($1::bigint[]) AND numbers <@ $1::bigint[]
-        """
-
     /// Bookings that were confirmed more than `patience` ago and may not have been announced: those of 20 batches at most.
     fileprivate func unannounced(for patience: Duration) async throws -> [StoredBooking] {
         let seconds = PostgresParameter.int(Int(patience.components.seconds))
-        _ = try await query(Self.adopt, [seconds])
-        let sql = """
-            SELECT \(StoredBooking.columns) FROM bookings b WHERE number = ANY(ARRAY(
-                SELECT unnest(numbers) FROM (
-                    SELECT numbers FROM announcements WHERE since < now() - $1::int * interval '1 second'
-                    ORDER BY first_number LIMIT 20) late))
-            ORDER BY b.number
-            """
-        return try await query(sql, [seconds]).map { try StoredBooking($0) }
+        _ = try await query(SQL.adoptUnannounced, [seconds])
+        return try await query(SQL.unannounced, [seconds]).map { try StoredBooking($0) }
     }
-
-    /// Replicas of schema 5 and earlier note each confirmation by itself, in a table of their own.
-    private static let adopt = """
-        WITH late AS (
-            DELETE FROM unannounced WHERE since < now() - $1::int * interval '1 second' RETURNING booking_number, since)
-        INSERT INTO announcements SELECT booking_number, ARRAY[booking_number], since FROM late ON CONFLICT DO NOTHING
-        """
 }

@@ -81,6 +81,23 @@ struct MigrationTests {
         }
     }
 
+    @Test("each statement that the code names is in a file, and fits the newest schema")
+    func statements() async throws {
+        let folder = URL(filePath: #filePath).appending(path: "../../../Services/BookingIntake").standardized.path
+        let found = try await run("/bin/grep", ["-rhoP", "--include=*.swift", #"\bSQL\.\K\w+"#, folder])
+        let names = Set(found.output.split(separator: "\n").map(String.init))
+        #expect(names.count > 30)
+        try await withSchema { database in
+            for script in BookingStore.migrations { try await database.execute(script: script) }
+            for name in names {
+                let text = try #require(SQL.all[name], "\(name)")
+                if text.first?.isUppercase == true {
+                    try await database.execute(script: "PREPARE \"\(name)\" AS \(text)")
+                }
+            }
+        }
+    }
+
     /// What is wrong with a script that would be the next migration.
     private func problems(after script: String) async throws -> [String] {
         try await withSchema { database in

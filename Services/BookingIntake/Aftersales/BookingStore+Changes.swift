@@ -42,11 +42,7 @@ extension BookingStore {
             try connection.note(delivery)
             let email = command.email ?? booking.address ?? ""
             let changed = try connection.bookings(
-                """
-                UPDATE bookings b SET passenger_name = $2, email = $3, customer = nullif($4, $3), flight_id = $5,
-                    revision = coalesce($6, revision), confirmed_as = coalesce(confirmed_as, \(Self.confirmedAs))
-                WHERE number = $1 RETURNING \(StoredBooking.columns)
-                """,
+                SQL.changeBooking,
                 [
                     number, .text(command.passengerName ?? booking.name), .text(email),
                     // The points stay with the address that got them.
@@ -57,11 +53,6 @@ extension BookingStore {
             return .changed(try Self.store([(booking.present, departure, before)], .requested, on: connection))
         }
     }
-
-    /// What a booking was confirmed with, so that its confirmation keeps its bytes.
-    static let confirmedAs = """
-        jsonb_build_object('passenger_name', passenger_name, 'email', email, 'flight_id', flight_id)
-        """
 
     /// Takes a seat on another flight, and frees the one on the present flight.
     /// - Returns: the departure of the booking's flight; nil without one.
@@ -77,11 +68,7 @@ extension BookingStore {
         if let reason = refusal(to: booking.destination, flights[new]) {
             return .failure(.failed(reason.code, "\(new.text): \(reason.rawValue)"))
         }
-        _ = try connection.query(
-            """
-            UPDATE flights SET seats_taken = seats_taken + CASE WHEN flight_id = $1 THEN 1 ELSE -1 END
-            WHERE flight_id = $1 OR flight_id = $2
-            """, [.text(new.text), .text(old?.text)])
+        _ = try connection.query(SQL.moveSeat, [.text(new.text), .text(old?.text)])
         before.flightID = old?.text ?? ""
         let (former, departure) = (old.flatMap { flights[$0]?.departsAt }, flights[new]?.departsAt)
         if former != departure { before.departsAt = former }
@@ -95,12 +82,7 @@ extension BookingStore {
     ) throws(PostgresError) -> [BookingChanged] {
         if changes.isEmpty { return [] }
         let numbers = changes.map(\.booking.bookingNumber)
-        let rows = try connection.query(
-            """
-            SELECT (SELECT coalesce(max(change), 0) + 1 FROM booking_changes WHERE booking_number = n.number),
-                (date_part('epoch', now()) * 1000)::bigint
-            FROM unnest($1::bigint[]) WITH ORDINALITY AS n(number, place) ORDER BY n.place
-            """, [.ints(numbers)])
+        let rows = try connection.query(SQL.nextChanges, [.ints(numbers)])
         var events: [BookingChanged] = []
         for (change, row) in zip(changes, rows) {
             events.append(
@@ -109,10 +91,7 @@ extension BookingStore {
                     reason: reason, before: change.before))
         }
         _ = try connection.query(
-            """
-            INSERT INTO booking_changes (booking_number, change, event)
-            SELECT * FROM unnest($1::bigint[], $2::int[], $3::text[])
-            """, [.ints(numbers), .ints(events.map(\.change)), .texts(events.map(\.text))])
+            SQL.insertChanges, [.ints(numbers), .ints(events.map(\.change)), .texts(events.map(\.text))])
         return events
     }
 
@@ -131,10 +110,7 @@ extension BookingStore {
     private func forget(_ events: [BookingChanged]) async {
         do {
             _ = try await query(
-                """
-                UPDATE booking_changes c SET event = NULL FROM unnest($1::bigint[], $2::int[]) AS e(number, change)
-                WHERE c.booking_number = e.number AND c.change = e.change
-                """, [.ints(events.map(\.booking.bookingNumber)), .ints(events.map(\.change))])
+                SQL.forgetChanges, [.ints(events.map(\.booking.bookingNumber)), .ints(events.map(\.change))])
         } catch {
             logger.debug("changes may be announced again", metadata: ["error": "\(error)"])
         }
@@ -142,12 +118,9 @@ extension BookingStore {
 
     /// Changes that were stored more than `patience` ago and may not have been announced: 500 at most.
     func unannouncedChanges(for patience: Duration) async throws -> [BookingChanged] {
-        try await query(
-            """
-            SELECT event FROM booking_changes
-            WHERE event IS NOT NULL AND changed_at < now() - $1::int * interval '1 second' ORDER BY changed_at LIMIT 500
-            """, [.int(Int(patience.components.seconds))]
-        ).compactMap { try? JSON.decode(BookingChanged.self, from: Array(try $0.string(0).utf8)) }
+        try await query(SQL.unannouncedChanges, [.int(Int(patience.components.seconds))]).compactMap {
+            try? JSON.decode(BookingChanged.self, from: Array(try $0.string(0).utf8))
+        }
     }
 }
 

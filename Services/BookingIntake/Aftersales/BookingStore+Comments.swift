@@ -12,13 +12,7 @@ extension BookingStore {
         guard booking.status == .confirmed else { return .failed(.notConfirmed, "the booking is \(booking.status)") }
         let opinion = Opinion(of: comment.text, rating: comment.rating)
         _ = try await query(
-            """
-            INSERT INTO comments AS c (booking_number, request_id, destination, publisher, text, rating, sentiment, topics)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
-            ON CONFLICT (booking_number) DO UPDATE SET text = excluded.text, rating = excluded.rating,
-                sentiment = excluded.sentiment, topics = excluded.topics, written_at = now()
-            WHERE (c.text, c.rating) IS DISTINCT FROM (excluded.text, excluded.rating)
-            """,
+            SQL.keepComment,
             [
                 .int(booking.number), .text(booking.requestID), .text(booking.destination), .text(booking.publisher),
                 .text(comment.text), .int(comment.rating), .text(opinion.sentiment.rawValue),
@@ -30,16 +24,8 @@ extension BookingStore {
     /// A page of comments, latest first.
     func comments(_ asked: CommentsQuery, _ clock: LocalClock) async throws -> CommentList {
         let days = asked.days.map { clock.time(of: $0) }
-        let sql = """
-            SELECT booking_number, request_id, destination, (extract(epoch FROM written_at) * 1000)::bigint, text, rating,
-                sentiment, topics
-            FROM comments WHERE \(Self.ofReport) AND ($4::text IS NULL OR sentiment = $4)
-                AND (written_at, booking_number)
-                    < (coalesce((SELECT written_at FROM comments WHERE booking_number = $5::bigint), 'infinity'), $5::bigint)
-            ORDER BY written_at DESC, booking_number DESC LIMIT 101
-            """
         let rows = try await query(
-            sql,
+            SQL.comments,
             [
                 .text(asked.destination), .int(days.map { Int($0.lowerBound.milliseconds) }),
                 .int(days.map { Int($0.upperBound.milliseconds) }), .text(asked.sentiment?.rawValue),
@@ -56,13 +42,6 @@ extension BookingStore {
         return CommentList(comments: page, next: next.map { "\($0)" })
     }
 
-    /// The comments of a destination and of some days, by the parameters 1 to 3. The bounds are always there, so that the index serves.
-    private static let ofReport = """
-        ($1::text IS NULL OR destination = $1)
-            AND written_at >= coalesce(to_timestamp($2::bigint / 1000.0), '-infinity')
-            AND written_at < coalesce(to_timestamp($3::bigint / 1000.0), 'infinity')
-        """
-
     private static func topics(_ text: String) -> [CommentTopic] {
         text.split(separator: " ").compactMap { CommentTopic(rawValue: String($0)) }
     }
@@ -72,11 +51,7 @@ extension BookingStore {
         let days = asked.days.map { clock.time(of: $0) }
         // Sums by the half hour, if by time at all: a day begins at a full hour, or at half past, in the zone of the reports.
         let rows = try await query(
-            """
-            SELECT CASE WHEN $5::boolean THEN (floor(date_part('epoch', written_at) / 1800) * 1800000)::bigint ELSE 0 END,
-                sentiment, topics, count(*), count(rating), coalesce(sum(rating), 0)
-            FROM comments WHERE \(Self.ofReport) AND ($4::text IS NULL OR publisher = $4) GROUP BY 1, 2, 3
-            """,
+            SQL.opinions,
             [
                 .text(asked.destination), .int(days.map { Int($0.lowerBound.milliseconds) }),
                 .int(days.map { Int($0.upperBound.milliseconds) }), .text(asked.publisher), .bool(asked.by != nil),

@@ -78,12 +78,7 @@ extension BookingStore {
             "UPDATE flights SET seats_taken = seats_taken + $2 WHERE flight_id = $1",
             [.text(target.text), .int(bookings.count)])
         // A request that is not decided yet is confirmed with its new flight.
-        let moved = try connection.bookings(
-            """
-            UPDATE bookings b SET flight_id = $2,
-                confirmed_as = CASE WHEN status = 'confirmed' THEN coalesce(confirmed_as, \(confirmedAs)) END
-            WHERE number = ANY($1::bigint[]) RETURNING \(StoredBooking.columns)
-            """, [.ints(bookings.map(\.number)), .text(target.text)])
+        let moved = try connection.bookings(SQL.movePassengers, [.ints(bookings.map(\.number)), .text(target.text)])
         var before = BookingChanged.Before()
         before.flightID = bookings.first?.flightID
         if departure != former { before.departsAt = former }
@@ -105,11 +100,9 @@ extension BookingStore {
     /// A page of who has a seat on a flight.
     func passengers(_ asked: PassengersQuery) async throws -> PassengerList? {
         if try await flight(asked.flightID) == nil { return nil }
-        let sql = """
-            SELECT request_id, number, passenger_name, passenger_age, email, has_pet, group_id, publisher FROM bookings
-            WHERE flight_id = $1 AND status IN ('pending', 'confirmed') AND number > $2 ORDER BY number LIMIT 301
-            """
-        let found = try await query(sql, [.text(asked.flightID), .int(asked.after.flatMap { Int($0) } ?? 0)]).map {
+        let found = try await query(
+            SQL.passengers, [.text(asked.flightID), .int(asked.after.flatMap { Int($0) } ?? 0)]
+        ).map {
             row in
             Passenger(
                 requestID: try row.string(0), bookingNumber: try row.int(1),
@@ -127,10 +120,6 @@ extension PostgresConnection {
     /// Notes that outcomes must be announced, as confirmations are.
     fileprivate func noteOutcomes(_ numbers: [Int]) throws(PostgresError) {
         guard let first = numbers.min() else { return }
-        _ = try query(
-            """
-            INSERT INTO announcements AS a (first_number, numbers) VALUES ($1, $2::bigint[])
-            ON CONFLICT (first_number) DO UPDATE SET numbers = a.numbers || excluded.numbers
-            """, [.int(first), .ints(numbers)])
+        _ = try query(SQL.noteOutcomes, [.int(first), .ints(numbers)])
     }
 }

@@ -17,17 +17,13 @@ extension BookingStore {
         }
     }
 
-    private static let longestPage = 100
+    static let mostChanges = 100
 
     /// A page of changes, latest first.
     func changes(_ asked: ChangesQuery) async throws -> ChangeList {
         let subject = asked.destination.map(Subject.destination) ?? .flight(asked.flightID ?? "")
-        let rows = try await query(
-            """
-            SELECT number, (extract(epoch FROM at) * 1000)::bigint, by, before, after FROM changes
-            WHERE subject = $1 AND ($2::bigint IS NULL OR number < $2) ORDER BY number DESC LIMIT \(Self.longestPage + 1)
-            """, [.text(subject.key), .int(asked.after.flatMap { Int($0) })])
-        let changes = try rows.prefix(Self.longestPage).map { row in
+        let rows = try await query(SQL.saleChanges, [.text(subject.key), .int(asked.after.flatMap { Int($0) })])
+        let changes = try rows.prefix(Self.mostChanges).map { row in
             SaleChange(
                 at: try row.time(1), by: try row.string(2), before: try row.optionalString(3).flatMap(SaleTerms.init),
                 after: SaleTerms(text: try row.string(4)) ?? SaleTerms())

@@ -21,11 +21,7 @@ extension PostgresConnection {
     private func seated(on flight: StoredKey, _ lock: String) throws(PostgresError) -> (
         bookings: [StoredBooking], rows: Int
     ) {
-        let seated = try bookings(
-            """
-            SELECT \(StoredBooking.columns) FROM bookings b
-            WHERE flight_id = $1 AND status IN ('pending', 'confirmed') ORDER BY number \(lock)
-            """, [.text(flight.text)])
+        let seated = try bookings("\(SQL.seated) \(lock)", [.text(flight.text)])
         let customers = try query(
             "SELECT 1 FROM customers WHERE email = ANY($1::text[]) ORDER BY email \(lock)",
             [.texts(seated.map(\.customer))])

@@ -1,0 +1,35 @@
+import CarameloContract
+import CarameloPostgres
+
+/// The statements in the folder `SQL`, by name: `SQL.confirm` is the text after `-- name: confirm`. In a statement, `{name}` stands for
+/// another text of these files, or for a constant below.
+@dynamicMemberLookup
+enum SQL {
+    static subscript(dynamicMember name: String) -> String {
+        guard let text = all[name] else { preconditionFailure("no file in the folder SQL has \(name)") }
+        return text
+    }
+
+    static let all: [String: String] = {
+        let files = [
+            PackageResources.booking_sql, PackageResources.aftersales_sql, PackageResources.sales_sql,
+            PackageResources.queries_sql, PackageResources.background_sql,
+        ]
+        var texts = [
+            "columns": StoredBooking.columns, "newColumns": StoredBooking.newColumns,
+            "firstBookingBonus": "\(Loyalty.firstBookingBonus)", "command": PostgresConnection.command(4),
+            "longestPage": "\(BookingStore.longestPage)", "mostChanges": "\(BookingStore.mostChanges)",
+        ]
+        var name = ""
+        for line in String(decoding: files.joined(), as: UTF8.self).split(separator: "\n") {
+            if line.hasPrefix("-- name: ") { name = String(line.dropFirst("-- name: ".count)) }
+            if !line.hasPrefix("--") { texts[name, default: ""] += line + "\n" }
+        }
+        func filled(_ text: String) -> String {
+            text.split(omittingEmptySubsequences: false) { "{}".contains($0) }.enumerated().map { place, part in
+                place.isMultiple(of: 2) ? String(part) : texts[String(part)].map(filled) ?? "{\(part)}"
+            }.joined()
+        }
+        return texts.mapValues(filled)
+    }()
+}
