@@ -90,7 +90,7 @@ struct Pesos: ExpressibleByArgument {
     let hundredths: Int
 
     init?(argument: String) {
-        guard let hundredths = Figures.hundredths(argument) else { return nil }
+        guard let hundredths = Amount.typed(argument) else { return nil }
         self.hundredths = hundredths
     }
 }

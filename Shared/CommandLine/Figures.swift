@@ -17,18 +17,6 @@ public enum Figures {
         return "\(hundredths < 0 ? "-" : "")$\(count(Int(whole))).\(rest < 10 ? "0" : "")\(rest)"
     }
 
-    /// Reads an amount as people write it (`395600`, `$395,600.00`, `0.5`), in hundredths; nil for anything else.
-    public static func hundredths(_ text: String) -> Int? {
-        let digits = text.filter { $0 != "," && $0 != " " }
-        let parts = digits.drop { $0 == "$" }.split(separator: ".", omittingEmptySubsequences: false)
-        guard (1...2).contains(parts.count), parts.allSatisfy({ $0.utf8.allSatisfy { (0x30...0x39).contains($0) } }),
-            let whole = Int(parts[0]), whole <= Int.max / 1000
-        else { return nil }
-        let cents = parts.count > 1 ? parts[1] : ""
-        guard cents.count <= 2, let rest = Int((cents + "00").prefix(2)) else { return nil }
-        return whole * 100 + rest
-    }
-
     /// A bar for `value` where `maximum` takes `width` columns. It is empty for 0 only.
     public static func bar(_ value: Int, of maximum: Int, width: Int) -> String {
         guard value > 0, maximum > 0 else { return "" }

@@ -14,17 +14,6 @@ import Testing
         try items(ImportCSV(naming: ImportNaming(isHistory: true)), text)
     }
 
-    @Test(arguments: [
-        ("395600", 39_560_000), ("$ 395.600", 39_560_000), ("395,600.50", 39_560_050), ("395.600,5", 39_560_050),
-        ("COP 1.234.567", 123_456_700), ("1,234,567 cop", 123_456_700), ("395600.5", 39_560_050), ("0.125", 13),
-        ("395600.00000000004", 39_560_000), ("1'234'567,00", 123_456_700), ("0", 0), (".5", 50),
-        ("1.208000E+06", 120_800_000),
-    ])
-    func amounts(text: String, hundredths: Int) { #expect(ImportAmount.hundredths(text) == hundredths) }
-
-    @Test(arguments: ["", "$", "gratis", "-5", "1.23.456", "1,2345,678", "1.234,567.8", "12,3a", "1e5x"])
-    func noAmounts(text: String) { #expect(ImportAmount.hundredths(text) == nil) }
-
     @Test func times() {
         let afternoon = Timestamp("2025-12-01T19:30:00Z").map(ImportTime.time)
         for text in [

@@ -13,15 +13,30 @@ import Testing
 
     @Test(arguments: [
         ("395600", 39_560_000), ("$395,600.00", 39_560_000), ("0.5", 50), ("$ 1,000.05", 100_005), ("7.", 700),
+        ("395600,50", 39_560_050), ("395.600,5", 39_560_050), ("395,600", 39_560_000), ("1.234.567", 123_456_700),
     ])
     func amountsAreRead(text: String, hundredths: Int) {
-        #expect(Figures.hundredths(text) == hundredths)
+        #expect(Amount.typed(text) == hundredths)
     }
 
-    @Test(arguments: ["", ".", ".5", "-1", "1.234", "1.2.3", "abc", "$", "1e3", "٣", "99999999999999999999"])
+    @Test(arguments: [
+        "", ".", ".5", "-1", "1.234", "1.2.3", "1234,500", "1.2345", "1,2,3", "abc", "$", "1e3", "٣",
+        "99999999999999999999",
+    ])
     func whatIsNoAmountIsRefused(text: String) {
-        #expect(Figures.hundredths(text) == nil)
+        #expect(Amount.typed(text) == nil)
     }
+
+    @Test(arguments: [
+        ("395600", 39_560_000), ("$ 395.600", 39_560_000), ("395,600.50", 39_560_050), ("395.600,5", 39_560_050),
+        ("COP 1.234.567", 123_456_700), ("1,234,567 cop", 123_456_700), ("395600.5", 39_560_050), ("0.125", 13),
+        ("395600.00000000004", 39_560_000), ("1'234'567,00", 123_456_700), ("0", 0), (".5", 50),
+        ("1.208000E+06", 120_800_000),
+    ])
+    func amounts(text: String, hundredths: Int) { #expect(Amount.hundredths(text) == hundredths) }
+
+    @Test(arguments: ["", "$", "gratis", "-5", "1.23.456", "1,2345,678", "1.234,567.8", "12,3a", "1e5x"])
+    func noAmounts(text: String) { #expect(Amount.hundredths(text) == nil) }
 
     @Test func barsAreAsLongAsTheirShare() {
         #expect(Figures.bar(0, of: 10, width: 10) == "")

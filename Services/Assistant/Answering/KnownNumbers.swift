@@ -1,3 +1,4 @@
+import CarameloCommandLine
 import CarameloContract
 
 /// The numbers that an answer may have: those of its facts and of the question. Everything else a model has made up.
@@ -39,7 +40,7 @@ struct KnownNumbers {
         if let text = value.string { return addNumbers(of: text) }
         if isAmount, let number = value.integer {
             values.insert(Int(number))
-        } else if let number = Self.hundredths(String(decoding: value.spelling, as: UTF8.self)) {
+        } else if let number = Amount.hundredths(String(decoding: value.spelling, as: UTF8.self)) {
             values.insert(number)
         }
     }
@@ -49,7 +50,7 @@ struct KnownNumbers {
         let digits = text.split { !$0.isASCII || !$0.isNumber }.map(String.init)
         for token in Self.tokens(text) + digits {
             tokens.insert(token)
-            if let number = Self.hundredths(token) { values.insert(number) }
+            if let number = Amount.hundredths(token) { values.insert(number) }
         }
     }
 
@@ -60,7 +61,7 @@ struct KnownNumbers {
         let words = Set(Word.of(text).map(\.folded))
         if !words.intersection(Self.numberWords).isSubset(of: questionWords) { return false }
         return Self.tokens(text).allSatisfy { token in
-            tokens.contains(token) || Self.hundredths(token).map(values.contains) ?? false
+            tokens.contains(token) || Amount.hundredths(token).map(values.contains) ?? false
         }
     }
 
@@ -77,23 +78,6 @@ struct KnownNumbers {
             }
         }
         return tokens
-    }
-
-    /// Reads `1.234.567`, `395,600.50` and `310.4`; nil for other marks.
-    private static func hundredths(_ token: String) -> Int? {
-        let parts = token.split(whereSeparator: { ".,".contains($0) }).map(String.init)
-        let marks = token.filter { ".,".contains($0) }
-        guard token.count <= 24, parts.count == marks.count + 1, let first = parts.first, let last = parts.last else {
-            return nil
-        }
-        if parts.count == 1 { return Int(first).flatMap { $0 < 1 << 55 ? $0 * 100 : nil } }
-        let isWhole = last.count == 3 && Set(marks).count == 1
-        let groups = isWhole ? parts[...] : parts.dropLast()
-        let isGrouped = groups.dropFirst().allSatisfy { $0.count == 3 } && (groups.count == 1 || first.count <= 3)
-        guard isGrouped, let whole = Int(groups.joined()), whole < 1 << 55 else { return nil }
-        if isWhole { return whole * 100 }
-        return last.count <= 2 && !last.isEmpty
-            ? Int(last + (last.count == 1 ? "0" : "")).map { whole * 100 + $0 } : nil
     }
 
     private static let numberWords = Set(

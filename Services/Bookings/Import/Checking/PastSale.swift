@@ -110,7 +110,7 @@ struct PastSaleReader {
             if text.isEmpty || text.isNothing { return nil }
             // Some programs write what is taken off as a negative number.
             let isNegative = field == .discount && text.first == "-"
-            amount = ImportAmount.hundredths(isNegative ? String(text.dropFirst()) : text)
+            amount = Amount.hundredths(isNegative ? String(text.dropFirst()) : text)
         case .flag, .other:
             problems.append(
                 "\(field.name) must be in hundredths of a peso, without a decimal point, as JSON has all amounts")

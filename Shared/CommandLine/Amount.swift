@@ -1,10 +1,10 @@
 /// Reads amounts in pesos as people, spreadsheets and databases write them.
-enum ImportAmount {
+public enum Amount {
     /// Reads `395600`, `$ 395.600,50`, `COP 395,600.50` and `395600.5`, in hundredths; nil for anything else.
     ///
     /// A mark before one or two digits at the end is the decimal mark. A single one before three digits separates thousands,
     /// since nobody has thousandths of a peso.
-    static func hundredths(_ text: String) -> Int? {
+    public static func hundredths(_ text: String) -> Int? {
         var characters = text.filter { !" '’$".contains($0) }[...]
         for currency in ["COP", "cop"] {
             if characters.hasPrefix(currency) { characters = characters.dropFirst(3) }
@@ -30,6 +30,21 @@ enum ImportAmount {
         // In thousandths, to round what calculations leave behind: 0.30000000000000004.
         let thousandths = decimals * [100, 10, 1][min(end.count, 3) - 1]
         return pesos * 100 + (thousandths + 5) / 10
+    }
+
+    /// Reads an amount that somebody types to set a price. What would be rounded is refused, and so is `1.234`, which may be meant
+    /// either way.
+    public static func typed(_ text: String) -> Int? {
+        let text = text.hasSuffix(".") ? String(text.dropLast()) : text
+        let marks = text.filter { ".,".contains($0) }
+        let decimals = text.reversed().prefix { !".,".contains($0) }.count(where: \.isNumber)
+        let isGrouped = decimals == 3 && marks != "." && Set(marks).count == 1
+        guard marks.isEmpty || decimals < 3 || isGrouped, !text.contains(where: { "eE".contains($0) }),
+            text.first != ".",
+            let amount = hundredths(text)
+        else { return nil }
+        // A group of thousands, unless it was read as decimals: `1234,500`.
+        return isGrouped && amount != whole(text.filter(\.isNumber)[...]) * 100 ? nil : amount
     }
 
     /// Removes the marks between groups of three digits; nil for other groups.
