@@ -11,7 +11,8 @@ compile() {
     local log=$local/build.log
     mkdir -p "$local"
     [[ $* == *"-c release"* ]] || set -- "$@" "${QUICKLY[@]}"
-    if swift build "$@" 2>&1 | tee "$log" |
+    # The compiler is quicker with huge pages.
+    if GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 swift build "$@" 2>&1 | tee "$log" |
         awk '/^\[[0-9]+\// && systime() >= next_time { print "  " $0; fflush(); next_time = systime() + 10 }'; then
         return
     fi

@@ -86,21 +86,24 @@ logged() {
 
 # Two lanes, since each waits for half of its time. The tests of the services take what the other lane leaves (Tests/Support/Gate.swift).
 test_everything() {
-    local lane
+    local lane others
     # Installed here, because a test that installed it would keep the others waiting; without PyPI its tests are skipped.
     python3 Tests/Collector/collector.py install || true
-    # Alone: the examples have time limits of their own, which a busy machine misses.
+    test_with_others >"$1/second-lane.log" 2>&1 &
+    others=$!
+    # Beside nothing else: the examples have time limits of their own, which a very busy machine misses.
     (test_running_services "$1/running")
     {
-        test_with_others "$1"
+        tail -f --pid="$others" /dev/null
         test_under_faults "$1"
-    } >"$1/second-lane.log" 2>&1 &
+    } >>"$1/second-lane.log" 2>&1 &
     lane=$!
     part "Testing the parts" swift_test --skip 'IntegrationTests|WholeSystemTests|BenchTests|ClusterTests'
     part "Testing the services" test_services --filter 'IntegrationTests|WholeSystemTests|BenchTests'
     say "The longest of them:" "$(sort -rn "$1/times.log" | sed -n 1,5p)"
     step "Meanwhile:"
     tail -n +1 -f --pid="$lane" "$1/second-lane.log"
+    wait "$others"
     wait "$lane"
     if [[ -n ${CARAMELO_TEST_ALL:-} ]]; then test_slowly "$1"; fi
 }
