@@ -13,6 +13,18 @@ struct PublishedAgainTests {
         return Delivery(amqp, from: queue, epoch: 1)
     }
 
+    @Test("name only a known encoding in their error, since each text makes a kind of dead letters")
+    func encoding() {
+        let details = ["ZSTD", "invented"].map { encoding in
+            var message = AMQPMessage(body: [0xff])
+            message.contentEncoding = encoding
+            return delivery(message, from: "work", exchange: "")
+                .deadLetter(reason: Unreadable.Reason.notUTF8.rawValue, detail: "no", by: "test")
+                .message.headers[FailureHeader.detail]?.text
+        }
+        #expect(details == ["no; its content_encoding is 'zstd'", "no"])
+    }
+
     @Test("lose their sender's priority, but not on their way to the dead letters")
     func priority() {
         var message = AMQPMessage()
