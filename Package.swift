@@ -222,7 +222,9 @@ let package = Package(
                 "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloSupport", log, coreMetrics,
                 hummingbird, lifecycle, nioCore, nioHTTP,
             ]),
-        tests("DeadLetter", ["CarameloAMQP", "CarameloContract", "CarameloRuntime", "CarameloSupport"]),
+        tests(
+            "DeadLetter",
+            ["CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloRuntime", "CarameloSupport"]),
         tests("Stats", ["CarameloLanguages", "CarameloWebPages"]),
         tests("Assistant", ["CarameloContract", "CarameloLanguages"], except: ["questions.txt"]),
         tests(

@@ -91,14 +91,14 @@ test_everything() {
     python3 Tests/Collector/collector.py install || true
     test_with_others >"$1/second-lane.log" 2>&1 &
     others=$!
-    # Beside nothing else: the examples have time limits of their own, which a very busy machine misses.
+    # Before the chaos runs begin: these have time limits of their own, which a very busy machine misses.
     (test_running_services "$1/running")
+    part "Testing the parts" swift_test --skip 'IntegrationTests|WholeSystemTests|BenchTests|ClusterTests'
     {
         tail -f --pid="$others" /dev/null
         test_under_faults "$1"
     } >>"$1/second-lane.log" 2>&1 &
     lane=$!
-    part "Testing the parts" swift_test --skip 'IntegrationTests|WholeSystemTests|BenchTests|ClusterTests'
     part "Testing the services" test_services --filter 'IntegrationTests|WholeSystemTests|BenchTests'
     say "The longest of them:" "$(sort -rn "$1/times.log" | sed -n 1,5p)"
     step "Meanwhile:"
