@@ -6,6 +6,7 @@ import CarameloPostgres
 @dynamicMemberLookup
 enum SQL {
     static subscript(dynamicMember name: String) -> String {
+        // Names come from our code alone, never from a message, and a test looks each of them up.
         guard let text = all[name] else { preconditionFailure("no file in the folder SQL has \(name)") }
         return text
     }

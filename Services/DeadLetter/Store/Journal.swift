@@ -98,7 +98,8 @@ struct Journal {
         try link.subscribe(queue, from: nil, prefetch: 65_535)
         while let (page, _) = try link.next(), page.messageID != end.messageID {
             try take(page)
-            // The broker sends no more than the prefetch. So many later pages have taken minutes to write.
+            // The end would never come with more pages than the prefetch, so only the latest 60,000 stay. Writing so many takes
+            // longer than the kernel needs to put the older entries on the disk.
             try link.acknowledge(but: old != nil && page.messageID == old ? 0 : 60_000)
         }
         try link.unsubscribe()

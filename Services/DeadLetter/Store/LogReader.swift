@@ -6,7 +6,7 @@ struct LogReader {
     private(set) var next = 0
     private var latestKey = 0
     private var entries = EntryReader()
-    /// Those of the latest 100,000 entries at least: the journal may append an entry again that was still on its way.
+    /// The nonces of at least the latest 100,000 entries: the journal may append an entry again that was still on its way.
     private var nonces: (new: Set<Int>, old: Set<Int>) = ([], [])
 
     /// Whether a message is the last one that was read.

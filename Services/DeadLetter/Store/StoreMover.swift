@@ -32,7 +32,7 @@ actor StoreMover {
     deinit { thread.stop() }
 
     /// Moves the letters once a day, if any are out of date; those in a stream of format 1 at once. While the memory for letters is full,
-    /// both take an hour.
+    /// they move once an hour, and a resolved letter is out of date after an hour.
     func look() async {
         let (day, hour, patience) =
             service.settings.fastRetry ? (3, 3, Duration.seconds(3)) : (86_400, 3_600, .seconds(30))
