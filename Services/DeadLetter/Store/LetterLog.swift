@@ -17,6 +17,7 @@ actor LetterLog {
     private let isCurrent = Atomic(false)
     private var reader = LogReader()
     private var link: StoreLink?
+    private let trimming: BackgroundWork
     private var upkeep: Task<Void, Never>?
     /// Where the journals ended, and when. The connection has not been lost since.
     private var marks: (ends: [String?], at: SuspendingClock.Instant) = ([], .now)
@@ -25,6 +26,7 @@ actor LetterLog {
 
     init(service: ServiceContext, room: Int) {
         (self.service, self.room) = (service, room)
+        trimming = BackgroundWork("trimming journals", logger: service.logger)
         service.health.report("store", "not read yet")
     }
 
@@ -35,7 +37,7 @@ actor LetterLog {
             if try look({ $0.store.isFormat1 || $0.end != nil }) { throw DependencyAway("the store", Self.moving) }
             _ = try append([LogRecord(.marker)])
         }
-        upkeep = upkeep ?? Task { repeat { keepUp() } while (try? await Task.sleep(for: .seconds(1))) != nil }
+        upkeep = upkeep ?? Task { repeat { await keepUp() } while (try? await Task.sleep(for: .seconds(1))) != nil }
         while !isCurrent.load(ordering: .acquiring) { try await Task.sleep(for: .milliseconds(20)) }
     }
 
@@ -144,7 +146,7 @@ actor LetterLog {
     }
 
     /// Connects, follows letters that have moved, and trims the journals.
-    private func keepUp() {
+    private func keepUp() async {
         let broker = service.settings.broker
         try? connected(mayConnect: true) { link in
             guard let old = try look({ $0.end == nil ? nil : $0.store }) else { return }
@@ -154,12 +156,17 @@ actor LetterLog {
         }
         // The kernel writes within a minute. So what the journals had two minutes ago is on the disk, if the broker has run since.
         guard link != nil, .now - marks.at > .seconds(120) else { return }
-        let ends = try? StoreLink.with(broker) { other in
+        await trimming.attempt { try trim() }
+        marks.at = .now
+    }
+
+    private func trim() throws {
+        marks.ends = try StoreLink.with(service.settings.broker) { other in
+            // Fails if the log's connection was lost before this one was made.
             _ = try append(LogRecord(.marker))
             return try zip([QueueName.deadLetterStore, look { $0.store.stream }], marks.ends).map {
                 try Journal(stream: $0).read(deletingUpTo: $1, on: other)
             }
         }
-        marks = (ends ?? marks.ends, .now)
     }
 }
