@@ -36,12 +36,12 @@ func library(_ name: String, pkgConfig: String? = nil, from packages: String...)
     .systemLibrary(name: "Caramelo" + name, path: "Shared/" + name, pkgConfig: pkgConfig, providers: [.apt(packages)])
 }
 
-/// One service, built from the folder `Services/<name>`.
-func service(_ name: String, _ dependencies: [Target.Dependency] = [], embedding files: [String] = []) -> Target {
+/// One service, built from the folder `Services/<name>`; with `hasFiles` also from its SQL, Lua and the like.
+func service(_ name: String, _ dependencies: [Target.Dependency] = [], hasFiles: Bool = false) -> Target {
     .executableTarget(
         name: "Caramelo" + name,
         dependencies: ["CarameloRuntime", "CarameloContract", log, metrics, arguments] + dependencies,
-        path: "Services/" + name, resources: files.map { .embedInCode($0) }, swiftSettings: strict)
+        path: "Services/" + name, swiftSettings: strict, plugins: hasFiles ? ["CarameloEmbedFiles"] : [])
 }
 
 /// What tests share, in `Tests/<name>`.
@@ -68,15 +68,6 @@ func tests(
         name: name + "Tests", dependencies: [module ?? .byName(name: "Caramelo" + name)] + dependencies,
         path: "Tests/\(name)Tests", exclude: files, swiftSettings: strict)
 }
-
-/// What booking-intake has compiled in.
-let intakeFiles: [String] =
-    ["Aftersales/words.tsv"]
-    + ["booking", "aftersales", "sales", "queries", "background"].map { "SQL/\($0).sql" }
-    + [
-        "v1_initial", "v2_checkpoints", "v3_unannounced", "v4_records", "v5_publishers", "v6_announcements",
-        "v7_latest", "v8_aftersales", "v9_forgetting",
-    ].map { "Migrations/\($0).sql" }
 
 let package = Package(
     name: "caramelo",
@@ -117,6 +108,7 @@ let package = Package(
         library("CZlib", from: "zlib1g-dev"),
         library("CMalloc", from: "libc6-dev"),
 
+        .plugin(name: "CarameloEmbedFiles", capability: .buildTool(), path: "Shared/EmbedFiles"),
         shared("Connections"),
         shared("Contract"),
         shared("AMQP", ["CarameloCRabbitMQ", "CarameloConnections"], isWrapper: true),
@@ -143,11 +135,9 @@ let package = Package(
                 "CarameloCCrypto", "CarameloCommandLine", "CarameloContract", "CarameloLanguages", "CarameloRuntime",
                 hummingbird, log,
             ],
-            path: "Shared/WebPages", resources: [.embedInCode("pages.css")], swiftSettings: strict),
+            path: "Shared/WebPages", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
 
-        service(
-            "BookingIntake", ["CarameloAMQP", "CarameloConnections", "CarameloPostgres"],
-            embedding: intakeFiles),
+        service("BookingIntake", ["CarameloAMQP", "CarameloConnections", "CarameloPostgres"], hasFiles: true),
         service("Pricing"),
         service("CandyAccounting"),
         service(
@@ -155,9 +145,7 @@ let package = Package(
             [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloLanguages", "CarameloRedis",
                 "CarameloWebPages", "CarameloWorkbook", hummingbird,
-            ],
-            embedding: ["control", "count", "checkpoint", "report", "counts", "recent"].map { "Scripts/\($0).lua" }
-                + ["Page/figures.css", "Page/follow.js", "Page/icon.svg"]),
+            ], hasFiles: true),
         service(
             "Assistant",
             [
@@ -172,7 +160,7 @@ let package = Package(
             [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections",
                 "CarameloHTTP", "CarameloLanguages", "CarameloWebPages", hummingbird,
-            ], embedding: ["Page/letters.css", "Page/page.js", "Page/icon.svg"]),
+            ], hasFiles: true),
         .executableTarget(
             name: "CarameloBookings",
             dependencies: [
@@ -260,20 +248,12 @@ if Context.environment["CARAMELO_WITHOUT_TESTS"] != nil {
 
 // Consumers that break a promise, for the proof that the chaos command notices; nobody else builds them.
 if Context.environment["CARAMELO_BROKEN_CONSUMERS"] != nil {
-    func broken(_ name: String, _ folder: String, _ dependencies: [Target.Dependency], without file: String? = nil) {
-        package.targets.append(
-            .executableTarget(
-                name: name,
-                dependencies: ["CarameloRuntime", "CarameloContract", log, metrics, arguments] + dependencies,
-                path: "Tests/Broken/\(folder)", exclude: file.map { ["Service/\($0)"] } ?? [],
-                resources: folder == "CountsTwice" ? [] : intakeFiles.map { .embedInCode("Service/" + $0) },
-                swiftSettings: strict))
-    }
-    broken("broken-acks-early", "AcksEarly", ["CarameloAMQP", "CarameloConnections", "CarameloPostgres"])
-    broken("broken-counts-twice", "CountsTwice", ["CarameloRedis"])
-    broken(
-        "broken-seats-unlocked", "SeatsUnlocked", ["CarameloAMQP", "CarameloConnections", "CarameloPostgres"],
-        without: "Seats.swift")
+    let runtime: [Target.Dependency] = ["CarameloRuntime", "CarameloContract", log, metrics, arguments]
+    let intake = tool(
+        "broken-intake", in: "Broken/Intake", runtime + ["CarameloAMQP", "CarameloConnections", "CarameloPostgres"],
+        except: ["Service/Seats.swift"])
+    intake.plugins = ["CarameloEmbedFiles"]
+    package.targets += [intake, tool("broken-stats", in: "Broken/Stats", runtime + ["CarameloRedis"])]
 }
 
 // Without optimisation these loops over bytes would take most of the services' time in a whole run of the tests.

@@ -6,10 +6,10 @@ extension BookingStore {
     /// A released migration is never changed. Each must leave the previous version of the service working (expand first, contract in
     /// a later release), since old and new replicas run side by side during an update.
     static let migrations = [
-        PackageResources.v1_initial_sql, PackageResources.v2_checkpoints_sql, PackageResources.v3_unannounced_sql,
-        PackageResources.v4_records_sql, PackageResources.v5_publishers_sql, PackageResources.v6_announcements_sql,
-        PackageResources.v7_latest_sql, PackageResources.v8_aftersales_sql, PackageResources.v9_forgetting_sql,
-    ].map { String(decoding: $0, as: UTF8.self) }
+        Embedded.v1_initial_sql, Embedded.v2_checkpoints_sql, Embedded.v3_unannounced_sql,
+        Embedded.v4_records_sql, Embedded.v5_publishers_sql, Embedded.v6_announcements_sql,
+        Embedded.v7_latest_sql, Embedded.v8_aftersales_sql, Embedded.v9_forgetting_sql,
+    ]
 
     /// Brings the database to the newest version. Several replicas may start at once.
     func migrate() async throws {

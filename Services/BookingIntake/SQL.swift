@@ -13,8 +13,8 @@ enum SQL {
 
     static let all: [String: String] = {
         let files = [
-            PackageResources.booking_sql, PackageResources.aftersales_sql, PackageResources.sales_sql,
-            PackageResources.queries_sql, PackageResources.background_sql,
+            Embedded.booking_sql, Embedded.aftersales_sql, Embedded.sales_sql,
+            Embedded.queries_sql, Embedded.background_sql,
         ]
         var texts = [
             "columns": StoredBooking.columns, "newColumns": StoredBooking.newColumns,
@@ -22,7 +22,7 @@ enum SQL {
             "longestPage": "\(BookingStore.longestPage)", "mostChanges": "\(BookingStore.mostChanges)",
         ]
         var name = ""
-        for line in String(decoding: files.joined(), as: UTF8.self).split(separator: "\n") {
+        for line in files.joined().split(separator: "\n") {
             if line.hasPrefix("-- name: ") { name = String(line.dropFirst("-- name: ".count)) }
             if !line.hasPrefix("--") { texts[name, default: ""] += line + "\n" }
         }

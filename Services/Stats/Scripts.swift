@@ -8,16 +8,16 @@ enum Scripts {
     static let mostPublishers = 1_000
 
     /// Counts events.
-    static let count = script(PackageResources.count_lua)
+    static let count = script(Embedded.count_lua)
     /// Compares a checkpoint with what is counted.
-    static let checkpoint = script(PackageResources.checkpoint_lua)
+    static let checkpoint = script(Embedded.checkpoint_lua)
     /// Reads the figures of a report.
-    static let report = script(PackageResources.report_lua)
+    static let report = script(Embedded.report_lua)
 
     /// Reads the bookings of each day.
-    static let counts = script(PackageResources.counts_lua)
+    static let counts = script(Embedded.counts_lua)
     /// Adds up the latest days with bookings.
-    static let recent = script(PackageResources.recent_lua)
+    static let recent = script(Embedded.recent_lua)
 
     /// Uses two keys that it doesn't name, as all others do: a cluster refuses that, since they belong to different nodes.
     static let probe = RedisScript("return redis.call('EXISTS', 'stats:control', 'stats:probe')")
@@ -35,7 +35,7 @@ enum Scripts {
             redis.call('HSET', C, 'wanted', ARGV[4])
         end
         return {get('generation'), field('batches')}
-        """.utf8)
+        """)
 
     /// Removes some keys of earlier figures. Returns whether there may be more (1) or not (0).
     static let sweep = script(
@@ -49,11 +49,11 @@ enum Scripts {
         end
         if found[1] == '0' then redis.call('HDEL', C, 'sweep') else redis.call('HSET', C, 'sweep', found[1]) end
         return found[1] == '0' and 0 or 1
-        """.utf8)
+        """)
 
     /// Reads the progress of a rebuild. Returns the generation, why everything is to be rebuilt, and the first, last and
     /// missing parts of the latest rebuild, each or null.
-    static let state = script("return redis.call('HMGET', C, 'generation', 'wanted', 'first', 'last', 'left')".utf8)
+    static let state = script("return redis.call('HMGET', C, 'generation', 'wanted', 'first', 'last', 'left')")
 
     /// Reads what is counted of the chunk `ARGV[1]`. Returns the counts and sums, each or null; how many of its
     /// bookings have candies and are not cancelled; and `candy_max_age` and `candies_since`, each or null.
@@ -63,16 +63,16 @@ enum Scripts {
             'HMGET', prefix() .. 'sums:' .. ARGV[1], 'confirmed', 'rejected', 'cancelled', 'prices', 'times')
         sums[6], sums[7], sums[8] = with_candies(ARGV[1]), get('candy_max_age'), get('candies_since')
         return sums
-        """.utf8)
+        """)
 
     /// A script behind the constants of Swift's types and the functions of `control.lua`.
-    private static func script(_ lua: some Collection<UInt8>) -> RedisScript {
+    private static func script(_ lua: String) -> RedisScript {
         let constants = """
             local CHANGE_WIDTH, MOST_PUBLISHERS = \(Change.width), \(mostPublishers)
             local TEST_PREFIX = '\(Contract.testPrefix)'
             local PART_SIZE, PARTS_OF_CHUNK = \(RebuildRequest.partSize), \(RebuildRequest.partsOfChunk)
 
             """
-        return RedisScript(constants + String(decoding: PackageResources.control_lua + lua, as: UTF8.self))
+        return RedisScript(constants + Embedded.control_lua + lua)
     }
 }

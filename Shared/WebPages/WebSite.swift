@@ -14,7 +14,7 @@ package struct WebSite: Sendable {
     let hint: String
     let service: ServiceContext
     let gatekeeper: Gatekeeper
-    private let files: [(path: RouterPath, type: String, bytes: [UInt8])]
+    private let files: [(path: RouterPath, type: String, text: String)]
 
     /// - Parameters:
     ///   - menu: the names and paths of the main pages. A page of another service has its whole address.
@@ -25,8 +25,8 @@ package struct WebSite: Sendable {
     ///   - hint: what people can do instead while no token is set.
     /// - Throws: `WrongSetting` for a token that is too short, or a proxy's address that is none.
     package init(
-        _ title: Phrase, menu: [(name: Phrase, path: String)], languages: [Language] = [.english], style: [UInt8] = [],
-        script: [UInt8] = [], icon: [UInt8], hint: String, service: ServiceContext
+        _ title: Phrase, menu: [(name: Phrase, path: String)], languages: [Language] = [.english], style: String = "",
+        script: String = "", icon: String, hint: String, service: ServiceContext
     ) throws(WrongSetting) {
         self.title = title
         self.menu = menu
@@ -35,7 +35,7 @@ package struct WebSite: Sendable {
         self.service = service
         gatekeeper = try Gatekeeper(service.settings)
         files = [
-            ("/page.css", "text/css; charset=utf-8", PackageResources.pages_css + style),
+            ("/page.css", "text/css; charset=utf-8", Embedded.pages_css + style),
             ("/page.js", "text/javascript; charset=utf-8", script), ("/icon.svg", "image/svg+xml", icon),
         ]
     }
@@ -60,12 +60,12 @@ package struct WebSite: Sendable {
 
     package func add(to router: Router<OperationsContext>, _ pages: (Routes) -> Void) {
         router.add(middleware: UnknownPages(site: self))
-        for (path, type, bytes) in files {
+        for (path, type, text) in files {
             router.get(path) { _, _ in
                 Response(
                     status: .ok,
                     headers: [.contentType: type, .cacheControl: "no-cache", .xContentTypeOptions: "nosniff"],
-                    body: .init(byteBuffer: ByteBuffer(bytes: bytes)))
+                    body: .init(byteBuffer: ByteBuffer(string: text)))
             }
         }
         let routes = Routes(site: self, router: router)

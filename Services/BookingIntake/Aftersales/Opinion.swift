@@ -61,7 +61,7 @@ private enum Step {
     /// By word, phrase, emoji or `beginning*`.
     private static let table: [String: Entry] = {
         var table: [String: Entry] = [:]
-        for line in String(decoding: PackageResources.words_tsv, as: UTF8.self).split(separator: "\n").dropFirst() {
+        for line in Embedded.words_tsv.split(separator: "\n").dropFirst() {
             let parts = line.split(separator: "\t", omittingEmptySubsequences: false)
             let topics = parts.count > 2 ? parts[2].split(separator: ",") : []
             table[String(parts[0])] = Entry(

@@ -19,7 +19,7 @@ struct Pages: Sendable {
             "Dead letters",
             menu: [("Groups", "/"), ("Letters", "/letters"), ("Replays", "/replays")]
                 + OtherPage.figures.link(desk.service.settings),
-            style: PackageResources.letters_css, script: PackageResources.page_js, icon: PackageResources.icon_svg,
+            style: Embedded.letters_css, script: Embedded.page_js, icon: Embedded.icon_svg,
             hint: "The command line (dead-letter --help) works without it.", service: desk.service)
     }
 

@@ -27,8 +27,8 @@ struct Pages: Sendable {
                 (Phrase("Figures", "Cifras"), "/"), (Phrase("Forecast", "Pronóstico"), "/forecast"),
                 (Phrase("Advice", "Consejos"), "/advice"), (Phrase("Flights", "Vuelos"), "/flights"),
                 (Phrase("Comments", "Comentarios"), "/comments"),
-            ] + letters, languages: [.spanish, .english], style: PackageResources.figures_css,
-            script: PackageResources.follow_js, icon: PackageResources.icon_svg,
+            ] + letters, languages: [.spanish, .english], style: Embedded.figures_css,
+            script: Embedded.follow_js, icon: Embedded.icon_svg,
             hint: "The command line (bookings report) works without it.", service: service)
     }
 
