@@ -24,10 +24,10 @@ struct PrivateRun {
 
     func run() async throws -> Verdict {
         log.line("Starting servers and \(setup.replicas) of every service")
-        // Updates need no network faults, and have a higher load.
-        let routes = rollout.way == nil && !setup.cluster ? Route.all : []
+        // Proxies take much of the processors, and only faults of the network need them.
+        let needsProxies = rollout.way == nil && faults.contains { $0.rawValue.hasPrefix("network-") }
         let stage = try await Stage(
-            name: "chaos", replicas: setup.replicas, binaries: binaries, routes: routes,
+            name: "chaos", replicas: setup.replicas, binaries: binaries, routes: needsProxies ? Route.all : [],
             hasPowerCuts: faults.contains(.powerCut), hasCluster: setup.cluster)
         return try await attempt {
             guard isFromOutside else { return try await run(on: stage) }

@@ -25,7 +25,7 @@ struct Nemesis: Sendable {
         }
         tally.gaps = await gaps
         try Task.checkCancellation()
-        try await stage.repair()
+        try await stage.repair(faults)
         timeline.noteHealed()
         await tally.add(stage.supervisor)
         return tally

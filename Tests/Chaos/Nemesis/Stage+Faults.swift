@@ -5,7 +5,7 @@ import Foundation
 
 extension Stage {
     /// Injects a fault, and repairs it after its duration, or earlier at `end`.
-    /// - Throws: if the fault can't be injected or repaired. ``repair()`` then repairs it.
+    /// - Throws: if the fault can't be injected or repaired. ``repair(_:)`` then repairs it.
     func inject(_ step: Schedule.Step, until end: ContinuousClock.Instant) async throws {
         let over = min(end, .now + .seconds(step.length))
         switch (step.fault, step.target) {

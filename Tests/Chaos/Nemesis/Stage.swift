@@ -34,7 +34,7 @@ final class Stage: Sendable {
     ///   - hasPowerCuts: whether the servers can lose their power.
     ///   - hasCluster: whether the broker has three nodes.
     init(
-        name: String, replicas: Int, binaries: [String: String] = [:], routes: [Route] = Route.all,
+        name: String, replicas: Int, binaries: [String: String] = [:], routes: [Route],
         hasPowerCuts: Bool = false, hasCluster: Bool = false
     ) async throws {
         let own = try await PrivateServers(name, hasPowerCuts: hasPowerCuts && !hasCluster)
@@ -105,9 +105,9 @@ final class Stage: Sendable {
 
     func set(_ route: Route, _ network: Proxy.Network) { proxies[route]?.set(network) }
 
-    /// Repairs all faults, and returns when all servers and services are ready.
+    /// Repairs the faults, and returns when all servers and services are ready.
     /// - Throws: ``TestFailure`` after two minutes.
-    func repair() async throws {
+    func repair(_ faults: Set<Fault>) async throws {
         for proxy in proxies.values { proxy.set(.fine) }
         for file in (try? FileManager.default.contentsOfDirectory(atPath: crashPoints)) ?? [] {
             unlink(crashPoints + "/" + file)
@@ -115,7 +115,7 @@ final class Stage: Sendable {
         await supervisor.resume()
         try await own.start()
         for node in 1...3 { try await cluster?.act("start", node) }
-        for alarm in [Fault.rabbitmqMemory, .rabbitmqDisk] { try await setAlarm(alarm, false) }
+        for alarm in faults.intersection([.rabbitmqMemory, .rabbitmqDisk]) { try await setAlarm(alarm, false) }
         await supervisor.resetEnvironments()
         try await supervisor.ready(within: .seconds(120))
     }
