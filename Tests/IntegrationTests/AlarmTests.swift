@@ -11,7 +11,7 @@ struct AlarmTests {
 
     @Test("stop services that publish, but lose nothing and no acknowledgement")
     func alarms() async throws {
-        try await PrivateServers.with("alarms") { own in
+        try await PrivateServers.with("alarms", only: "rabbitmq") { own in
             for (setting, alarm, normal) in [
                 ("set_vm_memory_high_watermark", "0.00001", "0.4"), ("set_disk_free_limit", "900GB", "50MB"),
             ] {
@@ -45,13 +45,15 @@ struct AlarmTests {
         }
         #expect(try await pricing.get("metrics").body.contains(#"caramelo_broker_blocked{connection="publish"} 1"#))
         #expect(pricing.logged.contains("the broker is blocked by an alarm"))
-        let doctor = try await run(
-            TestEnvironment.binaries + "/dead-letter", ["doctor"],
-            environment: system.environment.merging([
-                "ADMIN_URL": system.adminURL, "AMQP_URL": system.amqpURL(of: "monitor"),
-            ]) { $1 })
-        #expect(doctor.status == 1)
-        #expect(doctor.output.contains("alarm: nobody can publish"))
+        // The management API knows of an alarm some seconds later.
+        try await eventually("the doctor names the alarm") {
+            let doctor = try await run(
+                TestEnvironment.binaries + "/dead-letter", ["doctor"],
+                environment: system.environment.merging([
+                    "ADMIN_URL": system.adminURL, "AMQP_URL": system.amqpURL(of: "monitor"),
+                ]) { $1 })
+            return doctor.status == 1 && doctor.output.contains("alarm: nobody can publish")
+        }
         try await Task.sleep(for: .seconds(5))
         #expect(try await messages(in: "pricing.accepted", system) == waiting)
         #expect(try await messages(in: "pricing.accepted", system, "messages_unacknowledged") <= 512)

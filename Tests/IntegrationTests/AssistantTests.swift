@@ -78,7 +78,7 @@ struct AssistantTests {
         defer { try? input.close() }
         let line = try #require(String(data: output.availableData, encoding: .utf8))
         let port = line.trimmingCharacters(in: .whitespacesAndNewlines)
-        try await TestSystem.with(["booking-intake", "pricing", "stats"]) { system in
+        try await TestSystem.with(["booking-intake", "pricing", "stats"], isLong: true) { system in
             for (model, by) in Self.models {
                 let settings = [
                     "LLM_URL": "http://127.0.0.1:\(port)/v1", "LLM_MODEL": model,

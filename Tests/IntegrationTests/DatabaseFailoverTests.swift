@@ -10,7 +10,7 @@ import Testing
 struct DatabaseFailoverTests {
     @Test("bookings continue with a PostgreSQL standby after the primary is lost")
     func postgres() async throws {
-        try await PrivateServers.with("failover") { own in
+        try await PrivateServers.with("failover", only: "postgres") { own in
             try await TestSystem.with([], servers: own.servers) { system in
                 let standby = try await ExtraServer.standby(of: own.servers.postgresPort)
                 let hosts = "127.0.0.1:\(standby.port),127.0.0.1:\(own.servers.postgresPort)"

@@ -36,7 +36,7 @@ extension DeadLetterTests {
 
     @Test("a canary goes on when the broker was killed, and dead-letter with it", .timeLimit(.minutes(30)))
     func brokerKilled() async throws {
-        try await PrivateServers.with("letters") { own in
+        try await PrivateServers.with("letters", only: "rabbitmq") { own in
             try await TestSystem.with([], servers: own.servers) { system in
                 for service in ["booking-intake", "dead-letter", "dead-letter"] { try system.start(service) }
                 try await system.ready()
@@ -90,7 +90,7 @@ extension DeadLetterTests {
 
     @Test("a replay goes on by itself when the services' connections break", .timeLimit(.minutes(30)))
     func connectionsClosed() async throws {
-        try await TestSystem.with(["booking-intake", "dead-letter"]) { system in
+        try await TestSystem.with(["booking-intake", "dead-letter"], isLong: true) { system in
             try await giveUp(400, system)
             _ = try await command(system, "replay", "--reason", "was_away", "--rate", "10", "--no-wait")
             var closed: Set<String> = []
@@ -119,7 +119,7 @@ extension DeadLetterTests {
 
     @Test("letters whose queue was deleted are open again, which says why", .timeLimit(.minutes(30)))
     func queueDeleted() async throws {
-        try await TestSystem.with(["dead-letter"]) { system in
+        try await TestSystem.with(["dead-letter"], isLong: true) { system in
             try await giveUp(3, system)
             _ = try await command(system, "replay", "--reason", "was_away", "--pace", "all", "--no-wait")
             let queue = "queues/\(system.name)/booking-intake.requests"

@@ -11,7 +11,7 @@ extension DeadLetterTests {
         .timeLimit(.minutes(30)))
     func noRoom() async throws {
         // Two MiB are taken from the first letter on; the third has room for some 3,300.
-        try await TestSystem.with(["dead-letter"], environment: ["DEAD_LETTER_MEMORY": "3"]) { system in
+        try await TestSystem.with(["dead-letter"], environment: ["DEAD_LETTER_MEMORY": "3"], isLong: true) { system in
             let letters = (0..<5_000).map {
                 givenUp(Array("no JSON \($0)".utf8), id: "m\($0)", reason: "not_json_object")
             }

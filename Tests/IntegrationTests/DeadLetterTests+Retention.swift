@@ -78,7 +78,7 @@ extension DeadLetterTests {
         let moments = TestEnvironment.folder + "/moments-" + UUID().uuidString
         try FileManager.default.createDirectory(atPath: moments, withIntermediateDirectories: true)
         let environment = ["CARAMELO_CRASH_POINTS": moments]
-        try await TestSystem.with(["dead-letter", "dead-letter"], environment: environment) { system in
+        try await TestSystem.with(["dead-letter", "dead-letter"], environment: environment, isLong: true) { system in
             try await system.client.publish(
                 (0..<20).map { givenUp(SampleRequest().body, id: "m\($0)", reason: "was_away") }, timeout: .seconds(60))
             try await wait(for: 20, system)
@@ -108,7 +108,7 @@ extension DeadLetterTests {
     @Test(
         "no letter and no change is lost if services and the broker are killed during a move", .timeLimit(.minutes(30)))
     func killedWhileMoving() async throws {
-        try await PrivateServers.with("moving") { own in
+        try await PrivateServers.with("moving", only: "rabbitmq") { own in
             let services = ["dead-letter", "dead-letter", "dead-letter"]
             try await TestSystem.with(services, servers: own.servers) { system in
                 try await system.client.publish(

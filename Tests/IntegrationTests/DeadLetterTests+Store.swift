@@ -75,7 +75,7 @@ extension DeadLetterTests {
     @Test(
         "a message that the broker no longer accepts delays no other, and is stored in parts", .timeLimit(.minutes(30)))
     func tooLargeForTheBroker() async throws {
-        try await PrivateServers.with("smaller") { own in
+        try await PrivateServers.with("smaller", only: "rabbitmq") { own in
             try await TestSystem.with([], servers: own.servers) { system in
                 // It declares the queues.
                 try system.start("dead-letter")
@@ -187,7 +187,7 @@ extension DeadLetterTests {
 
     @Test("a quiet dead-letter holds no delivery for which the broker would end its channel", .timeLimit(.minutes(30)))
     func quiet() async throws {
-        try await PrivateServers.with("quiet") { own in
+        try await PrivateServers.with("quiet", only: "rabbitmq") { own in
             try await TestSystem.with([], servers: own.servers) { system in
                 try await own.rabbitmqctl([
                     "eval",

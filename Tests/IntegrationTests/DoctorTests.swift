@@ -47,7 +47,7 @@ struct DoctorTests {
 
     @Test("says so when all is well, finds what is set or made beside it, and is content when that is gone")
     func beside() async throws {
-        try await TestSystem.with { system in
+        try await TestSystem.with(isLong: true) { system in
             let well = try await doctor(system)
             #expect(well.status == 0)
             #expect(well.output.hasPrefix("All well: "))

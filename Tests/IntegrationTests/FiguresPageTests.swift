@@ -27,7 +27,7 @@ struct FiguresPageTests {
         defer { try? FileManager.default.removeItem(at: file) }
         let settings = ["LETTERS_PAGE_URL": "https://letters.example.com/"]
         try await TestSystem.with(
-            ["booking-intake", "candy-accounting", "stats"], environment: settings
+            ["booking-intake", "candy-accounting", "stats"], environment: settings, isLong: true
         ) { system in
             try Data(try await table().utf8).write(to: file)
             for _ in 0..<2 {

@@ -68,7 +68,7 @@ struct HistoryTests {
             let empty = try await system.ask(ForecastQuery(days: 7))
             #expect((empty.historyDays, empty.bookings.high, empty.destinations.count) == (0, 0, 0))
             // Ever more bookings a day for 120 days, the latest first, and again after an interruption.
-            let records = (1...120).flatMap { ago in
+            let records = (1...120).flatMap { (ago: Int) -> [BookingRecord] in
                 (0..<(120 - ago) / 10 + 1).map {
                     record("h-\(ago)-\($0)", on: today.advanced(by: -ago), email: "c\(ago)@example.com")
                 }
@@ -84,7 +84,8 @@ struct HistoryTests {
             #expect(forecast.daily.count == 28 && forecast.daily[0].expected > 9)
             #expect((280...420).contains(Int(forecast.bookings.expected)))
             #expect(forecast.bookings.low < forecast.bookings.high)
-            #expect(abs(forecast.collected.expected / forecast.bookings.expected - 9_500_000) < 50_000)
+            let price = forecast.collected.expected / forecast.bookings.expected
+            #expect((9_450_000.0...9_550_000.0).contains(price))
             #expect(forecast.destinations.map(\.destination) == ["Barranquilla"])
             #expect(forecast.destinations[0].before == records.count { ago($0) <= 28 })
             let advice = try await system.ask(AdviceQuery())

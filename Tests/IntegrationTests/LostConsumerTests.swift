@@ -39,7 +39,7 @@ struct LostConsumerTests {
 
     @Test("end the process with status 70 if a new connection doesn't help")
     func givenUp() async throws {
-        try await TestSystem.with(["booking-intake", "pricing"]) { system in
+        try await TestSystem.with(["booking-intake", "pricing"], isLong: true) { system in
             let pricing = try #require(system.replicas(of: "pricing").first)
             // Makes the queue serve only its first consumer. The delivery limit must be the default, or RabbitMQ 4 soon resets the
             // configuration.

@@ -8,7 +8,7 @@ import Testing
 extension DeadLetterTests {
     @Test("letters move to another broker with what was done with them, once", .timeLimit(.minutes(30)))
     func migrate() async throws {
-        try await PrivateServers.with("old-broker") { own in
+        try await PrivateServers.with("old-broker", only: "rabbitmq") { own in
             try await TestSystem.with([], servers: own.servers) { old in
                 for service in ["booking-intake", "dead-letter"] { try old.start(service) }
                 try await old.ready()

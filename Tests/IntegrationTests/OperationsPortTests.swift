@@ -54,7 +54,7 @@ struct OperationsPortTests {
 
     @Test("reports that PostgreSQL is down or hangs, even if there is no work")
     func idle() async throws {
-        try await PrivateServers.with("idle") { own in
+        try await PrivateServers.with("idle", only: "postgres") { own in
             try await TestSystem.with(["booking-intake"], servers: own.servers) { system in
                 let intake = system.replicas(of: "booking-intake")[0]
                 for (failure, repair) in [("pause", "resume"), ("kill", "start")] {

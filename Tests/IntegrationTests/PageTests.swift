@@ -283,7 +283,7 @@ struct PageTests {
 
     @Test("while the broker is away, a page says so", .timeLimit(.minutes(30)))
     func brokerAway() async throws {
-        try await PrivateServers.with("page") { own in
+        try await PrivateServers.with("page", only: "rabbitmq") { own in
             let environment = ["HTTP_ADMIN_TOKEN": Self.token]
             try await TestSystem.with(["dead-letter"], servers: own.servers, environment: environment) { system in
                 let replica = system.replicas(of: "dead-letter")[0]

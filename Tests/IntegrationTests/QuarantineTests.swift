@@ -13,7 +13,9 @@ struct QuarantineTests {
         .timeLimit(.minutes(30)))
     func poison() async throws {
         // Without backtraces, because Swift's backtracer sometimes hangs and keeps the crashed process alive.
-        try await TestSystem.with(Self.services, hasBrokerUsers: true, environment: ["SWIFT_BACKTRACE": "enable=no"]) {
+        try await TestSystem.with(
+            Self.services, hasBrokerUsers: true, environment: ["SWIFT_BACKTRACE": "enable=no"], isLong: true
+        ) {
             system in
             var names = (1...300).map { "Guest \($0)" }
             for (index, name) in ["Crash", "Hang", "Hog"].enumerated() { names.insert(name, at: 60 * (index + 1)) }
@@ -50,7 +52,7 @@ struct QuarantineTests {
 
     @Test("restarts of the services lead to no dead letters", .timeLimit(.minutes(30)))
     func restarts() async throws {
-        try await TestSystem.with(Self.services + ["notifier"]) { system in
+        try await TestSystem.with(Self.services + ["notifier"], isLong: true) { system in
             let requests = (0..<3_000).map { _ in SampleRequest() }
             async let sent: Void = system.client.publish(
                 requests.map { ClientMessage("booking.request", $0.body) }, timeout: .seconds(120))

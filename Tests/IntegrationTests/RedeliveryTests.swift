@@ -12,7 +12,7 @@ struct RedeliveryTests {
         "loses no message although its consumer ends 28 times",
         .timeLimit(.minutes(30)), arguments: ["notifier.settled", "dead-letters", "dead-letter.replays"])
     func ends(_ queue: String) async throws {
-        try await TestSystem.with([], hasBrokerUsers: false) { system in
+        try await TestSystem.with([], hasBrokerUsers: false, isLong: true) { system in
             let environment = ["HOLD_QUEUE": queue]
             let first = try system.start("poison-consumer", environment: environment)
             try await eventually("the queue exists") { first.logged.contains(/connected broker.*=consume/) }

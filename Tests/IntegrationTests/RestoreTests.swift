@@ -12,7 +12,7 @@ import Testing
 struct RestoreTests {
     @Test("figures and candies are exact again after Redis starts with an old copy of its data")
     func oldRedis() async throws {
-        try await PrivateServers.with("restore") { own in
+        try await PrivateServers.with("restore", only: "redis") { own in
             try await TestSystem.with(servers: own.servers) { system in
                 try await system.load("a", 300, isMixed: false)
                 try await system.waitUntilSettled(300)

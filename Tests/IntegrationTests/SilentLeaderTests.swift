@@ -18,7 +18,7 @@ struct SilentLeaderTests {
 
     @Test("are not taken for empty, so a waiting booking is not sent again")
     func backlog() async throws {
-        try await TestSystem.with(["booking-intake"]) { system in
+        try await TestSystem.with(["booking-intake"], isLong: true) { system in
             let request = SampleRequest()
             try await system.client.publish([ClientMessage("booking.request", request.body)], timeout: .seconds(60))
             try await eventually("it is stored") { try await system.bookings() == 1 }

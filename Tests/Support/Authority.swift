@@ -10,7 +10,8 @@ package struct Authority: Sendable {
         self.folder = folder
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         try await openssl(
-            "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", folder + "/ca.key", "-out", certificate,
+            "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout",
+            folder + "/ca.key", "-out", certificate,
             "-days", "2", "-subj", "/CN=Authority of a test", "-addext", "keyUsage=critical,keyCertSign,cRLSign")
     }
 
@@ -24,7 +25,8 @@ package struct Authority: Sendable {
         let names = folder + "/names"
         try Data("subjectAltName=DNS:localhost\n".utf8).write(to: URL(filePath: names))
         try await openssl(
-            "req", "-newkey", "rsa:2048", "-nodes", "-keyout", files + ".key", "-out", files + ".csr", "-subj",
+            "req", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", files + ".key", "-out",
+            files + ".csr", "-subj",
             "/CN=localhost")
         // OpenSSL before 3.4 has no option for the begin of a certificate, and later versions refuse one in the past.
         try await openssl(

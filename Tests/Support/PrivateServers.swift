@@ -9,11 +9,12 @@ package struct PrivateServers: Sendable {
 
     /// Runs `body` with new servers, and removes them afterwards.
     package static func with(
-        _ name: String, hasPowerCuts: Bool = false, test: String = #function, file: String = #fileID,
+        _ name: String, only server: String? = nil, hasPowerCuts: Bool = false, test: String = #function,
+        file: String = #fileID,
         _ body: (PrivateServers) async throws -> Void
     ) async throws {
         try await Gate.pass(test, file, isLong: true) {
-            let own = try await PrivateServers(name, hasPowerCuts: hasPowerCuts)
+            let own = try await PrivateServers(name, only: server, hasPowerCuts: hasPowerCuts)
             try await attempt {
                 try await body(own)
             } finally: {
@@ -25,23 +26,29 @@ package struct PrivateServers: Sendable {
     /// Starts the servers and waits until each answers.
     /// - Parameters:
     ///   - name: the name of their folder.
+    ///   - server: `rabbitmq`, `postgres` or `redis`. The other two are the shared ones then.
     ///   - authority: signs a certificate for `localhost`, with which RabbitMQ and PostgreSQL also accept TLS.
     ///   - hasPowerCuts: whether ``cutPower()`` is possible, which needs root.
-    package init(_ name: String, authority: Authority? = nil, hasPowerCuts: Bool = false) async throws {
+    package init(_ name: String, only server: String? = nil, authority: Authority? = nil, hasPowerCuts: Bool = false)
+        async throws
+    {
         folder = TestEnvironment.folder + "/" + name
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         watchdog = try Watchdog(folder)
         if let authority { try await authority.certify("server", in: folder + "/tls") }
-        try await Self.script(["start", folder], hasPowerCuts ? ["CARAMELO_POWER_CUTS": "1"] : [:])
+        try await Self.script(["start", folder, server ?? ""], hasPowerCuts ? ["CARAMELO_POWER_CUTS": "1"] : [:])
         let lines = try String(contentsOfFile: folder + "/env", encoding: .utf8).split(separator: "\n")
         var values: [String: String] = [:]
         for line in lines {
             let parts = line.split(separator: "=", maxSplits: 1)
             if parts.count == 2 { values[String(parts[0])] = String(parts[1]) }
         }
+        func port(_ name: String, of owner: String) -> String {
+            server ?? owner == owner ? values[name] ?? "" : TestEnvironment.value(name)
+        }
         servers = Servers(
-            amqpPort: values["AMQP_PORT"] ?? "", adminPort: values["ADMIN_PORT"] ?? "",
-            postgresPort: values["POSTGRES_PORT"] ?? "", redisPort: values["REDIS_PORT"] ?? "",
+            amqpPort: port("AMQP_PORT", of: "rabbitmq"), adminPort: port("ADMIN_PORT", of: "rabbitmq"),
+            postgresPort: port("POSTGRES_PORT", of: "postgres"), redisPort: port("REDIS_PORT", of: "redis"),
             amqpsPort: values["AMQPS_PORT"] ?? "", adminTLSPort: values["ADMIN_TLS_PORT"] ?? "")
     }
 

@@ -2,7 +2,7 @@ import Foundation
 
 /// The private servers and executables that `./dev test` names in the environment.
 package enum TestEnvironment {
-    private static func value(_ name: String) -> String {
+    static func value(_ name: String) -> String {
         ProcessInfo.processInfo.environment["CARAMELO_TEST_" + name] ?? ""
     }
 

@@ -61,12 +61,14 @@ package final class TestSystem: Sendable {
     }
 
     /// Runs `body` with a new system whose services are ready, and removes the system afterwards.
+    /// - Parameter isLong: the test waits for a minute or so, and begins before the others.
     package static func with(
         _ services: [String] = services, servers: Servers? = nil,
         hasBrokerUsers: Bool = TestEnvironment.hasBrokerUsers, environment: [String: String] = [:],
-        test: String = #function, file: String = #fileID, _ body: (TestSystem) async throws -> Void
+        isLong: Bool = false, test: String = #function, file: String = #fileID,
+        _ body: (TestSystem) async throws -> Void
     ) async throws {
-        try await Gate.pass(test, file) {
+        try await Gate.pass(test, file, isLong: isLong) {
             let system = try await TestSystem(
                 servers: servers, hasBrokerUsers: hasBrokerUsers, environment: environment)
             try await attempt {
