@@ -3,7 +3,8 @@
 # Debug builds are quicker like this. Backtraces still have lines; for a debugger use `swift build`.
 readonly QUICKLY=(
     -debug-info-format none -Xswiftc -gline-tables-only -Xswiftc -use-ld=lld -Xswiftc -index-ignore-system-modules
-    -Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswiftc 1
+    -Xswiftc -whole-module-optimization -Xswiftc -no-emit-module-separately-wmo -Xswiftc -num-threads -Xswiftc 1
+    -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
 )
 
 # Runs `swift build` with the arguments; shows its progress every ten seconds, and its messages only if it fails.
@@ -16,7 +17,7 @@ compile() {
         awk '/^\[[0-9]+\// && systime() >= next_time { print "  " $0; fflush(); next_time = systime() + 10 }'; then
         return
     fi
-    grep -vE '^\[[0-9]+/[0-9]+\]' "$log" | head -n 100 >&2 || true
+    grep -m 10 -A 8 'error:' "$log" >&2 || tail -n 40 "$log" >&2
     die "the build failed; all of its output is in ${log#"$root/"}"
 }
 
