@@ -4,6 +4,8 @@
 set_node_environment() {
     environment=(
         env -i PATH="$PATH:/usr/sbin:/sbin" LANG=C.UTF-8 HOME="$1" RABBITMQ_SCHEDULER_BIND_TYPE=u
+        # By default the tools' threads spin while they wait, which takes minutes on a busy machine.
+        RABBITMQ_CTL_ERL_ARGS='+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none'
         RABBITMQ_MNESIA_BASE="$1/mnesia" RABBITMQ_LOG_BASE="$1/log" RABBITMQ_PID_FILE="$1/pid"
         RABBITMQ_CONFIG_FILE="$1/rabbitmq.conf" RABBITMQ_ADVANCED_CONFIG_FILE="$1/advanced.config"
         RABBITMQ_CONF_ENV_FILE="$1/rabbitmq-env.conf" RABBITMQ_ENABLED_PLUGINS_FILE="$1/enabled_plugins"
@@ -23,13 +25,22 @@ collect_statistics_interval = 2000
 END
 }
 
+# Prints Erlang's flags for a broker that shares few processors with many others: one scheduler, small tables, and from Erlang 27 on
+# (erts 15) huge pages.
+small_broker_flags() {
+    local erts=("${CARAMELO_SERVERS_ROOT:-}"/usr/lib/erlang/erts-*)
+    [[ -n ${CARAMELO_SMALL_BROKER:-} ]] || return 0
+    echo -n '+S 1:1 +SDcpu 1:1 +SDio 2 +P 65536 +Q 8192'
+    if [[ ${erts[-1]##*-} > 15 ]]; then echo ' +MMlp on +MMscs 2048 +MMsco false +MMscrpm false'; fi
+}
+
 # Runs a program as this folder's broker, or as a tool that speaks to it.
 with_rabbitmq_environment() {
     local environment
     set_node_environment "$folder/rabbitmq"
     "${prefix[@]}" "${environment[@]}" ERL_EPMD_PORT="$epmd_port" ERL_EPMD_ADDRESS=127.0.0.1 \
         RABBITMQ_NODENAME="caramelo-$epmd_port@localhost" RABBITMQ_DIST_PORT="$distribution_port" \
-        RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-kernel inet_dist_use_interface {127,0,0,1}" \
+        RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-kernel inet_dist_use_interface {127,0,0,1} $(small_broker_flags)" \
         "${below_root[@]}" "$@"
 }
 
