@@ -1,9 +1,9 @@
 # Installs what building and testing need.
 
-readonly PACKAGES=(
+readonly LIBRARIES=(
     librabbitmq-dev libpq-dev libhiredis-dev libcurl4-openssl-dev libminizip-dev libexpat1-dev zlib1g-dev pkg-config
-    rabbitmq-server postgresql redis-server jq tzdata curl
 )
+readonly PACKAGES=("${LIBRARIES[@]}" rabbitmq-server postgresql redis-server jq tzdata curl)
 readonly LINTERS=(shellcheck mypy pyflakes3)
 # Debian testing lacks it at times; the examples in Java are not tested then.
 readonly JAVA_CLIENT=librabbitmq-client-java
@@ -37,6 +37,10 @@ missing_packages() {
 
 # Installs PACKAGES and the packages $@, as far as they are missing.
 setup() {
+    install_missing "${PACKAGES[@]}" "$@"
+}
+
+install_missing() {
     local missing as_root=() log=$local/setup.log
     require_swift
     if ! command -v apt-get >/dev/null; then
@@ -44,7 +48,7 @@ setup() {
             die "this is not Debian, so install the libraries above yourself, with their headers"
         return
     fi
-    missing=$(missing_packages "${PACKAGES[@]}" "$@" | xargs)
+    missing=$(missing_packages "$@" | xargs)
     if [[ -z $missing ]] || [[ $missing == "$JAVA_CLIENT" && -z $(apt-cache pkgnames "$JAVA_CLIENT") ]]; then
         return
     fi

@@ -3,7 +3,7 @@
 readonly failures=$local/failures.log
 
 test_command() {
-    local folder=$local/test filters=() all=''
+    local folder=$local/test filters=() all='' packages
     while (($#)); do
         case $1 in
             --all) all=1 ;;
@@ -12,7 +12,7 @@ test_command() {
                 set -- "$1=$2" "${@:3}"
                 continue
                 ;;
-            --filter=*) filters+=("$1") ;;
+            --filter=*) filters+=(--filter "${1#*=}") ;;
             --servers=*)
                 [[ ${1#*=} =~ ^[a-z]+$ ]] || wrong_usage "--servers needs the name of a Debian release, such as trixie"
                 ((EUID == 0)) || die "--servers needs root: the servers run below another root folder"
@@ -22,14 +22,17 @@ test_command() {
         esac
         shift
     done
-    setup "${TEST_PACKAGES[@]}" ${all:+chromium}
+    # The consumers with deliberate faults, for Tests/Broken.
+    if ((${#filters[@]} == 0)); then export CARAMELO_BROKEN_CONSUMERS=1; fi
+    if [[ -z $all ]]; then export CARAMELO_SMALL_BROKER=1; fi
+    packages=("${TEST_PACKAGES[@]}" ${all:+chromium})
+    # Root is asked for no password, so what the compiler doesn't need can be installed while it runs.
+    if ((EUID == 0)); then install_missing "${LIBRARIES[@]}"; else setup "${packages[@]}"; fi
     use_memory "$folder"
     take_folder "$folder"
     : >"$failures"
     step "Building; meanwhile checking format, shell scripts and Python, and starting RabbitMQ, PostgreSQL and Redis"
-    # The consumers with deliberate faults, for Tests/Broken.
-    if ((${#filters[@]} == 0)); then export CARAMELO_BROKEN_CONSUMERS=1; fi
-    run prepare_tests "$folder"
+    run prepare_tests "$folder" "${packages[@]}"
     export_servers "$folder" CARAMELO_TEST_
     export CARAMELO_TEST_SERVERS=$servers CARAMELO_TEST_FOLDER=$folder CARAMELO_TEST_BINARIES=$root/.build/debug
     if [[ -n $all ]]; then export CARAMELO_TEST_ALL=1; fi
@@ -48,12 +51,17 @@ test_command() {
     return 1
 }
 
+# prepare_tests FOLDER PACKAGE...
 prepare_tests() {
-    local linter
-    lint &
-    linter=$!
-    CARAMELO_OPTIMISED_BYTES=1 compile_and_start_servers "$1" --build-tests
-    wait "$linter" || die "see above; ./dev format corrects the format of Swift files"
+    local others
+    {
+        setup "${@:2}"
+        "$servers" start "$1"
+        lint || die "see above; ./dev format corrects the format of Swift files"
+    } &
+    others=$!
+    CARAMELO_OPTIMISED_BYTES=1 compile --build-tests
+    wait "$others"
 }
 
 # Makes folder $1 a link into memory if there is room. On a slow disk the servers of all tests would wait for each flush; and the
@@ -84,27 +92,27 @@ logged() {
     "${@:2}" 2>&1 | tee "$1"
 }
 
-# Two lanes, since each waits for half of its time. The tests of the services take what the other lane leaves (Tests/Support/Gate.swift).
+# Three lanes, since each waits for much of its time. The tests of the services take what the other two leave (Tests/Support/Gate.swift).
 test_everything() {
-    local lane others
+    local second third
+    test_with_others >"$1/second-lane.log" 2>&1 &
+    second=$!
     # Installed here, because a test that installed it would keep the others waiting; without PyPI its tests are skipped.
     python3 Tests/Collector/collector.py install || true
-    test_with_others >"$1/second-lane.log" 2>&1 &
-    others=$!
-    # Before the chaos runs begin: these have time limits of their own, which a very busy machine misses.
-    (test_running_services "$1/running")
+    # Before the third lane begins: these have time limits of their own, which a very busy machine misses.
     part "Testing the parts" swift_test --skip 'IntegrationTests|WholeSystemTests|BenchTests|ClusterTests'
     {
-        tail -f --pid="$others" /dev/null
+        (test_running_services "$1/running")
         test_under_faults "$1"
-    } >>"$1/second-lane.log" 2>&1 &
-    lane=$!
+    } >"$1/third-lane.log" 2>&1 &
+    third=$!
     part "Testing the services" test_services --filter 'IntegrationTests|WholeSystemTests|BenchTests'
     say "The longest of them:" "$(sort -rn "$1/times.log" | sed -n 1,5p)"
     step "Meanwhile:"
-    tail -n +1 -f --pid="$lane" "$1/second-lane.log"
-    wait "$others"
-    wait "$lane"
+    tail -n +1 -f --pid="$second" "$1/second-lane.log"
+    tail -n +1 -f --pid="$third" "$1/third-lane.log"
+    wait "$second"
+    wait "$third"
     if [[ -n ${CARAMELO_TEST_ALL:-} ]]; then test_slowly "$1"; fi
 }
 
@@ -119,7 +127,7 @@ test_with_others() {
 test_under_faults() {
     part "Checking that the chaos command finds the faults of broken consumers" Tests/Broken/check "$1/chaos"
     # Each kind of server and all replicas of a service are killed within a minute; the other faults need a longer run.
-    part "Breaking everything for 60 s" break_everything "$1/chaos" --seconds 60 --faults \
+    part "Breaking everything for 60 s" break_everything "$1/chaos" --seconds 60 --rate 150 --faults \
         kill,kill-all,gaps,connections-closed,rabbitmq-killed,postgres-killed,postgres-restarted,redis-killed,redis-wiped
     part "Replacing every replica under load" break_everything "$1/chaos" --rollout sigterm --rounds 1 --rate 100 \
         --seconds 240
@@ -138,12 +146,14 @@ test_slowly() {
     part "Building the image, and running docker-compose.yml" Tests/Containers/check
 }
 
-# Runs `swift test` with the arguments. It has a time limit, so that a test that hangs leaves time for the other parts. What still runs
+# Runs the tests in Swift with the arguments. It has a time limit, so that a test that hangs leaves time for the other parts. What still runs
 # then is printed: tests, programs, and what each thread waits for.
 swift_test() {
     local status=0 limit=25m events=$local/test-events.jsonl tests unfinished
     if [[ -n ${CARAMELO_TEST_ALL:-} ]]; then limit=90m; fi
-    swift test --skip-build --event-stream-output-path "$events" --event-stream-version 0 "$@" &
+    # Not by `swift test`, which first reads all packages again.
+    "$CARAMELO_TEST_BINARIES/carameloPackageTests.xctest" --testing-library swift-testing \
+        --event-stream-output-path "$events" --event-stream-version 0 "$@" &
     tests=$!
     if ! timeout "$limit" tail --pid="$tests" -f /dev/null; then
         unfinished=$(comm -23 <(tests_with testStarted "$events") <(tests_with testEnded "$events") | paste -sd ' ')
