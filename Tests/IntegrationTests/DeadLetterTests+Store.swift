@@ -87,10 +87,9 @@ extension DeadLetterTests {
                     return (try await system.broker("GET", queue) as? [String: Any])?["messages"] as? Int == 1
                 }
                 // As an upgrade does; the second is for RabbitMQ 4.
-                try await own.rabbitmqctl([
-                    "eval",
+                try await TestEnvironment.evaluate(
                     "application:set_env(rabbit, max_message_size, 2000000), persistent_term:put(max_message_size, 2000000).",
-                ])
+                    in: own.folder)
                 try system.start("booking-intake")
                 try await eventually("four letters") { try await count(system, "too_large") == 4 }
                 try await system.client.publish(
@@ -189,10 +188,9 @@ extension DeadLetterTests {
     func quiet() async throws {
         try await PrivateServers.with("quiet", only: "rabbitmq") { own in
             try await TestSystem.with([], servers: own.servers) { system in
-                try await own.rabbitmqctl([
-                    "eval",
+                try await TestEnvironment.evaluate(
                     "application:set_env(rabbit, consumer_timeout, 3000), application:set_env(rabbit, channel_tick_interval, 500).",
-                ])
+                    in: own.folder)
                 let process = try system.start("dead-letter")
                 try await system.ready()
                 try await system.client.publish(givenUp([1], reason: "was_away"), timeout: .seconds(60))

@@ -75,9 +75,8 @@ struct ServiceTLSTests {
             #expect(plain == 0)
             let pricing = try #require(system.replicas(of: "pricing").first)
             // Kills the connections without closing them.
-            try await place.machines.rabbitmqctl([
-                "eval", "[exit(Reader, kill) || Reader <- rabbit_networking:connections()].",
-            ])
+            try await TestEnvironment.evaluate(
+                "[exit(Reader, kill) || Reader <- rabbit_networking:connections()].", in: place.machines.folder)
             try await eventually("the connection is lost") { pricing.logged.contains("no connection") }
             #expect(try await system.book().status == .confirmed)
             try await place.machines.act("kill", "postgres")

@@ -44,6 +44,15 @@ with_rabbitmq_environment() {
         "${below_root[@]}" "$@"
 }
 
+# Evaluates the Erlang expression $1 in the broker. It fails if the expression does, or if its value has an error.
+evaluate() {
+    local value
+    value=$(with_rabbitmq_environment erl_call -sname "caramelo-$epmd_port@localhost" -R -h localhost -e \
+        -c "$(<"$folder/rabbitmq/.erlang.cookie")" <<<"$1")
+    [[ $value == '{ok,'* && $value != *'{error'* ]] || die "$value"
+    echo "$value"
+}
+
 start_epmd() {
     local prefix=(launch "$folder/run/epmd" "$folder/run/epmd.log")
     if alive "$folder/run/epmd" >/dev/null; then return; fi

@@ -26,12 +26,11 @@ package enum TestEnvironment {
         amqpPort: value("AMQP_PORT"), adminPort: value("ADMIN_PORT"), postgresPort: value("POSTGRES_PORT"),
         redisPort: value("REDIS_PORT"))
 
-    /// Evaluates an Erlang expression in the shared broker, for states that no client can bring about.
-    package static func evaluate(_ expression: String) async throws {
-        let done = try await run(serversScript, ["rabbitmqctl", folder, "eval", expression])
-        guard done.status == 0, !done.output.contains("{error") else {
-            throw TestFailure("\(expression): \(done.output)\(done.errors)")
-        }
+    /// Evaluates an Erlang expression in a broker, for states that no client can bring about.
+    /// - Parameter folder: that of its servers; by default of the shared ones.
+    package static func evaluate(_ expression: String, in folder: String = folder) async throws {
+        let done = try await run(serversScript, ["evaluate", folder, expression])
+        if done.status != 0 { throw TestFailure("\(expression): \(done.errors)") }
     }
 }
 
