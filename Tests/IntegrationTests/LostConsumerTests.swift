@@ -41,6 +41,8 @@ struct LostConsumerTests {
     func givenUp() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], isLong: true) { system in
             let pricing = try #require(system.replicas(of: "pricing").first)
+            // It is ready before it has subscribed.
+            #expect(try await system.book().status == .confirmed)
             // Makes the queue serve only its first consumer. The delivery limit must be the default, or RabbitMQ 4 soon resets the
             // configuration.
             pricing.signal(SIGSTOP)
@@ -54,7 +56,8 @@ struct LostConsumerTests {
                         single_active_consumer_on => true, delivery_limit => 20,
                         become_leader_handler => {rabbit_quorum_queue, become_leader, [Queue]}})).
                     """)
-            try raw.consume("pricing.accepted")
+            // RabbitMQ 4 would hand the queue over to a consumer with a higher priority.
+            try raw.consume("pricing.accepted", priority: .max)
             pricing.signal(SIGCONT)
             for _ in 0..<20 { try raw.publish(SampleRequest().body, key: "booking.request") }
             let start = ContinuousClock.now

@@ -46,7 +46,9 @@ package struct RawChannel: ~Copyable {
     }
 
     /// Consumes an existing queue with a prefetch of one.
-    package mutating func consume(_ queue: String) throws { try connection.consume(queue, prefetch: 1, channel: 1) }
+    package mutating func consume(_ queue: String, priority: Int32 = 0) throws {
+        try connection.consume(queue, prefetch: 1, channel: 1, arguments: ["x-priority": .int(Int64(priority))])
+    }
 
     /// Binds a queue that the broker names and deletes with the connection.
     package mutating func bindOwnQueue(to exchange: String, key: String) throws {
