@@ -32,7 +32,7 @@ struct DeepHeadersTests {
 
     @Test(
         "are read as they are up to a depth of 100, and what is deeper as bytes",
-        arguments: [1, 50, 99, 100, 101, 1_000, 20_000])
+        arguments: [1, 50, 99, 100, 101, 1_000, 25_000])
     func deep(_ nested: Int) throws {
         let header = try #require(read(table(depth: nested)))["h"]
         #expect(depth(header) == min(nested, 99))

@@ -115,13 +115,14 @@ struct BadInputTests {
             try raw.publish(unreadable, to: "bookings", key: "booking.request")
             let url = system.amqpURL
             try await withDeepStack {
+                // The broker's time grows with the square of the depth: 25,000 levels, which fit into a frame, hold it up for a minute.
                 var deep = AMQPValue.array([])
-                for _ in 1..<25_000 { deep = .array([deep]) }
+                for _ in 1..<2_500 { deep = .array([deep]) }
                 var raw = try RawChannel(url)
                 try raw.listen("read")
                 try raw.publish(SampleRequest().body, key: "booking.request", headers: ["deep": deep])
                 try raw.publish(Array("nonsense too".utf8), key: "booking.request", headers: ["deep": deep])
-                // The broker takes seconds to read them, and drops the unread ones when the connection ends.
+                // The broker drops the messages that it has not read when the connection ends.
                 try raw.publish([], to: "", key: "read")
                 #expect(try raw.take(1).count == 1)
                 raw.close()
