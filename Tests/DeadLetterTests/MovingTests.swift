@@ -55,7 +55,9 @@ import Testing
             try ledger.letters.indices.filter { !others.contains(ledger.letters[$0].id) }.map { number in
                 let entry = ledger.letters[number]
                 let message = try #require(messages[entry.message])
-                let bodies = [entry.bodyRecord, entry.original].map { messages[$0]?.body.hashValue }
+                let bodies = [entry.bodyRecord, entry.original].map {
+                    messages[$0].map { AMQPMessage(body: $0.body).key }
+                }
                 return "\(ledger.line(number)) \(ledger.history(number)) \(entry.resolvedAt) \(bodies) "
                     + "\(message.headers.sorted { $0.key < $1.key }) \(entry.replay < 0 ? "" : ledger.replays[Int(entry.replay)].id)"
             }
@@ -71,8 +73,8 @@ import Testing
                 return [
                     "\(ledger.line(number))", "\(ledger.history(number))", "\(entry.place) \(entry.resolvedAt) \(kept)",
                     "\(entry.replay) \(entry.originalSize)", "\(message.headers.sorted { $0.key < $1.key })",
-                    "\(body.count) \(body.hashValue)",
-                    "\((messages[entry.original]?.body ?? []).hashValue)", "\(message.messageID ?? "")",
+                    "\(body.count) \(AMQPMessage(body: body).key)",
+                    "\(AMQPMessage(body: messages[entry.original]?.body ?? []).key)", "\(message.messageID ?? "")",
                 ]
             }
                 + ledger.replays.map { "\($0)" } + ledger.actIndex.map { "\($0) \($1)" }.sorted()
@@ -83,6 +85,7 @@ import Testing
     }
 
     private static let start: Int64 = 1_790_000_000_000
+    private static let filling = [UInt8](repeating: 0xff, count: 300_000)
 
     private func letter(_ number: Int, replay: String? = nil, at second: Int, body: [UInt8]) -> Letter {
         var message = AMQPMessage(body: body)
@@ -105,9 +108,7 @@ import Testing
         let id = some.first ?? LetterID(bits: 77)
         let replay = ledger.replays.randomElement(using: &random)
         let named: AMQPTable = [FailureHeader.letter: .text(id.description)]
-        let body =
-            [UInt8]("body \(step)".utf8)
-            + [UInt8](repeating: 0xff, count: step % 7 == 0 ? 9_000 : step % 50 == 1 ? 300_000 : 0)
+        let body = [UInt8]("body \(step)".utf8) + Self.filling.prefix(step % 7 == 0 ? 9_000 : step % 50 == 1 ? .max : 0)
         switch Int.random(in: 0...11, using: &random) {
         case 0: return .act(.discard, author, body: LetterID.pack(some))
         case 1: return .act(.edit, author, named, body: body)
