@@ -92,27 +92,24 @@ logged() {
     "${@:2}" 2>&1 | tee "$1"
 }
 
-# Three lanes, since each waits for much of its time. The tests of the services take what the other two leave (Tests/Support/Gate.swift).
+# Two lanes, since each waits for much of its time. The tests in Swift take what the other lane leaves (Tests/Support/Gate.swift). A
+# third lane makes a slow machine slower: all that runs has timers, so it needs the more processor time the longer it takes.
 test_everything() {
-    local second third
-    test_with_others >"$1/second-lane.log" 2>&1 &
-    second=$!
-    # Installed here, because a test that installed it would keep the others waiting; without PyPI its tests are skipped.
-    python3 Tests/Collector/collector.py install || true
-    # Before the third lane begins: these have time limits of their own, which a very busy machine misses.
-    part "Testing the parts" swift_test --skip 'IntegrationTests|WholeSystemTests|BenchTests|ClusterTests'
+    local lane
     {
+        test_with_others
         (test_running_services "$1/running")
         test_under_faults "$1"
-    } >"$1/third-lane.log" 2>&1 &
-    third=$!
+    } >"$1/second-lane.log" 2>&1 &
+    lane=$!
+    # Installed here, because a test that installed it would keep the others waiting; without PyPI its tests are skipped.
+    python3 Tests/Collector/collector.py install || true
+    part "Testing the parts" swift_test --skip 'IntegrationTests|WholeSystemTests|BenchTests|ClusterTests'
     part "Testing the services" test_services --filter 'IntegrationTests|WholeSystemTests|BenchTests'
     say "The longest of them:" "$(sort -rn "$1/times.log" | sed -n 1,5p)"
     step "Meanwhile:"
-    tail -n +1 -f --pid="$second" "$1/second-lane.log"
-    tail -n +1 -f --pid="$third" "$1/third-lane.log"
-    wait "$second"
-    wait "$third"
+    tail -n +1 -f --pid="$lane" "$1/second-lane.log"
+    wait "$lane"
     if [[ -n ${CARAMELO_TEST_ALL:-} ]]; then test_slowly "$1"; fi
 }
 
@@ -149,7 +146,7 @@ test_slowly() {
 # Runs the tests in Swift with the arguments. It has a time limit, so that a test that hangs leaves time for the other parts. What still runs
 # then is printed: tests, programs, and what each thread waits for.
 swift_test() {
-    local status=0 limit=25m events=$local/test-events.jsonl tests unfinished
+    local status=0 limit=40m events=$local/test-events.jsonl tests unfinished
     if [[ -n ${CARAMELO_TEST_ALL:-} ]]; then limit=90m; fi
     # Not by `swift test`, which first reads all packages again.
     "$CARAMELO_TEST_BINARIES/carameloPackageTests.xctest" --testing-library swift-testing \

@@ -39,8 +39,9 @@ package actor Gate {
     private func admit() async {
         while !waiting.isEmpty {
             let before = Self.idleSeconds
-            try? await Task.sleep(for: .milliseconds(200))
-            let hasTime = Self.idleSeconds - before > 0.015
+            // About what the broker takes for a test's queues. It has one thread, so it may be full while a processor is idle.
+            try? await Task.sleep(for: .milliseconds(800))
+            let hasTime = Self.idleSeconds - before > 0.06
             guard running < (hasTime ? Self.places.upperBound : Self.places.lowerBound) else { continue }
             running += 1
             waiting.removeFirst().resume()
