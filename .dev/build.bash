@@ -7,13 +7,33 @@ readonly QUICKLY=(
     -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
 )
 
+# The compiler is quicker with huge pages. SwiftPM compiles all manifests again whenever a variable differs, so all its commands get this.
+swiftpm() {
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 swift "$@"
+}
+
+# Installs Debian's packages, and before the first build fetches Swift's meanwhile: each keeps only one processor busy.
+setup_and_fetch() {
+    if [[ -d $root/.build/checkouts ]]; then
+        setup
+        return
+    fi
+    set -m
+    swiftpm package resolve </dev/null &>/dev/null &
+    running=$!
+    set +m
+    setup
+    # The build says what went wrong.
+    wait "$running" || true
+    running=''
+}
+
 # Runs `swift build` with the arguments; shows its progress every ten seconds, and its messages only if it fails.
 compile() {
     local log=$local/build.log
     mkdir -p "$local"
     [[ $* == *"-c release"* ]] || set -- "$@" "${QUICKLY[@]}"
-    # The compiler is quicker with huge pages.
-    if GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 swift build "$@" 2>&1 | tee "$log" |
+    if swiftpm build "$@" 2>&1 | tee "$log" |
         awk '/^\[[0-9]+\// && systime() >= next_time { print "  " $0; fflush(); next_time = systime() + 10 }'; then
         return
     fi

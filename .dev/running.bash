@@ -4,7 +4,7 @@ up_command() {
     local release='' configuration=debug folder=$local/up
     read_flags up release "$@"
     if [[ -n $release ]]; then configuration=release; fi
-    setup
+    CARAMELO_WITHOUT_TESTS=1 setup_and_fetch
     lock_folder "$folder"
     if any_service_runs "$folder"; then
         say "Already running, and left as it is. To run what you have changed since: ./dev down, then ./dev up"
@@ -24,7 +24,7 @@ up_command() {
 demo_command() {
     local keep='' open='' folder=$local/demo status=0
     read_flags demo "keep open" "$@"
-    setup
+    CARAMELO_WITHOUT_TESTS=1 setup_and_fetch
     take_folder "$folder"
     # Not optimised: that would take twice as long to build, and a demonstration is quick enough without.
     step "Building (some minutes the first time), and starting RabbitMQ, PostgreSQL and Redis meanwhile"
