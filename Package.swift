@@ -16,7 +16,6 @@ let metrics = Target.Dependency.product(name: "Metrics", package: "swift-metrics
 let coreMetrics = Target.Dependency.product(name: "CoreMetrics", package: "swift-metrics")
 let lifecycle = Target.Dependency.product(name: "ServiceLifecycle", package: "swift-service-lifecycle")
 let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
-let hummingbird = Target.Dependency.product(name: "Hummingbird", package: "hummingbird")
 let tracing = Target.Dependency.product(name: "Tracing", package: "swift-distributed-tracing")
 let nioCore = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
 let nioHTTP = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
@@ -92,7 +91,6 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-distributed-tracing", from: "1.6.0"),
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.5.0"),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.6.0"),
-        .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.20.0", traits: []),
         .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift", from: "0.2.0"),
     ],
     targets: [
@@ -124,16 +122,14 @@ let package = Package(
             "Runtime",
             [
                 "CarameloAMQP", "CarameloCMalloc", "CarameloCZlib", "CarameloConnections", "CarameloContract", log,
-                metrics, coreMetrics,
-                lifecycle, tracing,
-                signals, hummingbird, .product(name: "HummingbirdCore", package: "hummingbird"), nioCore, nioHTTP,
+                metrics, coreMetrics, lifecycle, tracing, signals, nioCore, nioHTTP,
                 .product(name: "NIOPosix", package: "swift-nio"),
             ]),
         .target(
             name: "CarameloWebPages",
             dependencies: [
                 "CarameloCCrypto", "CarameloCommandLine", "CarameloContract", "CarameloLanguages", "CarameloRuntime",
-                hummingbird, log,
+                log,
             ],
             path: "Shared/WebPages", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
 
@@ -144,7 +140,7 @@ let package = Package(
             "Stats",
             [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloLanguages", "CarameloRedis",
-                "CarameloWebPages", "CarameloWorkbook", hummingbird,
+                "CarameloWebPages", "CarameloWorkbook",
             ], hasFiles: true),
         service(
             "Assistant",
@@ -159,7 +155,7 @@ let package = Package(
             "DeadLetter",
             [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections",
-                "CarameloHTTP", "CarameloLanguages", "CarameloWebPages", hummingbird,
+                "CarameloHTTP", "CarameloLanguages", "CarameloWebPages",
             ], hasFiles: true),
         .executableTarget(
             name: "CarameloBookings",
@@ -208,7 +204,7 @@ let package = Package(
             "Runtime",
             [
                 "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloSupport", log, coreMetrics,
-                hummingbird, lifecycle, nioCore, nioHTTP,
+                lifecycle, nioCore, nioHTTP,
             ]),
         tests(
             "DeadLetter",

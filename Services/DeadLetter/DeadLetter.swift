@@ -63,7 +63,7 @@ struct DeadLetter: AsyncParsableCommand {
                     await watch.run(broker)
                     await log.stop()
                     await pages.close()
-                }, pages: pages.add)
+                }, pages: pages.all)
         }
     }
 }

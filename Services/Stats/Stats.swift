@@ -61,7 +61,7 @@ struct Stats: AsyncParsableCommand {
                     await expected
                     await pages.questions.close()
                     await opinions.close()
-                }, pages: pages.add)
+                }, pages: pages.all)
         }
     }
 }

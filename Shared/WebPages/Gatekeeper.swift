@@ -1,5 +1,4 @@
 import CarameloRuntime
-import Hummingbird
 import Synchronization
 
 /// Somebody who visits a page.
@@ -47,16 +46,16 @@ struct Gatekeeper: Sendable {
     var hasToken: Bool { seal != nil }
 
     /// The address whose wrong tokens are counted.
-    func address(of request: Request, _ context: OperationsContext) -> String { proxies.client(of: request, context) }
+    func address(of request: Request) -> String { proxies.client(of: request) }
 
-    func visitor(_ request: Request, _ context: OperationsContext) throws(Refusal) -> Visitor {
-        if let name = proxies.user(of: request, context) { return Visitor(name: name, mayRead: true, mayChange: true) }
+    func visitor(_ request: Request) throws(Refusal) -> Visitor {
+        if let name = proxies.user(of: request) { return Visitor(name: name, mayRead: true, mayChange: true) }
         guard let seal else { return Visitor(mayRead: isLocal && Self.isAskedLocally(request)) }
         var visitor = Visitor()
-        if let header = request.headers[.authorization], header.lowercased().hasPrefix("bearer ") {
-            try check(String(header.dropFirst(7)).trimmed, seal, from: address(of: request, context))
+        if let header = request.header("authorization"), header.lowercased().hasPrefix("bearer ") {
+            try check(String(header.dropFirst(7)).trimmed, seal, from: address(of: request))
             (visitor.mayRead, visitor.mayChange) = (true, true)
-        } else if let cookie = request.cookies[Session.cookie(seal)]?.value,
+        } else if let cookie = request.cookie(Session.cookie(seal)),
             let session = Session(cookie: cookie, seal: seal)
         {
             visitor = Visitor(name: session.name, formToken: session.formToken, mayRead: true, mayChange: true)
@@ -71,9 +70,9 @@ struct Gatekeeper: Sendable {
         return Session(of: name, seal: seal)
     }
 
-    /// The header that sets the cookie of somebody who has logged in, or deletes it; nil where nobody can log in.
-    func cookie(_ session: Session?, isSecure: Bool) -> String? {
-        seal.map { Session.header(session?.value, seal: $0, isSecure: isSecure) }
+    /// The header that sets the cookie of somebody who has logged in, or deletes it; none where nobody can log in.
+    func cookie(_ session: Session?, isSecure: Bool) -> [(name: String, value: String)] {
+        seal.map { [("Set-Cookie", Session.header(session?.value, seal: $0, isSecure: isSecure))] } ?? []
     }
 
     private func check(_ token: String, _ seal: Seal, from address: String) throws(Refusal) {
@@ -99,9 +98,9 @@ struct Gatekeeper: Sendable {
             guard site == "same-origin" || site == "none" else { throw .forged }
             return
         }
-        guard let origin = request.headers[.origin] else { return }
+        guard let origin = request.header("origin") else { return }
         // Many proxies replace the host that the browser asked for.
-        let hosts = [request.head.authority, request.header("x-forwarded-host")].compactMap(\.self)
+        let hosts = [request.header("host"), request.header("x-forwarded-host")].compactMap(\.self)
         let host = origin.split(separator: "/").last.map(String.init) ?? ""
         guard origin.contains("://"), hosts.contains(host) else { throw .forged }
     }
@@ -109,10 +108,8 @@ struct Gatekeeper: Sendable {
     /// Whether a browser on this machine asks, by a name of this machine. A web site may point other names here, and a proxy
     /// passes on requests from anywhere.
     private static func isAskedLocally(_ request: Request) -> Bool {
-        let isPassedOn = request.headers.contains {
-            $0.name.canonicalName == "forwarded" || $0.name.canonicalName.hasPrefix("x-forwarded-")
-        }
-        guard !isPassedOn, let authority = request.head.authority else { return false }
+        let isPassedOn = request.headerNames.contains { $0 == "forwarded" || $0.hasPrefix("x-forwarded-") }
+        guard !isPassedOn, let authority = request.header("host") else { return false }
         let host =
             authority.hasPrefix("[") ? authority.prefix { $0 != "]" }.dropFirst() : authority.prefix { $0 != ":" }
         return isLoopback(String(host))
@@ -123,11 +120,6 @@ struct Gatekeeper: Sendable {
         return host == "localhost" || host == "::1"
             || (parts.count == 4 && parts[0] == "127" && parts.allSatisfy { UInt8($0) != nil })
     }
-}
-
-extension Request {
-    /// The value of a header by its name in lower case.
-    func header(_ name: String) -> String? { headers.first { $0.name.canonicalName == name }?.value }
 }
 
 /// Makes an address wait after wrong tokens: from the third one on, twice as long each time, up to five minutes.

@@ -1,6 +1,5 @@
 import CarameloCommandLine
 import CarameloRuntime
-import Hummingbird
 import Logging
 
 extension WebSite {
@@ -19,8 +18,8 @@ extension WebSite {
             let token = (visit.form["token"] ?? "").trimmed
             let session = try gatekeeper.logIn(name, token: token, from: visit.address)
             service.logger.info("logged in to the page", metadata: ["name": "\(name.printable)"])
-            var response = Response.redirect(to: Self.ownPage(visit.form["to"]), type: .normal)
-            response.headers[.setCookie] = gatekeeper.cookie(session, isSecure: visit.isSecure)
+            var response = Response.redirect(to: Self.ownPage(visit.form["to"]))
+            response.headers += gatekeeper.cookie(session, isSecure: visit.isSecure)
             return response
         } catch {
             guard case .wrongToken = error else { throw error }
@@ -31,12 +30,12 @@ extension WebSite {
     }
 
     func logOut(_ visit: Visit) -> Response {
-        var response = Response.redirect(to: "/login", type: .normal)
-        response.headers[.setCookie] = gatekeeper.cookie(nil, isSecure: visit.isSecure)
+        var response = Response.redirect(to: "/login")
+        response.headers += gatekeeper.cookie(nil, isSecure: visit.isSecure)
         return response
     }
 
-    private func logInPage(_ visit: Visit, problem: String?, status: HTTPResponse.Status) -> Response {
+    private func logInPage(_ visit: Visit, problem: String?, status: Response.Status) -> Response {
         guard gatekeeper.hasToken else {
             return visit.notice(
                 "HTTP_ADMIN_TOKEN is not set", .forbidden,

@@ -1,6 +1,5 @@
 import CarameloRuntime
 import Glibc
-import Hummingbird
 
 /// The proxies that are trusted to name the sender of a request: the addresses and networks in `HTTP_TRUSTED_PROXIES`.
 struct TrustedProxies: Sendable {
@@ -28,10 +27,9 @@ struct TrustedProxies: Sendable {
 
     /// The address that a request came from. If the connection is a trusted proxy's, that is the last address in `X-Forwarded-For`
     /// that belongs to no trusted proxy: the addresses before it may be forged.
-    func client(of request: Request, _ context: OperationsContext) -> String {
-        var client = context.remoteAddress?.ipAddress ?? ""
-        var hops = request.headers.filter { $0.name.canonicalName == "x-forwarded-for" }
-            .flatMap { $0.value.split(separator: ",") }
+    func client(of request: Request) -> String {
+        var client = request.address
+        var hops = request.headers("x-forwarded-for").flatMap { $0.split(separator: ",") }
         while isTrusted(client), let hop = hops.popLast(), let address = Self.withoutPort(String(hop).trimmed) {
             client = address
         }
@@ -39,8 +37,8 @@ struct TrustedProxies: Sendable {
     }
 
     /// Who has signed in with a trusted proxy, from which the connection must come.
-    func user(of request: Request, _ context: OperationsContext) -> String? {
-        guard let userHeader, isTrusted(context.remoteAddress?.ipAddress ?? ""),
+    func user(of request: Request) -> String? {
+        guard let userHeader, isTrusted(request.address),
             let name = request.header(userHeader)?.trimmed, !name.isEmpty
         else { return nil }
         return String(name.prefix(100))

@@ -1,7 +1,6 @@
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
-import Hummingbird
 
 /// A request for a page, and the means to answer it.
 package struct Visit: Sendable {
@@ -22,16 +21,16 @@ package struct Visit: Sendable {
     package let path: String
     private let newAction = MessageID.random()
 
-    init(_ site: WebSite, _ request: Request, _ context: OperationsContext) {
+    init(_ site: WebSite, _ request: Request, id: String) {
         self.site = site
-        id = context.parameters.get("id") ?? ""
-        query = Form(request.uri.query ?? "")
-        address = site.gatekeeper.address(of: request, context)
+        self.id = id
+        query = Form(request.query)
+        address = site.gatekeeper.address(of: request)
         isSecure = request.header("x-forwarded-proto") == "https"
-        path = request.uri.path
+        path = request.path
         let known = site.languages.count > 1 ? site.languages : []
         let chosen = query["lang"].flatMap(Language.init(rawValue:)).flatMap { known.contains($0) ? $0 : nil }
-        let remembered = request.cookies[Language.cookie].flatMap { Language(rawValue: $0.value) }
+        let remembered = request.cookie(Language.cookie).flatMap(Language.init(rawValue:))
         chosenLanguage = chosen
         language =
             chosen ?? remembered.flatMap { known.contains($0) ? $0 : nil }
@@ -54,7 +53,7 @@ package struct Visit: Sendable {
     ///   - refresh: seconds after which a browser without scripts loads it again.
     ///   - content: what stands below the menu.
     package func page(
-        _ title: String, _ status: HTTPResponse.Status = .ok, refresh: Int? = nil, @HTMLBuilder _ content: () -> HTML
+        _ title: String, _ status: Response.Status = .ok, refresh: Int? = nil, @HTMLBuilder _ content: () -> HTML
     ) -> Response {
         let html = tag("html", ["lang": language.rawValue]) {
             tag("head") {
@@ -90,9 +89,7 @@ package struct Visit: Sendable {
                 }
             }
         }
-        return Response(
-            status: status, headers: [.contentType: "text/html; charset=utf-8"],
-            body: .init(byteBuffer: ByteBuffer(string: "<!DOCTYPE html>\n\(html.markup)\n")))
+        return Response(status, type: "text/html; charset=utf-8", text: "<!DOCTYPE html>\n\(html.markup)\n")
     }
 
     /// Links to this page in the other languages.
@@ -138,7 +135,7 @@ package struct Visit: Sendable {
 
     /// A page that only says something.
     package func notice(
-        _ title: String, _ status: HTTPResponse.Status, _ paragraphs: [String], list: [String] = []
+        _ title: String, _ status: Response.Status, _ paragraphs: [String], list: [String] = []
     ) -> Response {
         page(title, status) {
             tag("div", ["class": "narrow"]) {

@@ -1,7 +1,6 @@
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
-import Hummingbird
 import Logging
 
 /// The pages that a service has for people, on its operations port. All of them share a layout and a login.
@@ -14,7 +13,7 @@ package struct WebSite: Sendable {
     let hint: String
     let service: ServiceContext
     let gatekeeper: Gatekeeper
-    private let files: [(path: RouterPath, type: String, text: String)]
+    private let files: [String: (type: String, text: String)]
 
     /// - Parameters:
     ///   - menu: the names and paths of the main pages. A page of another service has its whole address.
@@ -35,44 +34,26 @@ package struct WebSite: Sendable {
         self.service = service
         gatekeeper = try Gatekeeper(service.settings)
         files = [
-            ("/page.css", "text/css; charset=utf-8", Embedded.pages_css + style),
-            ("/page.js", "text/javascript; charset=utf-8", script), ("/icon.svg", "image/svg+xml", icon),
+            "/page.css": ("text/css; charset=utf-8", Embedded.pages_css + style),
+            "/page.js": ("text/javascript; charset=utf-8", script), "/icon.svg": ("image/svg+xml", icon),
         ]
     }
 
-    /// What a visitor must be allowed to do.
-    package enum Need: Sendable { case nothing, read, change }
-
-    package typealias Handler = @Sendable (Visit) async throws -> Response
-
-    package struct Routes {
-        fileprivate let site: WebSite
-        fileprivate let router: Router<OperationsContext>
-
-        package func get(_ path: RouterPath, _ handler: @escaping Handler, for need: Need = .read) {
-            router.get(path) { [site] request, context in await site.answer(request, context, need, handler) }
-        }
-
-        package func post(_ path: RouterPath, _ handler: @escaping Handler, for need: Need = .change) {
-            router.post(path) { [site] request, context in await site.answer(request, context, need, handler) }
-        }
-    }
-
-    package func add(to router: Router<OperationsContext>, _ pages: (Routes) -> Void) {
-        router.add(middleware: UnknownPages(site: self))
-        for (path, type, text) in files {
-            router.get(path) { _, _ in
-                Response(
-                    status: .ok,
-                    headers: [.contentType: type, .cacheControl: "no-cache", .xContentTypeOptions: "nosniff"],
-                    body: .init(byteBuffer: ByteBuffer(string: text)))
-            }
-        }
-        let routes = Routes(site: self, router: router)
+    /// Answers the requests for the site's files, its login, and the pages that `add` names.
+    package func pages(_ add: (inout Routes) -> Void) -> ServicePlan.Pages {
+        var routes = Routes()
         routes.get("/login", logInForm, for: .nothing)
         routes.post("/login", logIn, for: .nothing)
         routes.post("/logout", logOut)
-        pages(routes)
+        add(&routes)
+        return { [routes] request in
+            if request.method == "GET", let (type, text) = files[request.path] {
+                return Response(
+                    .ok, ["Cache-Control": "no-cache", "X-Content-Type-Options": "nosniff"], type: type, text: text)
+            }
+            let (need, handler, id) = routes.find(request) ?? (.nothing, unknown, "")
+            return await answer(request, id: id, need, handler)
+        }
     }
 
     // MARK: Answers
@@ -98,15 +79,15 @@ package struct WebSite: Sendable {
         "Cache-Control": "no-store",
     ]
 
-    fileprivate func answer(
-        _ request: Request, _ context: OperationsContext, _ need: Need, _ handler: Handler
-    ) async -> Response {
-        var visit = Visit(self, request, context)
+    private func answer(_ request: Request, id: String, _ need: Routes.Need, _ handler: Routes.Handler) async
+        -> Response
+    {
+        var visit = Visit(self, request, id: id)
         var response: Response
         do {
-            visit.visitor = try gatekeeper.visitor(request, context)
+            visit.visitor = try gatekeeper.visitor(request)
             try check(visit.visitor, need)
-            if request.method == .post {
+            if request.method == "POST" {
                 visit.form = try await form(of: request, visit.visitor, need)
                 if need == .change, visit.author == nil { throw CommandReply.wrong("by", "is missing: who does it?") }
             }
@@ -115,17 +96,15 @@ package struct WebSite: Sendable {
             response = explain(error, visit, request)
         }
         if let language = visit.chosenLanguage {
-            response.headers[values: .setCookie].append(
-                "\(Language.cookie)=\(language.rawValue); Path=/; SameSite=Lax; Max-Age=31536000")
+            response.headers.append(
+                ("Set-Cookie", "\(Language.cookie)=\(language.rawValue); Path=/; SameSite=Lax; Max-Age=31536000"))
         }
-        for (name, value) in Self.restrictions {
-            if let name = HTTPFields.Element.Name(name) { response.headers[name] = value }
-        }
+        response.headers += Self.restrictions.map { ($0, $1) }
         return response
     }
 
     /// Calls the handler again while a dependency is away, as for a message. What a form asks for takes effect once.
-    private func answer(_ visit: Visit, _ handler: Handler) async throws -> Response {
+    private func answer(_ visit: Visit, _ handler: Routes.Handler) async throws -> Response {
         let deadline = ContinuousClock.now + Self.patience
         while true {
             do {
@@ -137,18 +116,18 @@ package struct WebSite: Sendable {
         }
     }
 
-    private func form(of request: Request, _ visitor: Visitor, _ need: Need) async throws -> Form {
-        let type = request.headers[.contentType] ?? ""
+    private func form(of request: Request, _ visitor: Visitor, _ need: Routes.Need) async throws -> Form {
+        let type = request.header("content-type") ?? ""
         let limit =
             switch need {
             case .nothing: Self.mostBytesOfLogin
             case .change where type.hasPrefix("multipart/"): Self.mostBytesOfFile
             default: Self.mostBytes
             }
-        guard let bytes = try? await request.body.collect(upTo: limit) else {
+        guard let bytes = await request.body(upTo: limit) else {
             throw CommandReply.wrong("the form", "is too large")
         }
-        let form = Form(Array(buffer: bytes), multipart: type) ?? Form(String(buffer: bytes))
+        let form = Form(bytes, multipart: type) ?? Form(String(decoding: bytes, as: UTF8.self))
         if need == .nothing {
             try gatekeeper.checkOrigin(request)
         } else {
@@ -157,7 +136,7 @@ package struct WebSite: Sendable {
         return form
     }
 
-    private func check(_ visitor: Visitor, _ need: Need) throws(Gatekeeper.Refusal) {
+    private func check(_ visitor: Visitor, _ need: Routes.Need) throws(Gatekeeper.Refusal) {
         let isOpen =
             switch need {
             case .nothing: true
@@ -174,10 +153,6 @@ package struct WebSite: Sendable {
         case let refusal as Gatekeeper.Refusal: return explain(refusal, visit, request)
         case let error as CommandError: return explain(error.reply, visit)
         case let reply as CommandReply: return explain(reply, visit)
-        case let error as HTTPError where error.status == .notFound:
-            return visit.notice(
-                visit.say("There is no such page", "Esta página no existe"), .notFound,
-                [visit.say("It may have been moved.", "Quizás ahora está en otro lugar.")])
         case let away as DependencyAway:
             return visit.notice(
                 visit.say(
@@ -191,7 +166,7 @@ package struct WebSite: Sendable {
                         "Nothing is lost: try again in a moment.", "Nada se pierde: intente de nuevo en un momento."),
                 ])
         default:
-            service.logger.error("a page failed", metadata: ["page": "\(request.uri.path)", "error": "\(error)"])
+            service.logger.error("a page failed", metadata: ["page": "\(request.path)", "error": "\(error)"])
             return visit.notice(
                 visit.say("Something went wrong", "Algo salió mal"), .internalServerError,
                 [visit.say("The service's log says what.", "El registro del servicio dice qué.")])
@@ -199,7 +174,7 @@ package struct WebSite: Sendable {
     }
 
     private func explain(_ reply: CommandReply, _ visit: Visit) -> Response {
-        let (title, status): (String, HTTPResponse.Status) =
+        let (title, status): (String, Response.Status) =
             switch reply.code {
             case .notFound: ("Not found", .notFound)
             case .wrongState: ("That can't be done", .conflict)
@@ -220,8 +195,8 @@ package struct WebSite: Sendable {
                         + "it again. Everybody who knows the secret can log in here.",
                     "Without it, these pages can only be read, and only by a browser on the same machine. \(hint)",
                 ])
-        case .noSession where request.method == .get && request.headers[.authorization] == nil:
-            return .redirect(to: (["to": request.uri.string] as Form).link("/login"), type: .normal)
+        case .noSession where request.method == "GET" && request.header("authorization") == nil:
+            return .redirect(to: (["to": request.target] as Form).link("/login"))
         case .noSession:
             return visit.notice(
                 visit.say("You are not logged in", "No ha iniciado sesión"), .unauthorized,
@@ -236,7 +211,7 @@ package struct WebSite: Sendable {
                         "They came from your address. Wait \(seconds) seconds before you try again.",
                         "Vinieron de su dirección. Espere \(seconds) segundos antes de intentar de nuevo.")
                 ])
-            response.headers[.retryAfter] = "\(seconds)"
+            response.headers.append(("Retry-After", "\(seconds)"))
             return response
         case .forged:
             return visit.notice(
@@ -245,20 +220,10 @@ package struct WebSite: Sendable {
         }
     }
 
-    /// Gives unknown paths a page, too.
-    private struct UnknownPages: RouterMiddleware {
-        let site: WebSite
-
-        func handle(
-            _ request: Request, context: OperationsContext,
-            next: (Request, OperationsContext) async throws -> Response
-        ) async throws -> Response {
-            do {
-                return try await next(request, context)
-            } catch let error as HTTPError where error.status == .notFound {
-                return await site.answer(request, context, .nothing) { _ in throw error }
-            }
-        }
+    private func unknown(_ visit: Visit) -> Response {
+        visit.notice(
+            visit.say("There is no such page", "Esta página no existe"), .notFound,
+            [visit.say("It may have been moved.", "Quizás ahora está en otro lugar.")])
     }
 }
 

@@ -1,6 +1,5 @@
 import CarameloSupport
 import Glibc
-import Hummingbird
 import NIOCore
 import ServiceLifecycle
 import Testing
@@ -11,14 +10,14 @@ import Testing
 struct ConnectionLimitTests {
     /// A server on a port, with limits that a test can reach.
     private func serve(
-        on port: UInt16, pages: (@Sendable (Router<OperationsContext>) -> Void)? = nil
+        on port: UInt16, silence: Int64 = 1, pages: ServicePlan.Pages? = nil
     ) async throws -> Task<Void, any Error> {
         let settings = try Settings(
             environment: { ["HTTP_PORT": "\(port)"][$0] })
         let service = ServiceContext(
             "pricing", settings, PrometheusRegistry(), TracingSettings(settings, service: "pricing"))
         let (opening, opened) = AsyncStream<Void>.makeStream()
-        let limits = ConnectionLimits(count: 2, silence: .seconds(1))
+        let limits = HTTPServer.Limits(count: 2, silence: .seconds(silence))
         let server = Task {
             try await Operations.server(service, pages: pages, limits: limits, opened: opened).run()
         }
@@ -30,15 +29,13 @@ struct ConnectionLimitTests {
     func untaken() async throws {
         let port = UInt16(try FreePort.take())
         let (ending, end) = AsyncStream<Void>.makeStream()
-        let server = try await serve(on: port) { router in
-            router.get("endless") { _, _ in
-                Response(
-                    status: .ok,
-                    body: ResponseBody { writer in
-                        defer { end.finish() }
-                        while true { try await writer.write(ByteBuffer(repeating: 0, count: 1 << 20)) }
-                    })
-            }
+        let server = try await serve(on: port) { _ in
+            Response(
+                type: "text/plain",
+                .pieces { send in
+                    defer { end.finish() }
+                    while true { try await send(String(repeating: "x", count: 1 << 20)) }
+                })
         }
         defer { server.cancel() }
         let client = try Connection(to: port)
@@ -50,13 +47,55 @@ struct ConnectionLimitTests {
     @Test("whose request comes byte by byte end")
     func trickling() async throws {
         let port = UInt16(try FreePort.take())
-        let server = try await serve(on: port) { router in
-            router.post("login") { request, _ in try await request.body.collect(upTo: 4_000) }
-        }
+        let server = try await serve(on: port) { Response(text: "\(await $0.body(upTo: 4_000)?.count ?? -1)") }
         defer { server.cancel() }
         let client = try Connection(to: port)
         client.send("POST /login HTTP/1.1\r\nContent-Length: 4000\r\n\r\n")
         try await eventually("it is closed") { !client.send("x") }
+    }
+
+    @Test(
+        "give pages the request as it was sent, or a refusal",
+        arguments: [
+            ("GET /a/b?x=1%202&y HTTP/1.1\r\nCookie: m=1; n=a=b\r\n\r\n", "200", "GET /a/b x=1%202&y a=b 0"),
+            ("GET http://host:80/a?x HTTP/1.1\r\nCookie: an=1\r\ncookie: n=2\r\n\r\n", "200", "GET /a x 2 0"),
+            (
+                "POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n1\r\nc\r\n0\r\n\r\n", "200",
+                "POST /  - 3"
+            ),
+            ("POST / HTTP/1.1\r\nContent-Length: 9\r\n\r\n123456789", "200", "POST /  - too large"),
+            ("GET /one HTTP/1.1\r\n\r\nGET /two HTTP/1.1\r\n\r\n", "200", "GET /one  - 0"),
+            ("GET /one HTTP/1.0\r\n\r\nnonsense", "200", "GET /one  - 0"),
+            ("HEAD / HTTP/1.1\r\n\r\n", "200", ""),
+            ("nonsense\r\n\r\n", "400", "this is no HTTP, or its headers are too large\n"),
+        ])
+    func requests(request: String, status: String, body: String) async throws {
+        let port = UInt16(try FreePort.take())
+        let server = try await serve(on: port, silence: 60) { request in
+            let size = await request.body(upTo: 8).map { "\($0.count)" } ?? "too large"
+            return Response(
+                text: "\(request.method) \(request.path) \(request.query) \(request.cookie("n") ?? "-") \(size)")
+        }
+        defer { server.cancel() }
+        let answer = try await Connection(to: port).ask(request)
+        #expect(answer.hasPrefix("HTTP/1.1 \(status) ") && answer.hasSuffix("\r\n\r\n" + body), "\(answer)")
+    }
+
+    @Test("end without the last chunk if a body fails, so that no client takes it for whole", arguments: [false, true])
+    func incomplete(fails: Bool) async throws {
+        let port = UInt16(try FreePort.take())
+        let server = try await serve(on: port, silence: 60) { _ in
+            Response(
+                type: "text/plain",
+                .pieces { send in
+                    // An empty chunk would be the last.
+                    for piece in ["one", "", "two"] { try await send(piece) }
+                    if fails { throw CancellationError() }
+                })
+        }
+        defer { server.cancel() }
+        let answer = try await Connection(to: port).ask("GET /export HTTP/1.1\r\n\r\n")
+        #expect(answer.hasSuffix("\r\n\r\n3\r\none\r\n3\r\ntwo\r\n" + (fails ? "" : "0\r\n\r\n")), "\(answer)")
     }
 
     @Test("above a number are refused at once, and silent ones end", .timeLimit(.minutes(5)))

@@ -1,6 +1,6 @@
 import CarameloContract
+import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 extension Pages {
     /// How many of some letters are open.
@@ -99,7 +99,7 @@ extension Pages {
         question.action = visit.form["undo"]
         question.id = question.action == nil ? visit.form["letter"] : nil
         let action = try await desk.undo(question.checked(), visit.action)
-        if let letter = question.id { return .redirect(to: "/letters/\(letter)", type: .normal) }
+        if let letter = question.id { return .redirect(to: "/letters/\(letter)") }
         return visit.page("Undone") {
             tag("h1") { "\(count(action.letters)) brought back" }
             actions { linkButton("To the groups", "/", .primary) }

@@ -1,6 +1,6 @@
 import CarameloContract
+import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 extension Pages {
     /// The form with the body of a letter.
@@ -23,7 +23,7 @@ extension Pages {
             question.newBody = new
             question.anyway = visit.form["anyway"] == nil ? nil : true
             _ = try await desk.edit(question.checked(), visit.action)
-            return .redirect(to: "/letters/\(detail.letter.id)", type: .normal)
+            return .redirect(to: "/letters/\(detail.letter.id)")
         }
         if new == detail.letter.bytes { return editor(visit, detail, text, problem: "Nothing was changed.") }
         return comparison(visit, detail, text, new)

@@ -1,7 +1,7 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 extension Pages {
     func groups(_ visit: Visit) async throws -> Response {

@@ -1,6 +1,6 @@
 import CarameloContract
+import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 extension Pages {
     /// Complete letters, as a file of JSON lines.
@@ -8,21 +8,19 @@ extension Pages {
         let first = LetterQuestion(try LetterSelection(visit.query))
         return file(
             "dead-letters.jsonl", "application/jsonl; charset=utf-8",
-            ResponseBody { [desk] writer in
+            .pieces { [desk] send in
                 var question = first
                 repeat {
                     let piece = try await desk.export(question)
-                    try await writer.write(ByteBuffer(string: piece.lines))
+                    try await send(piece.lines)
                     (question.after, question.skip) = (piece.next, piece.skip)
                 } while question.after != nil
-                try await writer.finish(nil)
             })
     }
 
     /// A file to be saved.
-    func file(_ name: String, _ type: String, _ body: ResponseBody) -> Response {
-        let disposition = "attachment; filename=\"\(name)\""
-        return Response(status: .ok, headers: [.contentType: type, .contentDisposition: disposition], body: body)
+    func file(_ name: String, _ type: String, _ body: Response.Body) -> Response {
+        Response(.ok, ["Content-Disposition": "attachment; filename=\"\(name)\""], type: type, body)
     }
 
     func importForm(_ visit: Visit) -> Response {

@@ -1,7 +1,7 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 extension Pages {
     /// Everything that is known of the letter that the path names.
@@ -46,8 +46,7 @@ extension Pages {
     /// The body as it is, as a file.
     func body(_ visit: Visit) async throws -> Response {
         let detail = try await detail(visit, largest: .max)
-        let bytes = ByteBuffer(bytes: detail.letter.bytes ?? [])
-        return file("\(detail.letter.id).body", "application/octet-stream", ResponseBody(byteBuffer: bytes))
+        return file("\(detail.letter.id).body", "application/octet-stream", .bytes(detail.letter.bytes ?? []))
     }
 
     private func toolbar(_ detail: LetterDetail) -> HTML {

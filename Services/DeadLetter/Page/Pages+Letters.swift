@@ -1,7 +1,7 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 extension Pages {
     private static let pageSize = 50

@@ -1,7 +1,7 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 extension Pages {
     /// Shows what a replay would do, and asks how to do it.
@@ -88,7 +88,7 @@ extension Pages {
 
     static func address(_ replay: ReplayReport) -> String { "/replays/\(replay.replay.percentEncoded)" }
 
-    private func show(_ replay: ReplayReport) -> Response { .redirect(to: Self.address(replay), type: .normal) }
+    private func show(_ replay: ReplayReport) -> Response { .redirect(to: Self.address(replay)) }
 
     func replay(_ visit: Visit) throws -> Response {
         let replay = try desk.report(visit.id)
@@ -151,8 +151,6 @@ extension Pages {
 
     /// The progress as JSON, for the script.
     func progress(_ visit: Visit) throws -> Response {
-        Response(
-            status: .ok, headers: [.contentType: "application/json"],
-            body: .init(byteBuffer: ByteBuffer(bytes: JSON.encode(try desk.report(visit.id)))))
+        Response(type: "application/json", .bytes(JSON.encode(try desk.report(visit.id))))
     }
 }

@@ -3,7 +3,6 @@ import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 /// The web page: what the command line does, for people with a browser. It calls the operations of this replica.
 struct Pages: Sendable {
@@ -25,8 +24,8 @@ struct Pages: Sendable {
 
     func close() async { await client.close() }
 
-    func add(to router: Router<OperationsContext>) {
-        site.add(to: router) { site in
+    var all: ServicePlan.Pages {
+        site.pages { site in
             site.get("/", groups)
             site.get("/letters", letters)
             site.get("/letters/:id", letter)

@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloRuntime
 import CarameloWebPages
 import CarameloWorkbook
-import Hummingbird
 
 /// A table of a page, which is a file as well.
 struct FigureTable {
@@ -80,11 +80,7 @@ struct FigureTable {
         }
         // Names of files in headers are ASCII: RFC 6266 has another way for all others.
         let name = "\(sheet.title).\(format)".percentEncoded
-        return Response(
-            status: .ok,
-            headers: [
-                .contentType: type,
-                .contentDisposition: "attachment; filename=\"caramelo.\(format)\"; filename*=UTF-8''\(name)",
-            ], body: .init(byteBuffer: ByteBuffer(bytes: bytes)))
+        let disposition = "attachment; filename=\"caramelo.\(format)\"; filename*=UTF-8''\(name)"
+        return Response(.ok, ["Content-Disposition": disposition], type: type, .bytes(bytes))
     }
 }

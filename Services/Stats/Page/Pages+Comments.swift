@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloRuntime
 import CarameloWebPages
 import CarameloWorkbook
-import Hummingbird
 
 /// What passengers write, by destination and month, and the latest comments.
 extension Pages {

@@ -3,7 +3,6 @@ import CarameloLanguages
 import CarameloRuntime
 import CarameloWebPages
 import CarameloWorkbook
-import Hummingbird
 
 /// Flights with their passengers, for whoever looks after a departure.
 extension Pages {

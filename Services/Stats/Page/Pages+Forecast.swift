@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloRuntime
 import CarameloWebPages
 import CarameloWorkbook
-import Hummingbird
 
 /// What the coming weeks are expected to bring, and what suggests itself then.
 extension Pages {

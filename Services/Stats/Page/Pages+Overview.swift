@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 extension Pages {
     /// The figures of some days at a glance.

@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloContract
+import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 extension Pages {
     /// A field for a question in own words.

@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloRuntime
 import CarameloWebPages
 import CarameloWorkbook
-import Hummingbird
 
 /// The rows behind the figures.
 extension Pages {

@@ -2,7 +2,6 @@ import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
 import CarameloWebPages
-import Hummingbird
 
 /// The page of the figures, for people who run the business. Figures come from Redis, as the report does; flights and comments from
 /// booking-intake.
@@ -32,8 +31,8 @@ struct Pages: Sendable {
             hint: "The command line (bookings report) works without it.", service: service)
     }
 
-    func add(to router: Router<OperationsContext>) {
-        site.add(to: router) { site in
+    var all: ServicePlan.Pages {
+        site.pages { site in
             site.get("/", overview)
             site.get("/rows", rows)
             site.get("/destinations", destinations)

@@ -1,6 +1,5 @@
 import CarameloContract
 import Glibc
-import Hummingbird
 import Logging
 import Metrics
 import NIOCore
@@ -55,23 +54,26 @@ public struct ServiceContext: Sendable {
 
 /// What makes up a service: the queues it consumes, and what must be ready before.
 public struct ServicePlan: Sendable {
+    /// Answers a request for a page.
+    public typealias Pages = @Sendable (Request) async -> Response
+
     let subscriptions: [Subscription]
     let prepare: @Sendable () async throws -> Void
     let background: @Sendable (BrokerAccess) async -> Void
-    let pages: (@Sendable (Router<OperationsContext>) -> Void)?
+    let pages: Pages?
     let hangLimit: Duration
 
     /// - Parameters:
     ///   - subscriptions: the queues to consume, one at least.
     ///   - prepare: repeated until it succeeds; nothing is consumed before.
     ///   - background: runs beside the consumers until it is cancelled.
-    ///   - pages: adds pages for people to the operations port.
+    ///   - pages: pages for people, on the operations port.
     ///   - hangLimit: how long a handler may take for a batch. After that the process ends itself. It must be far longer than
     ///     any wait in a handler (a statement may take 30 s).
     public init(
         _ subscriptions: [Subscription], prepare: @escaping @Sendable () async throws -> Void = {},
         background: @escaping @Sendable (BrokerAccess) async -> Void = { _ in },
-        pages: (@Sendable (Router<OperationsContext>) -> Void)? = nil, hangLimit: Duration = .seconds(300)
+        pages: Pages? = nil, hangLimit: Duration = .seconds(300)
     ) {
         self.subscriptions = subscriptions
         self.prepare = prepare

@@ -1,0 +1,92 @@
+import CarameloContract
+import NIOCore
+import NIOHTTP1
+
+/// A request to the operations port. Its body is read only on demand, since the limit for it depends on who sends it.
+public final class Request {
+    let channel: any Channel
+    private var head = HTTPRequestHead(version: .http1_1, method: .GET, uri: "/")
+    private var parts: NIOAsyncChannelInboundStream<HTTPServerRequestPart>.AsyncIterator
+    private let patience: TimeAmount
+
+    /// A large body has the time again after so many bytes.
+    private static let portion = 256 << 10
+
+    /// - Parameter patience: how long the head may take, and each portion of the body.
+    init(_ parts: NIOAsyncChannelInboundStream<HTTPServerRequestPart>, on channel: any Channel, patience: TimeAmount) {
+        (self.parts, self.channel, self.patience) = (parts.makeAsyncIterator(), channel, patience)
+    }
+
+    /// Such as `GET`.
+    public var method: String { head.method.rawValue }
+
+    /// The path and the query, still percent-encoded; without scheme and host, which a client may put before them.
+    public var target: String {
+        guard head.uri.utf8.first != UInt8(ascii: "/"), let scheme = head.uri.firstRange(of: "://") else {
+            return head.uri
+        }
+        return String(head.uri[scheme.upperBound...].drop { $0 != "/" && $0 != "?" })
+    }
+
+    /// The target up to its `?`.
+    public var path: String { String(target.prefix { $0 != "?" }) }
+    /// The target behind its `?`.
+    public var query: String { String(target.drop { $0 != "?" }.dropFirst().prefix { $0 != "#" }) }
+    /// The client's IP address, or that of a proxy.
+    public var address: String { channel.remoteAddress?.ipAddress ?? "" }
+    /// The names of its headers, in lower case.
+    public var headerNames: [String] { head.headers.map { $0.name.lowercased() } }
+
+    /// All values of a header.
+    public func headers(_ name: String) -> [String] { head.headers[name] }
+
+    /// The first value of a header.
+    public func header(_ name: String) -> String? { head.headers.first(name: name) }
+
+    /// The value of a cookie.
+    public func cookie(_ name: String) -> String? {
+        let start = name + "="
+        let cookies = headers("cookie").flatMap { $0.split(separator: ";") }.map { Text.trimmed(String($0)) }
+        return cookies.first { $0.hasPrefix(start) }.map { String($0.dropFirst(start.count)) }
+    }
+
+    /// Reads the body; `nil` if it has more bytes than `limit`, or doesn't come whole and in time.
+    public func body(upTo limit: Int) async -> [UInt8]? {
+        var (bytes, timer) = ([UInt8](), closeLater())
+        defer { timer.cancel() }
+        while let part = try? await parts.next() {
+            guard case .body(let piece) = part else { return bytes }
+            let portions = bytes.count / Self.portion
+            bytes += piece.readableBytesView
+            if bytes.count > limit { return nil }
+            if bytes.count / Self.portion > portions {
+                timer.cancel()
+                timer = closeLater()
+            }
+        }
+        return nil
+    }
+
+    /// Waits for the request's line and headers.
+    /// - Returns: whether they can be understood.
+    func readHead() async throws -> Bool {
+        let timer = closeLater()
+        defer { timer.cancel() }
+        do {
+            guard case .head(let first) = try await parts.next() else { throw ChannelError.eof }
+            head = first
+            return true
+        } catch is HTTPParserError { return false }
+    }
+
+    /// Reads until the client closes the connection.
+    func skipRest() async throws {
+        let timer = closeLater()
+        defer { timer.cancel() }
+        while try await parts.next() != nil {}
+    }
+
+    private func closeLater() -> Scheduled<Void> {
+        channel.eventLoop.scheduleTask(in: patience) { [channel] in channel.close(promise: nil) }
+    }
+}

@@ -1,0 +1,67 @@
+import Glibc
+import NIOCore
+import NIOHTTP1
+
+/// An answer of the operations port.
+public struct Response: Sendable {
+    /// The statuses of HTTP that are in use here.
+    public enum Status: Int, Sendable {
+        case ok = 200, seeOther = 303
+        case badRequest = 400, unauthorized = 401, forbidden = 403, notFound = 404, conflict = 409
+        case tooManyRequests = 429, internalServerError = 500, serviceUnavailable = 503
+    }
+
+    /// A body, whole or made while it is sent.
+    public enum Body: Sendable {
+        case bytes([UInt8])
+        /// Calls `send` with each piece, which waits until the client takes it.
+        case pieces(@Sendable (_ send: (String) async throws -> Void) async throws -> Void)
+    }
+
+    /// Its status.
+    public var status: Status
+    /// Its headers, except those that the server adds. A name may occur several times.
+    public var headers: [(name: String, value: String)]
+    private let body: Body
+
+    /// - Parameter type: the body's `Content-Type`.
+    public init(_ status: Status = .ok, _ headers: KeyValuePairs<String, String> = [:], type: String, _ body: Body) {
+        (self.status, self.body) = (status, body)
+        self.headers = [("Content-Type", type)] + headers.map { ($0, $1) }
+    }
+
+    /// An answer with a text.
+    public init(
+        _ status: Status = .ok, _ headers: KeyValuePairs<String, String> = [:],
+        type: String = "text/plain; charset=utf-8", text: String
+    ) {
+        self.init(status, headers, type: type, .bytes(Array(text.utf8)))
+    }
+
+    /// Sends the browser to another page.
+    public static func redirect(to address: String) -> Response { Response(.seeOther, ["Location": address], text: "") }
+
+    /// - Parameter hasBody: `false` for a request with the method HEAD.
+    func send(on channel: any Channel, by server: String, hasBody: Bool) async throws {
+        func write(_ part: HTTPServerResponsePart) async throws { try await channel.writeAndFlush(part) }
+        var all = HTTPHeaders(headers + [("Connection", "close"), ("Server", server), ("Date", Self.date)])
+        if case .bytes(let bytes) = body { all.add(name: "Content-Length", value: "\(bytes.count)") }
+        // Not flushed, so that a short answer leaves in one piece.
+        let head = HTTPResponseHead(version: .http1_1, status: .init(statusCode: status.rawValue), headers: all)
+        channel.write(HTTPServerResponsePart.head(head), promise: nil)
+        switch body {
+        case _ where !hasBody: break
+        case .bytes(let bytes): try await write(.body(.byteBuffer(ByteBuffer(bytes: bytes))))
+        case .pieces(let make): try await make { try await write(.body(.byteBuffer(ByteBuffer(string: $0)))) }
+        }
+        try await write(.end(nil))
+    }
+
+    /// The present time as RFC 9110 writes it. It is in English, since the process never sets another locale.
+    private static var date: String {
+        var (now, parts, text) = (time(nil), tm(), [UInt8](repeating: 0, count: 40))
+        gmtime_r(&now, &parts)
+        let length = strftime(&text, text.count, "%a, %d %b %Y %H:%M:%S GMT", &parts)
+        return String(decoding: text.prefix(length), as: UTF8.self)
+    }
+}
