@@ -30,7 +30,7 @@ struct History {
         let distance = abs(Double(day.month) + Double(day.day) / 31 - Double(peak))
         let season = 1 - min(distance, 12 - distance) / 6
         let weekend = day.weekday >= 4 ? 1.4 : 1
-        return 6 / Double(index + 1) * (0.4 + 1.6 * season) * weekend * (1 - Double(ago) / 1_000)
+        return 4 / Double(index + 1) * (0.4 + 1.6 * season) * weekend * (1 - Double(ago) / 1_000)
     }
 
     private func row(_ day: Day, _ destination: Destination, _ random: inout SplitMix) -> String {
