@@ -3,7 +3,7 @@
 readonly failures=$local/failures.log
 
 test_command() {
-    local folder=$local/test filters=() all='' packages
+    local folder=$local/test filters=() all='' whole=1 packages
     while (($#)); do
         case $1 in
             --all) all=1 ;;
@@ -12,7 +12,7 @@ test_command() {
                 set -- "$1=$2" "${@:3}"
                 continue
                 ;;
-            --filter=*) filters+=(--filter "${1#*=}") ;;
+            --filter=*) filters+=(--filter "${1#*=}") whole='' ;;
             --servers=*)
                 [[ ${1#*=} =~ ^[a-z]+$ ]] || wrong_usage "--servers needs the name of a Debian release, such as trixie"
                 ((EUID == 0)) || die "--servers needs root: the servers run below another root folder"
@@ -23,7 +23,7 @@ test_command() {
         shift
     done
     # The consumers with deliberate faults, for Tests/Broken.
-    if ((${#filters[@]} == 0)); then export CARAMELO_BROKEN_CONSUMERS=1; fi
+    if [[ -n $whole ]]; then export CARAMELO_BROKEN_CONSUMERS=1; fi
     if [[ -z $all ]]; then export CARAMELO_SMALL_BROKER=1; fi
     packages=("${TEST_PACKAGES[@]}" ${all:+chromium})
     # Root is asked for no password, so what the compiler doesn't need can be installed while it runs.
@@ -31,12 +31,12 @@ test_command() {
     use_memory "$folder"
     take_folder "$folder"
     : >"$failures"
-    step "Building; meanwhile checking format, shell scripts and Python, and starting RabbitMQ, PostgreSQL and Redis"
-    run prepare_tests "$folder" "${packages[@]}"
+    step "Building; meanwhile ${whole:+checking format, shell scripts and Python, and }starting RabbitMQ, PostgreSQL and Redis"
+    run prepare_tests "$folder" "$whole" "${packages[@]}"
     export_servers "$folder" CARAMELO_TEST_
     export CARAMELO_TEST_SERVERS=$servers CARAMELO_TEST_FOLDER=$folder CARAMELO_TEST_BINARIES=$root/.build/debug
     if [[ -n $all ]]; then export CARAMELO_TEST_ALL=1; fi
-    if ((${#filters[@]} > 0)); then
+    if [[ -z $whole ]]; then
         part "Testing" swift_test "${filters[@]}"
     else
         run test_everything "$folder"
@@ -51,13 +51,13 @@ test_command() {
     return 1
 }
 
-# prepare_tests FOLDER PACKAGE...
+# prepare_tests FOLDER WITH-LINT PACKAGE...
 prepare_tests() {
     local others
     {
-        setup "${@:2}"
+        setup "${@:3}"
         "$servers" start "$1"
-        lint || die "see above; ./dev format corrects the format of Swift files"
+        [[ -z $2 ]] || lint || die "see above; ./dev format corrects the format of Swift files"
     } &
     others=$!
     CARAMELO_OPTIMISED_BYTES=1 compile --build-tests
