@@ -7,7 +7,9 @@ import ServiceLifecycle
 import Synchronization
 
 /// The consumers of a service: their connections and workers, and how they start and stop.
-struct Consumers: Service {
+struct Consumers: Service, CustomStringConvertible {
+    /// Without it, `ServiceGroup` prints all that is in here at each start, which took 40 % of its processor time.
+    let description = "consumers"
     private let plan: ServicePlan
     private let service: ServiceContext
     private let opening: AsyncStream<Void>

@@ -11,7 +11,9 @@ import Synchronization
 /// It fetches a message only when it is about to handle it (`basic.get`, no prefetch). The start of a newly published message
 /// is recorded already. A redelivered one was started by a process that did not finish it: its next start is recorded first, or
 /// it becomes a dead letter.
-struct QuarantineWorker: Service {
+struct QuarantineWorker: Service, CustomStringConvertible {
+    /// See ``Consumers/description``.
+    let description = "quarantine"
     /// How often the handling of a message may start.
     private static let mostStarts = 4
     /// How many messages are handled together at their first start. Most were only prefetched together with a harmful one, or
