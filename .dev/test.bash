@@ -98,13 +98,14 @@ test_everything() {
     local lane
     {
         test_with_others
-        (test_running_services "$1/running")
         test_under_faults "$1"
     } >"$1/second-lane.log" 2>&1 &
     lane=$!
     # Installed here, because a test that installed it would keep the others waiting; without PyPI its tests are skipped.
     python3 Tests/Collector/collector.py install || true
     part "Testing the parts" swift_test --skip 'IntegrationTests|WholeSystemTests|BenchTests|ClusterTests'
+    # Not beside the tests of the services: the examples have time limits of their own, which a very busy machine misses.
+    (test_running_services "$1/running")
     part "Testing the services" test_services --filter 'IntegrationTests|WholeSystemTests|BenchTests'
     say "The longest of them:" "$(sort -rn "$1/times.log" | sed -n 1,5p)"
     step "Meanwhile:"
