@@ -7,7 +7,7 @@ import Synchronization
 
 /// Answers one request on each connection. Requests are rare here, and many clients of HTTP/1.0 read until the connection ends.
 ///
-/// SwiftNIO reads and writes HTTP. A web framework on top of it took a quarter of the first build.
+/// SwiftNIO reads and writes HTTP. A web framework on top of it would add a fifth to the first build.
 final class HTTPServer: Service {
     /// Limits that keep silent connections from exhausting the process.
     struct Limits {
