@@ -1,11 +1,11 @@
 import Foundation
 
-/// Lets the next test begin when a processor has time. All at once would slow each other down until they time out; a fixed number would
+/// Lets the next test begin when a processor and the broker have time. All at once would slow each other down until they time out; a fixed number would
 /// leave the machine idle while they wait for delays.
 package actor Gate {
     private static let shared = Gate()
-    /// How many tests run however busy the machine is, and at most. PostgreSQL's connections set the upper limit.
-    private static let places = 3...14
+    /// How many tests run however busy the machine is, and at most.
+    private static let places = 3...10
     @TaskLocal private static var isPassed = false
 
     private var running = 0
@@ -38,10 +38,11 @@ package actor Gate {
 
     private func admit() async {
         while !waiting.isEmpty {
-            let before = Self.idleSeconds
-            // About what the broker takes for a test's queues. It has one thread, so it may be full while a processor is idle.
+            let (idle, broker) = (Self.idleSeconds, Self.brokerSeconds)
+            // About what the broker takes for a test's queues.
             try? await Task.sleep(for: .milliseconds(800))
-            let hasTime = Self.idleSeconds - before > 0.06
+            // The broker has one thread, so it may be full while a processor is idle.
+            let hasTime = Self.idleSeconds - idle > 0.06 && Self.brokerSeconds - broker < 0.4
             guard running < (hasTime ? Self.places.upperBound : Self.places.lowerBound) else { continue }
             running += 1
             waiting.removeFirst().resume()
@@ -49,10 +50,17 @@ package actor Gate {
     }
 
     /// How long the processors have been idle, together.
-    private static var idleSeconds: Double {
-        let text = FileHandle(forReadingAtPath: "/proc/uptime").map {
-            String(decoding: $0.availableData, as: UTF8.self)
-        }
-        return text?.split(whereSeparator: \.isWhitespace).last.flatMap { Double($0) } ?? 0
+    private static var idleSeconds: Double { words(of: "/proc/uptime").last.flatMap { Double($0) } ?? 0 }
+
+    /// The processor time of the shared broker, in its own code and in the kernel.
+    private static var brokerSeconds: Double {
+        let process = words(of: TestEnvironment.folder + "/rabbitmq/pid").first ?? ""
+        let ticks = words(of: "/proc/\(process)/stat").dropFirst(13).prefix(2).compactMap { Double($0) }
+        return ticks.reduce(0, +) / 100
+    }
+
+    private static func words(of file: String) -> [Substring] {
+        let text = FileHandle(forReadingAtPath: file).map { String(decoding: $0.availableData, as: UTF8.self) }
+        return text?.split(whereSeparator: \.isWhitespace) ?? []
     }
 }
