@@ -27,6 +27,7 @@ struct MessagePropertyTests {
             message.priority = cancellation
             try raw.publish(message, to: "bookings", key: "booking.cancel")
             for service in ["booking-intake", "pricing", "dead-letter"] { try system.start(service) }
+            try await system.ready()
             try await eventually("only this booking is cancelled") {
                 let confirmed = try await system.bookings("status = 'confirmed'")
                 let cancelled = try await system.bookings("status = 'cancelled'")

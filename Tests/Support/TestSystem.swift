@@ -192,7 +192,8 @@ package final class TestSystem: Sendable {
     /// - Parameter program: `dead-letter`, perhaps of another version.
     package func deadLetters(by program: String? = nil) async throws -> [[String: Any]] {
         let listed = try await run(
-            program ?? TestEnvironment.binaries + "/dead-letter", ["list", "--json"], environment: environment)
+            program ?? TestEnvironment.binaries + "/dead-letter", ["list", "--json", "--wait", "60"],
+            environment: environment)
         guard listed.status == 0 else { throw TestFailure(listed.errors) }
         return try listed.output.split(separator: "\n").map { line in
             try JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any] ?? [:]
