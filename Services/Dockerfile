@@ -32,7 +32,7 @@ RUN apt-get update \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt /var/cache/debconf /var/log/*
 COPY --from=build /stage/lib/ /usr/local/lib/
 COPY --from=build /stage/bin/ /usr/local/bin/
-ARG VERSION=0.3.0
+ARG VERSION=0.4.0
 RUN --mount=type=bind,from=build,source=/source,target=/source \
     --mount=type=bind,from=build,source=/stage,target=/stage \
     ldconfig \
