@@ -6,7 +6,7 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -27,7 +27,7 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -40,7 +40,7 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -58,7 +58,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.3.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
@@ -210,7 +210,7 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -237,7 +237,7 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -250,7 +250,7 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -268,7 +268,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.3.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
@@ -426,7 +426,7 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -447,7 +447,7 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -460,7 +460,7 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -478,7 +478,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.3.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
@@ -620,7 +620,7 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo

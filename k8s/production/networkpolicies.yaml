@@ -6,7 +6,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -45,7 +45,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -82,7 +82,7 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -119,7 +119,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -156,7 +156,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -193,7 +193,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo

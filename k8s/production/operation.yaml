@@ -6,7 +6,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -106,7 +106,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -152,7 +152,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -216,7 +216,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -262,7 +262,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -308,7 +308,7 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -331,7 +331,7 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -347,7 +347,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
 spec:
   selector:
     matchLabels:
@@ -381,7 +381,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
 spec:
   groups:
     - name: caramelo.outcomes
@@ -604,7 +604,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     grafana_dashboard: '1'
 data:
   caramelo-business.json: |
@@ -1052,7 +1052,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     grafana_dashboard: '1'
 data:
   caramelo-pipeline.json: |
@@ -1410,7 +1410,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
     grafana_dashboard: '1'
 data:
   caramelo-reliability.json: |

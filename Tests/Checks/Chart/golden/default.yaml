@@ -6,8 +6,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -26,8 +26,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -49,8 +49,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -64,8 +64,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -84,8 +84,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -238,8 +238,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -267,8 +267,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -282,8 +282,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -302,8 +302,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -462,8 +462,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -485,8 +485,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -500,8 +500,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -520,8 +520,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -664,8 +664,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -731,8 +731,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -747,8 +747,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-0.3.0
-            app.kubernetes.io/version: 0.3.0
+            helm.sh/chart: caramelo-0.4.0
+            app.kubernetes.io/version: 0.4.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -769,7 +769,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: chaos
-              image: caramelo:0.3.0
+              image: caramelo:0.4.0
               imagePullPolicy: IfNotPresent
               command:
                 - sh
@@ -809,8 +809,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -859,8 +859,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -901,8 +901,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -943,8 +943,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -985,8 +985,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1027,8 +1027,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1077,8 +1077,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1110,8 +1110,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1180,8 +1180,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1213,8 +1213,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1251,8 +1251,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1277,7 +1277,7 @@ spec:
       type: RuntimeDefault
   containers:
     - name: booking
-      image: caramelo:0.3.0
+      image: caramelo:0.4.0
       imagePullPolicy: IfNotPresent
       command:
         - sh
@@ -1319,8 +1319,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1343,8 +1343,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1365,7 +1365,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: booking-intake
-          image: caramelo:0.3.0
+          image: caramelo:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -1467,8 +1467,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1482,8 +1482,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1504,8 +1504,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1528,8 +1528,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1550,7 +1550,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: candy-accounting
-          image: caramelo:0.3.0
+          image: caramelo:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -1645,8 +1645,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1660,8 +1660,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1682,8 +1682,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1706,8 +1706,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1728,7 +1728,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: dead-letter
-          image: caramelo:0.3.0
+          image: caramelo:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -1823,8 +1823,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1838,8 +1838,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1860,8 +1860,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1884,8 +1884,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1906,7 +1906,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: notifier
-          image: caramelo:0.3.0
+          image: caramelo:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -2001,8 +2001,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2016,8 +2016,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2038,8 +2038,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2062,8 +2062,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2084,7 +2084,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: pricing
-          image: caramelo:0.3.0
+          image: caramelo:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -2179,8 +2179,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2194,8 +2194,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2216,8 +2216,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2240,8 +2240,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2262,7 +2262,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: stats
-          image: caramelo:0.3.0
+          image: caramelo:0.4.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -2364,8 +2364,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2379,8 +2379,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo

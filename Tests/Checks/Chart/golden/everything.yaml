@@ -6,8 +6,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -47,8 +47,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -149,8 +149,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -190,8 +190,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -231,8 +231,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -272,8 +272,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -313,8 +313,8 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -331,8 +331,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -351,8 +351,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -374,8 +374,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -389,8 +389,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -409,8 +409,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -566,8 +566,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -595,8 +595,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -610,8 +610,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -630,8 +630,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -792,8 +792,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -859,8 +859,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -875,8 +875,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-0.3.0
-            app.kubernetes.io/version: 0.3.0
+            helm.sh/chart: caramelo-0.4.0
+            app.kubernetes.io/version: 0.4.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -967,8 +967,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: caramelo-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.4.0
     release: prometheus
 spec:
   selector:
@@ -1005,8 +1005,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: caramelo-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.4.0
     release: prometheus
 spec:
   groups:
@@ -1231,8 +1231,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.3.0
-    helm.sh/chart: caramelo-0.3.0
+    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.4.0
     release: prometheus
 spec:
   selector:
@@ -1260,8 +1260,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1312,8 +1312,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1370,8 +1370,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1420,8 +1420,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1476,8 +1476,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1531,8 +1531,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1581,8 +1581,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1638,8 +1638,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1671,8 +1671,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1757,8 +1757,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1795,8 +1795,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1818,8 +1818,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1851,8 +1851,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1874,8 +1874,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1904,8 +1904,8 @@ metadata:
   name: caramelo-stunnel
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1932,8 +1932,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2026,8 +2026,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2051,8 +2051,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2217,8 +2217,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2232,8 +2232,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2254,8 +2254,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2279,8 +2279,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2431,8 +2431,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2446,8 +2446,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2468,8 +2468,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2493,8 +2493,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2652,8 +2652,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2667,8 +2667,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2689,8 +2689,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2713,8 +2713,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2879,8 +2879,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2894,8 +2894,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2916,8 +2916,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2941,8 +2941,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3105,8 +3105,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3120,8 +3120,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3142,8 +3142,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3167,8 +3167,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3324,8 +3324,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3339,8 +3339,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3361,8 +3361,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3386,8 +3386,8 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.3.0
-        app.kubernetes.io/version: 0.3.0
+        helm.sh/chart: caramelo-0.4.0
+        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3594,8 +3594,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3609,8 +3609,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.3.0
-    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
