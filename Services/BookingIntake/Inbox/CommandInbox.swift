@@ -58,13 +58,3 @@ final class CommandInbox: MessageStore, ConsumerLease {
         try await store.run("UPDATE leases SET acquired_at = now() WHERE queue = \(queue) AND term = \(term)")
     }
 }
-
-/// Wakes one task. Rings are not counted: several before a wait end it once.
-struct Signal: Sendable {
-    let rings: AsyncStream<Void>
-    private let continuation: AsyncStream<Void>.Continuation
-
-    init() { (rings, continuation) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1)) }
-
-    func ring() { continuation.yield() }
-}

@@ -1,25 +1,18 @@
 import CarameloAMQP
 import CarameloContract
 import Logging
-import ServiceLifecycle
 import Synchronization
 
 /// Sends replies on a connection of their own, so that an invalid `reply_to` affects nothing else.
 public final class Replier: Sendable {
     private let publisher: Publisher
     private let service: ServiceContext
-    private let replies: AsyncStream<Reply>
-    private let feed: AsyncStream<Reply>.Continuation
-    /// The bytes of all replies that wait.
-    private let waiting = Atomic(0)
-
-    /// Replies are best effort, because senders retry. Replies beyond these limits are dropped, to bound memory.
-    private static let limits = (replies: 10_000, bytes: 64 << 20)
+    private let waiting = Mutex(WaitingReplies())
+    private let arrived = Signal()
 
     init(service: ServiceContext) {
         self.service = service
         publisher = Publisher("replies", service: service)
-        (replies, feed) = AsyncStream.makeStream(bufferingPolicy: .bufferingOldest(Self.limits.replies))
     }
 
     var connection: BrokerConnection<PublishingRole> { publisher.connection }
@@ -28,54 +21,62 @@ public final class Replier: Sendable {
     public func send(_ replies: [Reply]) {
         for reply in replies {
             if service.topology.topology.owns(queue: reply.address) {
-                drop(reply, "it names a queue of ours")
+                drop(to: reply.address, "it names a queue of ours")
             } else if reply.address.utf8.count > 255 {
-                drop(reply, "it is longer than 255 bytes")
+                drop(to: reply.address, "it is longer than 255 bytes")
+            } else if waiting.withLock({ $0.add(reply) }) {
+                arrived.ring()
             } else {
-                queue(reply)
+                service.telemetry.replyDropped("overflow")
             }
         }
     }
 
-    private func queue(_ reply: Reply) {
-        let size = reply.body.count
-        let isFull = waiting.add(size, ordering: .relaxed).newValue > Self.limits.bytes
-        if !isFull, case .enqueued = feed.yield(reply) { return }
-        waiting.subtract(size, ordering: .relaxed)
-        service.telemetry.replyDropped("overflow")
-    }
-
     /// Sends queued replies until ``finish()``.
     func run() async {
-        for await reply in replies {
-            await send(reply)
-            waiting.subtract(reply.body.count, ordering: .relaxed)
+        for await _ in arrived.rings {
+            while let batch = waiting.withLock({ $0.nextBatch() }) { await publish(batch.map(publication)) }
         }
     }
 
     /// Ends ``run()`` once the queued replies are sent.
-    func finish() { feed.finish() }
+    func finish() { arrived.finish() }
 
-    /// Sends one reply at a time. A malformed direct reply-to address makes the broker close the connection (541),
-    /// which loses everything in flight on it.
-    private func send(_ reply: Reply) async {
+    /// A malformed direct reply-to address makes the broker close the connection (541), which loses everything in
+    /// flight on it. So only replies to queues share a round. The others, and those that were lost, go by address.
+    private func publish(_ batch: [Publication]) async {
+        let lost = await attempt(batch.filter { !Self.isDirect($0.routingKey) })
+        let rest = lost + batch.filter { Self.isDirect($0.routingKey) }
+        for (address, replies) in Dictionary(grouping: rest, by: \.routingKey) {
+            let lostOnce = await attempt(replies)
+            for _ in await attempt(lostOnce) { drop(to: address, "the broker closed the connection over it") }
+        }
+    }
+
+    /// Publishes replies once, and drops those that the broker refuses or returns.
+    /// - Returns: those that were in flight when the connection was lost.
+    private func attempt(_ replies: [Publication]) async -> [Publication] {
+        guard !replies.isEmpty, let unconfirmed = try? await connection.publish(replies) else { return [] }
+        for failure in unconfirmed where !failure.reason.isLoss {
+            drop(to: replies[failure.index].routingKey, "\(failure.reason)")
+        }
+        return unconfirmed.filter(\.reason.isLoss).map { replies[$0.index] }
+    }
+
+    private func publication(of reply: Reply) -> Publication {
         var message = AMQPMessage(
             json: reply.body, type: reply.type, id: MessageID.random(), time: Timestamp.now.unixSeconds)
         message.correlationID = reply.correlationID
         message.headers["traceparent"] = reply.traceparent
-        // The broker returns mandatory messages for direct reply-to as unroutable, even those it delivers.
-        let isDirect = reply.address.hasPrefix("amq.rabbitmq.reply-to.")
         message.appID = service.name
-        let publication = Publication(message, to: "", routingKey: reply.address, isMandatory: !isDirect)
-        for _ in 1...2 {
-            guard let unconfirmed = try? await connection.publish([publication]).first else { return }
-            if !unconfirmed.reason.isLoss { return drop(reply, "\(unconfirmed.reason)") }
-        }
-        drop(reply, "the broker closed the connection over it")
+        // The broker returns mandatory messages for direct reply-to as unroutable, even those it delivers.
+        return Publication(message, to: "", routingKey: reply.address, isMandatory: !Self.isDirect(reply.address))
     }
 
-    private func drop(_ reply: Reply, _ why: String) {
+    private static func isDirect(_ address: String) -> Bool { address.hasPrefix("amq.rabbitmq.reply-to.") }
+
+    private func drop(to address: String, _ why: String) {
         service.telemetry.replyDropped("address")
-        service.logger.info("reply dropped", metadata: ["reply_to": "\(reply.address)", "error": "\(why)"])
+        service.logger.info("reply dropped", metadata: ["reply_to": "\(address)", "error": "\(why)"])
     }
 }
