@@ -22,7 +22,8 @@ RUN --mount=type=cache,target=/source/.build,sharing=locked \
         cp ".build/release/$product" /stage/bin/; \
     done; \
     ldd /stage/bin/* | awk '$3 ~ "/swift/linux/" { print $3 }' | sort -u | xargs cp -t /stage/lib/; \
-    swift --version | head -n 1 > /stage/swift-version
+    swift --version | head -n 1 > /stage/swift-version; \
+    sh Services/notices . .build/checkouts > /stage/copyright
 
 FROM ${DEBIAN_IMAGE}
 RUN apt-get update \
@@ -32,6 +33,7 @@ RUN apt-get update \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt /var/cache/debconf /var/log/*
 COPY --from=build /stage/lib/ /usr/local/lib/
 COPY --from=build /stage/bin/ /usr/local/bin/
+COPY --from=build /stage/copyright /usr/share/doc/caramelo/
 ARG VERSION=0.4.0
 RUN --mount=type=bind,from=build,source=/source,target=/source \
     --mount=type=bind,from=build,source=/stage,target=/stage \
