@@ -249,7 +249,7 @@ let package = Package(
         tests(
             "Chaos", of: "caramelo-chaos",
             ["CarameloAMQP", "CarameloChecking", "CarameloContract", "CarameloModel", "CarameloSupport"]),
-        tests("Bench", of: "caramelo-bench", ["CarameloSupport"]),
+        tests("Bench", of: "caramelo-bench", ["CarameloAMQP", "CarameloContract", "CarameloSupport"]),
         tests(
             "Integration", in: "System", of: "CarameloSupport",
             ["CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloMailServer"]),

@@ -1,3 +1,4 @@
+import CarameloContract
 import CarameloSupport
 import Foundation
 import Testing
@@ -30,6 +31,7 @@ struct BenchTests {
     private func checkTotals(_ measurement: [String: Any], sent: Int) {
         for key in ["sent", "confirmed", "outcomes"] { #expect(measurement[key] as? Int == sent, "\(key)") }
         #expect(measurement["rejected"] as? Int == 0)
+        #expect(measurement["answers"] as? Int == measurement["asked"] as? Int)
         for key in ["confirm", "outcome"] {
             guard let latency = measurement[key] as? [String: Any] else { continue }
             let times = ["p50", "p90", "p99", "p999", "max"].compactMap { latency[$0] as? Double }
@@ -44,9 +46,17 @@ struct BenchTests {
         try await PrivateServers.with("bench") { own in
             let (results, page, progress) = try await bench(
                 "--count", "300", "--rounds", "1", "--rates", "50", "--seconds", "2", "--backlog", "200", "--stored",
-                "1000", "--raw", "--replicas", "2", "--starts", "1", environment: own.environment)
+                "1000", "--raw", "--replicas", "2", "--starts", "1", "--all-kinds", "--mails", "20",
+                environment: own.environment)
             let throughput = measurements(results, "throughput")
-            #expect(throughput.map { $0["subject"] as? String } == ["raw", "caramelo"])
+            #expect(throughput.map { $0["subject"] as? String } == ["raw"] + Array(repeating: "caramelo", count: 8))
+            let kinds = ["plain", "plain", "day", "own", "seat", "answered", "family", "change", "cancellation"]
+            #expect(throughput.map { $0["kind"] as? String } == kinds)
+            #expect(throughput.map { $0["asked"] as? Int } == [0, 0, 240, 0, 0, 300, 0, 0, 0])
+            #expect(results["counted_cancelled"] as? Int == 315)
+            // 240 of the day, 45 that were booked for it, and 300 each of seat, answered, family and change.
+            #expect(results["counted_seats"] as? Int == 1_485)
+            #expect(measurements(results, "mails").map { $0["confirmations"] as? Int } == [20, 20])
             for measurement in throughput { checkTotals(measurement, sent: 300) }
             for measurement in measurements(results, "rates") { checkTotals(measurement, sent: 100) }
             #expect(measurements(results, "rates").count == 2)
@@ -64,17 +74,37 @@ struct BenchTests {
         }
     }
 
-    @Test("measures running services, and cancels its bookings")
+    @Test("sends a shop's day to running services as an operator, and leaves nothing booked or on sale")
     func deploymentRun() async throws {
+        try await TestSystem.with(hasBrokerUsers: true) { system in
+            let (results, _, _) = try await bench(
+                "--against", system.amqpURL(of: "operator"), "--yes", "--count", "200", "--rounds", "1", "--rates",
+                "50",
+                "--seconds", "1")
+            #expect(measurements(results, "throughput").map { $0["kind"] as? String } == ["day"])
+            for measurement in measurements(results, "throughput") { checkTotals(measurement, sent: 200) }
+            #expect(try await system.bookings("group_id IS NOT NULL") > 0)
+            try await checkCleanUp(system, results)
+        }
+    }
+
+    @Test("cancels bookings without a flight, too")
+    func deploymentRunWithoutFlights() async throws {
         try await TestSystem.with { system in
             let (results, _, _) = try await bench(
-                "--against", system.amqpURL, "--yes", "--count", "200", "--rounds", "1", "--rates", "50", "--seconds",
-                "1")
-            for measurement in measurements(results, "throughput") { checkTotals(measurement, sent: 200) }
-            #expect(results["counted"] as? Int == results["booked"] as? Int)
-            #expect(try await system.bookings("status = 'confirmed'") == 0)
-            #expect(try await system.bookings("status = 'cancelled'") == results["booked"] as? Int)
+                "--against", system.amqpURL, "--yes", "--kinds", "plain,seat", "--count", "20", "--rounds", "1",
+                "--rates", "none")
+            #expect(results["booked"] as? Int == 80 && results["counted_seats"] as? Int == 40)
+            try await checkCleanUp(system, results)
         }
+    }
+
+    private func checkCleanUp(_ system: TestSystem, _ results: [String: Any]) async throws {
+        #expect(results["counted"] as? Int == results["booked"] as? Int)
+        #expect(try await system.bookings("status = 'confirmed'") == 0)
+        #expect(try await system.bookings("status = 'cancelled'") == results["booked"] as? Int)
+        let flights = try await system.ask("query.flights", "{}", as: FlightList.self).flights
+        #expect(!flights.isEmpty && flights.allSatisfy { $0.status == .cancelled && $0.seatsTaken == 0 })
     }
 
     @Test(
@@ -85,6 +115,9 @@ struct BenchTests {
             (["--rounds", "0", "--rates", "none", "--starts", "0"], "leave nothing to do"),
             (["--seconds", "0"], "--seconds must be from"), (["--backlog", "9"], "--backlog must be from"),
             (["--against", "amqp://x", "--raw"], "--against only sends load"),
+            (["--against", "amqp://x", "--mails", "10"], "--against only sends load"),
+            (["--kinds", "day,night"], "'night' is no kind"), (["--kinds", "day,day"], "named twice"),
+            (["--mails", "9"], "--mails must be from"), (["--why", "--kinds", "day"], "--why sends plain requests"),
             (["--yes"], "--yes belongs to --against"),
             (["--why", "--rates", "none"], "--why needs"),
             (["--against", "amqp://user:secret@x"], "requests to amqp://x:"),

@@ -44,9 +44,16 @@ struct LatencyTests {
         #expect(latency.count == 0 && latency.p50 == 0 && latency.mean == 0)
     }
 
+    @Test("all of a family wait from when it was due")
+    func family() {
+        var journal = RequestBatch(Script(.family, first: 0, count: 3), rate: 100).journal
+        journal.arrived = Array(repeating: journal.schedule.start + 5_000_000, count: 3)
+        #expect(journal.waits(until: journal.arrived) == [5_000_000, 5_000_000, 5_000_000])
+    }
+
     @Test("a stall of 0.5 s at 100 requests per second delays 50 requests")
     func stall() {
-        let batch = RequestBatch(first: 7, count: 100, rate: 100)
+        let batch = RequestBatch(Script(.plain, first: 7, count: 100), rate: 100)
         let start = batch.begin().start
         var journal = batch.journal
         for index in 0..<100 {

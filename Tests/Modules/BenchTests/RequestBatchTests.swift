@@ -7,25 +7,40 @@ import Testing
 struct RequestBatchTests {
     @Test("counts each confirm once")
     func confirms() {
-        let batch = RequestBatch(first: 0, count: 6, rate: nil)
-        batch.confirm(3, multiple: false)
-        batch.confirm(2, multiple: true)
-        batch.confirm(3, multiple: true)
+        let batch = RequestBatch(Script(.plain, first: 0, count: 6), rate: nil)
+        batch.confirm(2..<3, multiple: false)
+        batch.confirm(1..<2, multiple: true)
+        batch.confirm(2..<3, multiple: true)
         #expect(batch.counts.confirmed == 3)
         #expect(batch.journal.confirmed.map { $0 > 0 } == [true, true, true, false, false, false])
-        batch.confirm(6, multiple: true)
+        batch.confirm(3..<6, multiple: true)
         #expect(batch.counts.confirmed == 6)
     }
 
-    @Test("counts each outcome once, and ignores those of other batches")
+    @Test("counts each outcome once")
     func outcomes() {
-        let batch = RequestBatch(first: 10, count: 2, rate: nil)
-        for number in [9, 10, 10, 12] { batch.arrive(number, isConfirmed: true) }
-        batch.arrive(11, isConfirmed: false)
+        let batch = RequestBatch(Script(.plain, first: 10, count: 2), rate: nil)
+        for _ in 1...2 { batch.arrive(0, isRight: true) }
+        batch.arrive(1, isRight: false)
         let journal = batch.journal
-        #expect(journal.arrivedCount == 2 && journal.duplicates == 1 && journal.rejected == 1)
+        #expect(journal.counts.arrived == 2 && journal.duplicates == 1 && journal.rejected == 1)
         let measurement = Measurement("caramelo", journal)
         #expect(!measurement.isComplete && measurement.sent == 2 && measurement.outcomes == 2)
+    }
+
+    @Test("a shop's day is complete only with every answer")
+    func answers() {
+        let batch = RequestBatch(Script(.day, first: 3, count: 20), rate: nil)
+        batch.confirm(19..<20, multiple: true)
+        for index in 0..<20 { batch.arrive(index, isRight: true) }
+        for step in batch.script.steps.dropFirst() { batch.answer(step.indices.lowerBound, isRight: true) }
+        batch.answer(1, isRight: true)
+        #expect(!batch.isOver && !Measurement("caramelo", batch.journal).isComplete)
+        batch.answer(0, isRight: true)
+        #expect(batch.isOver && Measurement("caramelo", batch.journal).isComplete)
+        var tally = Tally()
+        tally.add(batch.journal)
+        #expect(tally == Tally(bookings: 17, cancellations: 1, seats: 16))
     }
 
     @Test("finds the number of a request in requests and outcomes")
@@ -43,7 +58,7 @@ struct RequestBatchTests {
 
     @Test("a backlog shows the pace of each tenth")
     func backlog() {
-        let batch = RequestBatch(first: 0, count: 100, rate: nil)
+        let batch = RequestBatch(Script(.plain, first: 0, count: 100), rate: nil)
         var journal = batch.journal
         let start = journal.schedule.start
         // The last 50 outcomes arrive at half the pace.
@@ -62,7 +77,7 @@ struct RequestBatchTests {
 
     @Test("a disturbance shows how long callers waited")
     func disturbance() {
-        let batch = RequestBatch(first: 0, count: 400, rate: 100)
+        let batch = RequestBatch(Script(.plain, first: 0, count: 400), rate: 100)
         var journal = batch.journal
         let start = journal.schedule.start
         for index in 0..<400 {
@@ -70,7 +85,7 @@ struct RequestBatchTests {
             journal.confirmed[index] = due + 2_000_000
             // No outcome arrives from second 1 to 3; then all arrive together.
             journal.arrived[index] = (100..<300).contains(index) ? start + 4_500_000_000 : due + 5_000_000
-            journal.arrivedCount += 1
+            journal.counts.arrived += 1
         }
         let result = DisturbanceResult(
             .pricingStopped, journal, trouble: start + 1_000_000_000...start + 3_000_000_000)

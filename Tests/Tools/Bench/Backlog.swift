@@ -20,7 +20,7 @@ struct Backlog: Codable, Sendable {
     static func measure(_ requests: Int, _ stage: Stage, _ session: Session) async throws -> Backlog {
         session.log.line("Building up a backlog")
         await stage.system.endServices()
-        let batch = session.newBatch(rate: nil, count: requests)
+        let batch = try await session.newBatch(rate: nil, count: requests)
         let watching = Task {
             while (try? await Task.sleep(for: .seconds(5))) != nil {
                 session.log.line("  \(NumberFormat.count(batch.counts.confirmed)) of \(NumberFormat.count(requests))")

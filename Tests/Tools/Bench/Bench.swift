@@ -12,31 +12,51 @@ struct Bench: LongRun {
         commandName: name,
         abstract: "Measures the throughput and latency of bookings, and the resources they need.",
         discussion: """
-            It starts its own services with their default settings on private servers. First it sends several rounds of requests \
-            as fast as the broker confirms them, then requests at the given --rates. At last it measures how fast each service \
+            It starts its own services with their default settings on private servers. First it sends several rounds of commands \
+            as fast as the broker confirms them, then commands at the given --rates. At last it measures how fast each service \
             starts while messages wait for it.
+
+            By default it sends a shop's day: seats on flights, families, changes and cancellations, all of them answered \
+            (docs/internals/benchmark.md). Counts and rates are in outcomes: one for each passenger who is booked, changed or \
+            cancelled.
 
             All messages are persistent and published with confirms, and all queues are quorum queues. Latency is the time from \
             when a request was due, even if it could not be sent then, until its outcome arrived (HdrHistogram, three digits).
 
-            Exit status: 0 done, 1 some requests have no outcome or are not counted, 2 wrong usage, 3 the run itself failed.
+            Exit status: 0 done, 1 some commands lack their right outcome or are not counted, 2 wrong usage, 3 the run itself failed.
             """)
 
-    @Option(help: "The number of requests in each round of the throughput.")
+    @Option(
+        help: ArgumentHelp(
+            """
+            What to send, separated by commas: \(Kinds.names). By default day; with --raw plain.
+            """, valueName: "list"),
+        transform: Kinds.init(list:))
+    var kinds: Kinds?
+    @Flag(help: "Also measure the throughput of every other kind.")
+    var allKinds = false
+    @Option(help: "The number of outcomes in each round of the throughput.")
     var count = 20_000
     @Option(help: "The number of rounds, of which the median counts; 0 leaves the throughput out.")
     var rounds = 3
     @Option(
         help: ArgumentHelp(
-            "The rates for the latency in requests per second, separated by commas, or none.", valueName: "list"),
-        transform: Self.rates)
+            "The rates for the latency in outcomes per second, separated by commas, or none.", valueName: "list"),
+        transform: Rates.init(list:))
     var rates = Rates(perSecond: [100, 500, 1_000])
     @Option(help: "The duration of each rate, and of each disturbance with --why.")
     var seconds = 20
     @Option(help: "The number of starts of each service while messages wait for it; 0 leaves them out.")
     var starts = 3
-    @Option(help: ArgumentHelp("Also measure how a backlog of this many requests is processed.", valueName: "requests"))
+    @Option(
+        help: ArgumentHelp(
+            "Also measure how a backlog of this many plain requests is processed.", valueName: "requests"))
     var backlog: Int?
+    @Option(
+        help: ArgumentHelp(
+            "Also measure how fast this many confirmations are mailed to a server that takes 100 ms for each.",
+            valueName: "bookings"))
+    var mails: Int?
     @Option(
         help: ArgumentHelp(
             "Store this many bookings first, and measure a migration, a rebuild, a backup and more with them.",
@@ -44,7 +64,7 @@ struct Bench: LongRun {
     var stored = 0
     @Option(help: "The number of replicas of each service.")
     var replicas = 1
-    @Flag(help: "Also measure the broker's limit: messages take the way of a booking, but are not processed.")
+    @Flag(help: "Also measure the broker's limit: messages take the way of a plain request, but are not processed.")
     var raw = false
     @Flag(
         help: """
@@ -54,7 +74,7 @@ struct Bench: LongRun {
     var why = false
     @Option(
         help: ArgumentHelp(
-            "The broker of services that already run (- reads the URL from standard input). All bookings are cancelled at the end.",
+            "The broker of services that already run (- reads the URL from standard input). All its flights and bookings are cancelled at the end.",
             valueName: "url"))
     var against: String?
     @Flag(help: "With --against: confirm that it may make bookings there.")
@@ -66,22 +86,14 @@ struct Bench: LongRun {
     @Option(help: ArgumentHelp("The folder for the results as a page and as JSON.", valueName: "folder"))
     var report = ".local/bench"
 
-    /// The value of `--rates`.
-    struct Rates: Sendable {
-        let perSecond: [Int]
+    /// The kinds whose throughput and latency are measured.
+    var latencyKinds: [LoadKind] { kinds?.list ?? [raw ? .plain : .day] }
+    /// The same, and those of which only the throughput is.
+    var throughputKinds: [LoadKind] {
+        latencyKinds + LoadKind.allCases.filter { allKinds && !latencyKinds.contains($0) }
     }
-
-    private static func rates(_ list: String) throws -> Rates {
-        if list == "none" { return Rates(perSecond: []) }
-        return Rates(
-            perSecond: try list.split(separator: ",", omittingEmptySubsequences: false).map { part in
-                guard let rate = Int(part), 1...100_000 ~= rate else {
-                    throw ValidationError(
-                        "'\(part)' is no rate; it takes whole numbers from 1 to 100000, such as 100,500, or none")
-                }
-                return rate
-            })
-    }
+    /// The outcomes of each of ``latencyKinds`` before anything is measured.
+    var warmUp: Int { min(count, 1_000) }
 
     func validate() throws {
         func check(_ name: String, _ value: Int, _ range: ClosedRange<Int>) throws {
@@ -94,17 +106,22 @@ struct Bench: LongRun {
         try check("seconds", seconds, 1...86_400)
         try check("starts", starts, 0...100)
         try check("backlog", backlog ?? 10, 10...10_000_000)
+        try check("mails", mails ?? 10, 10...100_000)
         try check("stored", stored, 0...1_000_000_000)
         try check("replicas", replicas, 1...16)
-        let isPrivate = raw || why || backlog != nil || stored > 0 || replicas > 1
+        let isPrivate = raw || why || backlog != nil || mails != nil || stored > 0 || replicas > 1
         guard against == nil || !isPrivate else {
             throw ValidationError(
-                "--against only sends load: leave --raw, --why, --backlog, --stored and --replicas out."
+                "--against only sends load: leave --raw, --why, --backlog, --mails, --stored and --replicas out."
             )
         }
         guard against != nil || !yes else { throw ValidationError("--yes belongs to --against.") }
         guard !why || !rates.perSecond.isEmpty else { throw ValidationError("--why needs one rate in --rates.") }
-        let hasWork = rounds > 0 || !rates.perSecond.isEmpty || against == nil && (backlog != nil || starts > 0)
+        guard !why || kinds == nil && !allKinds && mails == nil else {
+            throw ValidationError("--why sends plain requests: leave --kinds, --all-kinds and --mails out.")
+        }
+        let hasWork =
+            rounds > 0 || !rates.perSecond.isEmpty || against == nil && (backlog != nil || mails != nil || starts > 0)
         guard hasWork else { throw ValidationError("--rounds 0 and --rates none leave nothing to do.") }
     }
 
@@ -130,13 +147,19 @@ struct Bench: LongRun {
     }
 
     private func askForYes(_ url: String) throws {
-        let requests = min(count, 1_000) + rounds * count + rates.perSecond.reduce(0) { $0 + $1 * seconds }
+        func scripts(_ kinds: [LoadKind], _ count: Int) -> [Script] { kinds.map { Script($0, first: 0, count: count) } }
+        var all = scripts(latencyKinds, warmUp)
+        for _ in 0..<rounds { all += scripts(throughputKinds, count) }
+        for rate in rates.perSecond { all += scripts(latencyKinds, rate * seconds) }
+        all += all.filter { $0.earlierBookings > 0 }.map { Script(.seat, first: 0, count: $0.earlierBookings) }
+        let requests = NumberFormat.count(all.reduce(0) { $0 + $1.count })
+        let flights = NumberFormat.count(all.reduce(0) { $0 + $1.flights })
         Output.error.line(
             """
-            This sends \(NumberFormat.count(requests)) requests to \(withoutCredentials(url)). It creates three destinations, makes \
-            bookings, and cancels them all at the end. The destinations, 2,000 customers (500 points each) and the cancelled \
-            bookings stay in the database and the report, and every consumer receives the events of each booking. Add --yes to \
-            start.
+            This sends \(requests) requests to \(withoutCredentials(url)). It creates three destinations and \(flights) flights, \
+            makes bookings, and cancels all flights and bookings at the end. The destinations, 2,000 customers (500 points \
+            each), and the cancelled flights and bookings stay in the database and the report, and every consumer receives \
+            the events of each booking. Add --yes to start.
             """)
         throw ExitCode(2)
     }

@@ -4,7 +4,9 @@ import CarameloClient
 import CarameloSupport
 import Foundation
 
-/// A run against services that already run. It only sends load, and cancels all its bookings at the end.
+/// A run against services that already run. It only sends load, and cancels all its flights and bookings at the end.
+///
+/// Its queues are temporary: the user `operator` may declare no others, and so none stays even if the run is killed.
 struct DeploymentRun: Sendable {
     let plan: Bench
     let amqpURL: String
@@ -18,26 +20,26 @@ struct DeploymentRun: Sendable {
         // In a task of its own, because this one may be cancelled.
         let left = await Task { await cancelEverything(session) }.value
         await session.close()
-        if left > 0 {
-            throw TestFailure("\(left) bookings of \(session.requests.prefix) could not be cancelled")
+        guard left.flights == 0, left.bookings == 0 else {
+            let what = "\(left.bookings) bookings and \(left.flights) flights of \(session.requests.prefix)"
+            throw TestFailure("\(what) could not be cancelled")
         }
         return try result.get()
     }
 
     private func measure(_ session: Session) async throws -> Results {
         var results = Results(.init(replicas: nil, stored: nil, deployment: amqpURL))
-        try await session.setUp()
-        try await LoadRun(plan: plan, log: log).run([session], into: &results)
-        log.line("Comparing with the report")
-        results.booked = session.arrived
-        results.counted = try await session.counted(atLeast: results.booked)
+        try await session.catalog.createDestinations()
+        try await LoadRun(plan: plan, log: log).run(session, raw: nil, into: &results)
+        try await results.compare(with: session)
         return results
     }
 
-    private func cancelEverything(_ session: Session) async -> Int {
-        log.line("Cancelling the bookings")
+    private func cancelEverything(_ session: Session) async -> (flights: Int, bookings: Int) {
+        log.line("Cancelling the flights and bookings")
+        let flights = await session.catalog.cancelFlights()
         let observer = Observer(session.client, Translator(zone: .gmt))
         let left = await observer.cancel(session.ids(), by: session.client)
-        return left.intersection(session.ids(onlyConfirmed: true)).count
+        return (flights, left.intersection(session.ids(onlyConfirmed: true)).count)
     }
 }

@@ -1,6 +1,6 @@
 import Histogram
 
-/// The result of one batch of requests.
+/// The result of one batch. It counts in outcomes: a family is three requests, a change or cancellation one.
 struct Measurement: Codable, Sendable {
     /// The resources that one part of the system used.
     struct Part: Codable, Sendable {
@@ -14,10 +14,13 @@ struct Measurement: Codable, Sendable {
 
     /// `caramelo`, or `raw` for the broker alone.
     let subject: String
+    let kind: LoadKind
     /// Requests per second; nil for as fast as the broker confirmed them.
     let rate: Double?
     let sent, confirmed, outcomes, duplicates, rejected: Int
-    /// The time from when the first request was due until the last outcome arrived.
+    /// The commands that asked for an answer, and those that got one.
+    let asked, answers: Int
+    /// The time from when the first request was due until the last outcome or answer arrived.
     let seconds: Double
     let outcomesPerSecond: Double
     /// The time from when a request was due until the broker confirmed it; nil without a rate.
@@ -28,12 +31,15 @@ struct Measurement: Codable, Sendable {
 
     init(_ subject: String, _ journal: RequestBatch.Journal) {
         self.subject = subject
+        kind = journal.script.kind
         rate = journal.schedule.rate
         sent = journal.confirmed.count
-        confirmed = journal.confirmedCount
-        outcomes = journal.arrivedCount
+        confirmed = journal.counts.confirmed
+        outcomes = journal.counts.arrived
         duplicates = journal.duplicates
         rejected = journal.rejected
+        asked = journal.asked
+        answers = journal.counts.answers
         let start = journal.schedule.start
         seconds = Double(max(journal.last, start) - start) / 1e9
         outcomesPerSecond = seconds > 0 ? Double(outcomes) / seconds : 0
@@ -46,15 +52,19 @@ struct Measurement: Codable, Sendable {
         outcome = Latency(nanoseconds: journal.waits(until: journal.arrived))
     }
 
-    /// Every request was confirmed and has its outcome.
-    var isComplete: Bool { confirmed == sent && outcomes == sent && rejected == 0 }
+    /// Every command was confirmed, and has its right outcomes and its answer.
+    var isComplete: Bool { confirmed == sent && outcomes == sent && answers == asked && rejected == 0 }
+
+    /// Its name in tables: `raw`, or the kind.
+    var name: String { subject == "raw" ? subject : kind.rawValue }
 }
 
 extension RequestBatch.Journal {
     /// The nanoseconds from when requests were due until these times. Requests without a time are left out.
     func waits(until times: [UInt64], of indices: Range<Int>? = nil) -> [UInt64] {
         (indices ?? times.indices).compactMap { index in
-            let due = schedule.due(index)
+            // A family is due with its first member.
+            let due = schedule.due(script.step(at: index).indices.lowerBound)
             return times[index] == 0 ? nil : max(times[index], due) - due
         }
     }

@@ -19,8 +19,10 @@ struct PrivateRun: Sendable {
     private func run(on stage: Stage) async throws -> Results {
         try stage.start()
         try await stage.system.ready()
-        let session = try await Session("caramelo", amqpURL: stage.system.amqpURL, log) { stage.parts }
-        try await session.setUp()
+        let session = try await Session("caramelo", amqpURL: stage.system.amqpURL, hasDurableQueue: true, log) {
+            stage.parts
+        }
+        try await session.catalog.createDestinations()
         var results = Results(.init(replicas: plan.replicas, stored: plan.stored, deployment: nil))
         if plan.stored > 0 {
             log.line("Storing \(NumberFormat.count(plan.stored)) bookings")
@@ -32,17 +34,16 @@ struct PrivateRun: Sendable {
         }
         let raw = plan.raw ? try await RawRun(log) : nil
         try await attempt {
-            try await LoadRun(plan: plan, log: log).run([raw?.session, session].compactMap(\.self), into: &results)
+            try await LoadRun(plan: plan, log: log).run(session, raw: raw?.session, into: &results)
         } finally: {
             await raw?.stop()
         }
+        if let mails = plan.mails { results.mails = try await Mailing.measure(mails, stage, session) }
         if let backlog = plan.backlog {
             results.backlog = try await Backlog.measure(backlog, stage, session)
         }
         results.startUps = try await StartUp.measure(stage, session, starts: plan.starts)
-        log.line("Comparing with the report")
-        results.booked = session.arrived
-        results.counted = try await session.counted(atLeast: results.booked)
+        try await results.compare(with: session)
         await session.close()
         return results
     }

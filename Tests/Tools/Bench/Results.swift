@@ -23,33 +23,51 @@ struct Results: Codable, Sendable {
     /// The measurements at given rates.
     var rates: [Measurement] = []
     var backlog: Backlog?
+    var mails: [Mailing] = []
     var chores: [Chores.Result] = []
     var startUps: [StartUp] = []
-    /// The outcomes of this run, and the number of its bookings in the system's report.
+    /// The bookings of this run by their outcomes, and by the system's report. Both include those cancelled later.
     var booked = 0, counted = 0
+    /// The same for its cancellations.
+    var cancelled = 0, countedCancelled = 0
+    /// The seats that it holds by the outcomes, and by the system's flights.
+    var seats = 0, countedSeats = 0
 
     init(_ setup: Setup) { self.setup = setup }
 
-    /// Every request is confirmed, has one outcome, and is counted once.
-    var isComplete: Bool {
-        (throughput + rates).allSatisfy(\.isComplete) && backlog?.isComplete != false && booked == counted
-            && chores.allSatisfy(\.isComplete)
+    /// Adds what the outcomes have told, and what the system has counted.
+    mutating func compare(with session: Session) async throws {
+        session.log.line("Comparing with the report and the flights")
+        let told = session.tally
+        let found = try await session.catalog.tally(expecting: told)
+        (booked, cancelled, seats) = (told.bookings, told.cancellations, told.seats)
+        (counted, countedCancelled, countedSeats) = (found.bookings, found.cancellations, found.seats)
     }
 
-    /// The median round of a subject; nil if there are none.
-    func median(of subject: String) -> Measurement? {
-        let rounds = throughput.filter { $0.subject == subject }.sorted { $0.outcomesPerSecond < $1.outcomesPerSecond }
+    /// Every command is confirmed, has its right outcomes, and has taken effect once.
+    var isComplete: Bool {
+        (throughput + rates).allSatisfy(\.isComplete) && backlog?.isComplete != false
+            && mails.allSatisfy(\.isComplete) && chores.allSatisfy(\.isComplete)
+            && (booked, cancelled, seats) == (counted, countedCancelled, countedSeats)
+    }
+
+    /// The median round of the measurements with this name; nil if there are none.
+    func median(of name: String) -> Measurement? {
+        let rounds = throughput.filter { $0.name == name }.sorted { $0.outcomesPerSecond < $1.outcomesPerSecond }
         return rounds.isEmpty ? nil : rounds[rounds.count / 2]
     }
 
-    /// The throughput of a subject divided by the broker's limit; nil if that wasn't measured.
-    func share(of subject: String) -> Double? {
-        guard let raw = median(of: "raw"), let own = median(of: subject), raw.outcomesPerSecond > 0 else { return nil }
-        return own.outcomesPerSecond / raw.outcomesPerSecond
+    /// One median throughput divided by another; nil unless both were measured.
+    func share(of name: String, in other: String) -> Double? {
+        guard let own = median(of: name), let base = median(of: other), base.outcomesPerSecond > 0 else { return nil }
+        return own.outcomesPerSecond / base.outcomesPerSecond
     }
 
-    /// The measured subjects.
-    var subjects: [String] { ["raw", "caramelo"].filter { median(of: $0) != nil } }
+    /// The share of the broker's limit. Only plain requests take the way of `raw`.
+    func shareOfRaw(_ name: String) -> Double? { ["raw", "plain"].contains(name) ? share(of: name, in: "raw") : nil }
+
+    /// The first kind that was measured. The headline and the tables of resources are about it.
+    var mainKind: LoadKind? { (throughput + rates).first { $0.subject != "raw" }?.kind }
 }
 
 extension Results.Setup {

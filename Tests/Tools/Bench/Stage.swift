@@ -16,9 +16,12 @@ final class Stage: Sendable {
 
     /// Starts all services, and doesn't wait until they are ready.
     func start() throws {
-        for service in TestSystem.services {
-            for _ in 0..<replicas { try system.start(service) }
-        }
+        for service in TestSystem.services { try start(service) }
+    }
+
+    /// Starts all replicas of one service.
+    func start(_ service: String, environment: [String: String] = [:]) throws {
+        for _ in 0..<replicas { try system.start(service, environment: environment) }
     }
 
     /// Ends a service with SIGTERM.

@@ -35,7 +35,7 @@ struct StartUp: Codable, Sendable {
         _ service: String, _ queue: String, _ minWaiting: Int, _ stage: Stage, _ session: Session
     ) async throws -> Double {
         await stage.end(service)
-        let batch = session.newBatch(rate: nil, count: requests)
+        let batch = try await session.newBatch(rate: nil, count: requests)
         try await session.publish(batch)
         if service == "dead-letter" {
             let nothing = AMQPMessage(body: Array("not JSON".utf8))

@@ -3,50 +3,68 @@ import CarameloContract
 import Foundation
 import Synchronization
 
-/// Receives all outcomes on its own connection and thread.
+/// Receives outcomes and answers on its own connection and thread.
 final class Listener: Sendable {
-    private struct State {
-        var batch: RequestBatch?
-        var failure: (any Error)?
-        var isOver = false
+    /// Whose outcomes it receives.
+    enum Source: Equatable, Sendable {
+        /// Everybody's, in a temporary queue.
+        case everybody
+        /// One publisher's, in a quorum queue that stays, or in a temporary one.
+        case publisher(String, isDurable: Bool)
     }
-    private let state = Mutex(State())
-    private let requests: NumberedRequests
 
-    private init(_ requests: NumberedRequests) { self.requests = requests }
+    private struct State {
+        var followed: (batch: RequestBatch, messages: ScriptMessages)?
+        var replyQueue = ""
+        var failure: (any Error)?
+        var isStopped = false
+        var hasEnded = false
+    }
+
+    let source: Source
+    private let state = Mutex(State())
+
+    private static let outcomeChannel: UInt16 = 1
+    private static let answerChannel: UInt16 = 2
+
+    private init(_ source: Source) { self.source = source }
 
     /// Starts to listen, and returns when its queue is bound.
-    static func start(at address: AMQPAddress, _ requests: NumberedRequests) async throws -> Listener {
-        let listener = Listener(requests)
+    static func start(at address: AMQPAddress, to source: Source) async throws -> Listener {
+        let listener = Listener(source)
         try await withCheckedThrowingContinuation { ready in
             Thread.detachNewThread { listener.listen(at: address, ready) }
         }
         return listener
     }
 
-    /// Records the outcomes in this batch from now on.
-    func follow(_ batch: RequestBatch?) { state.withLock { $0.batch = batch } }
+    /// Records the outcomes and answers in this batch from now on.
+    func follow(_ batch: RequestBatch, _ messages: ScriptMessages) {
+        state.withLock { $0.followed = (batch, messages) }
+    }
+
+    /// The temporary queue from which it takes answers.
+    var replyQueue: String { state.withLock { $0.replyQueue } }
 
     /// The reason why it has stopped; nil while it is listening.
     var failure: (any Error)? { state.withLock { $0.failure } }
 
-    func stop() { state.withLock { $0.isOver = true } }
+    /// Returns when its connection is closed, so that it takes nothing from the next listener.
+    func stop() async {
+        state.withLock { $0.isStopped = true }
+        while !state.withLock({ $0.hasEnded }), !Task.isCancelled { try? await Task.sleep(for: .milliseconds(10)) }
+    }
 
     private func listen(at address: AMQPAddress, _ ready: CheckedContinuation<Void, any Error>) {
+        defer { state.withLock { $0.hasEnded = true } }
         var isReady = false
         do {
             var connection = try AMQPConnection(to: address, name: "caramelo-bench outcomes")
-            try connection.openChannel(1)
-            let queue = try connection.declareQueue("", isDurable: false, channel: 1).name
-            try connection.bind(queue: queue, to: Exchange.bookingNotifications, routingKey: "", channel: 1)
-            try connection.consume(queue, prefetch: 0, channel: 1, noAck: true)
+            try subscribe(on: &connection)
             isReady = true
             ready.resume()
-            while !state.withLock({ $0.isOver }) {
-                while let incoming = try connection.next() {
-                    if case .delivery(let delivery) = incoming { take(delivery.message) }
-                }
-                wait(for: connection.socket, until: steadyNow + 500_000_000)
+            while !state.withLock({ $0.isStopped }) {
+                if try receive(on: &connection) == 0 { wait(for: connection.socket, until: steadyNow + 100_000_000) }
             }
             connection.close()
         } catch {
@@ -54,11 +72,55 @@ final class Listener: Sendable {
         }
     }
 
-    private func take(_ message: AMQPMessage) {
-        guard let number = requests.number(in: message.body) else { return }
-        if message.type == RoutingKey.bookingCancelled { return }
-        // With `--raw` the messages have no type.
-        let isConfirmed = message.type == nil || message.type == RoutingKey.bookingConfirmed
-        state.withLock { $0.batch }?.arrive(number, isConfirmed: isConfirmed)
+    private var isDurable: Bool {
+        if case .publisher(_, isDurable: true) = source { true } else { false }
+    }
+
+    private func subscribe(on connection: inout AMQPConnection) throws {
+        let channel = Self.outcomeChannel
+        try connection.openChannel(channel)
+        let queue: String
+        if case .publisher(let name, isDurable: true) = source {
+            queue = name + ".outcomes"
+            try connection.declareQueue(queue, arguments: ["x-queue-type": .text("quorum")], channel: channel)
+        } else {
+            queue = try connection.declareQueue("", isDurable: false, channel: channel).name
+        }
+        if case .publisher(let name, _) = source {
+            try connection.bind(queue: queue, to: Exchange.bookingOutcomes, routingKey: name + ".*", channel: channel)
+        } else {
+            try connection.bind(queue: queue, to: Exchange.bookingNotifications, routingKey: "", channel: channel)
+        }
+        try connection.consume(queue, prefetch: 1_024, channel: channel, noAck: !isDurable)
+
+        try connection.openChannel(Self.answerChannel)
+        let answers = try connection.declareQueue("", isDurable: false, channel: Self.answerChannel).name
+        try connection.consume(answers, prefetch: 0, channel: Self.answerChannel, noAck: true)
+        state.withLock { $0.replyQueue = answers }
+    }
+
+    /// Takes up to 256 messages that have arrived, acknowledges them together, and returns their number.
+    private func receive(on connection: inout AMQPConnection) throws -> Int {
+        var count = 0
+        var lastOutcome: UInt64?
+        while count < 256, let incoming = try connection.next() {
+            guard case .delivery(let delivery) = incoming else { continue }
+            take(delivery)
+            count += 1
+            if delivery.channel == Self.outcomeChannel { lastOutcome = delivery.tag }
+        }
+        if isDurable, let lastOutcome {
+            try connection.acknowledge(lastOutcome, multiple: true, channel: Self.outcomeChannel)
+        }
+        return count
+    }
+
+    private func take(_ delivery: AMQPDelivery) {
+        guard let (batch, messages) = state.withLock({ $0.followed }) else { return }
+        if delivery.channel == Self.answerChannel {
+            if let (index, isRight) = messages.judge(answer: delivery.message) { batch.answer(index, isRight: isRight) }
+        } else if let (index, isRight) = messages.judge(event: delivery.message) {
+            batch.arrive(index, isRight: isRight)
+        }
     }
 }

@@ -15,42 +15,55 @@ struct Schedule: Sendable {
     }
 }
 
-/// The requests of one measurement, with the times of their confirms and outcomes. The publisher and the listener
-/// record them from their threads.
+/// The commands of one measurement, with the times of their confirms and outcomes by the indices of its ``Script``. The
+/// publisher and the listener record them from their threads.
 final class RequestBatch: Sendable {
+    struct Counts: Equatable, Sendable {
+        var confirmed = 0
+        var arrived = 0
+        var answers = 0
+    }
+
     /// The recorded times by the steady clock; 0 if something hasn't happened.
     struct Journal: Sendable {
+        let script: Script
         var schedule: Schedule
         var sent = 0
         var confirmed: [UInt64]
         var arrived: [UInt64]
-        var confirmedCount = 0
-        /// The index of the first unconfirmed request.
+        var isAnswered: [Bool]
+        /// The number of commands that ask for an answer.
+        let asked: Int
+        var counts = Counts()
+        /// The first index without a confirm.
         var oldest = 0
-        var arrivedCount = 0
         /// Repeated outcomes.
         var duplicates = 0
-        /// Outcomes other than confirmations.
+        /// Outcomes and answers other than those that were asked for.
         var rejected = 0
-        /// When the last outcome arrived.
+        /// When the last outcome or answer arrived.
         var last: UInt64 = 0
     }
 
-    /// The number of the first request.
-    let first: Int
-    let count: Int
+    let script: Script
     private let state: Mutex<Journal>
     private let stopped = Atomic(false)
 
-    init(first: Int, count: Int, rate: Double?) {
-        self.first = first
-        self.count = count
-        let none = [UInt64](repeating: 0, count: count)
-        state = Mutex(Journal(schedule: Schedule(start: steadyNow, rate: rate), confirmed: none, arrived: none))
+    init(_ script: Script, rate: Double?) {
+        self.script = script
+        let none = [UInt64](repeating: 0, count: script.count)
+        state = Mutex(
+            Journal(
+                script: script, schedule: Schedule(start: steadyNow, rate: rate), confirmed: none, arrived: none,
+                isAnswered: Array(repeating: false, count: script.count),
+                asked: script.kind.isAnswered ? script.steps.count { _ in true } : 0))
     }
 
     var journal: Journal { state.withLock { $0 } }
-    var counts: (confirmed: Int, arrived: Int) { state.withLock { ($0.confirmedCount, $0.arrivedCount) } }
+    var counts: Counts { state.withLock { $0.counts } }
+
+    /// Every outcome and every answer has arrived.
+    var isOver: Bool { state.withLock { $0.counts.arrived == script.count && $0.counts.answers == $0.asked } }
 
     /// Starts the schedule now.
     func begin() -> Schedule {
@@ -60,34 +73,45 @@ final class RequestBatch: Sendable {
         }
     }
 
-    /// Records how many requests have been sent.
+    /// Records that the commands before this index have been sent.
     func send(_ count: Int) { state.withLock { $0.sent = count } }
 
-    /// Records a confirm by its delivery tag; `multiple` includes all requests before it.
-    func confirm(_ tag: Int, multiple: Bool) {
+    /// Records the confirm of a command; `multiple` includes all before it.
+    func confirm(_ indices: Range<Int>, multiple: Bool) {
         let now = steadyNow
         state.withLock { journal in
-            for index in (multiple ? min(journal.oldest, tag) : tag - 1)..<tag where journal.confirmed[index] == 0 {
+            let start = multiple ? min(journal.oldest, indices.lowerBound) : indices.lowerBound
+            for index in start..<indices.upperBound where journal.confirmed[index] == 0 {
                 journal.confirmed[index] = now
-                journal.confirmedCount += 1
+                journal.counts.confirmed += 1
             }
-            while journal.oldest < count, journal.confirmed[journal.oldest] != 0 { journal.oldest += 1 }
+            while journal.oldest < script.count, journal.confirmed[journal.oldest] != 0 { journal.oldest += 1 }
         }
     }
 
-    /// Records an outcome by the request's number.
-    func arrive(_ number: Int, isConfirmed: Bool) {
+    /// Records an outcome.
+    func arrive(_ index: Int, isRight: Bool) {
         let now = steadyNow
-        let index = number - first
-        guard 0..<count ~= index else { return }
         state.withLock { journal in
+            if !isRight { journal.rejected += 1 }
             guard journal.arrived[index] == 0 else {
                 journal.duplicates += 1
                 return
             }
             journal.arrived[index] = now
-            journal.arrivedCount += 1
-            if !isConfirmed { journal.rejected += 1 }
+            journal.counts.arrived += 1
+            journal.last = now
+        }
+    }
+
+    /// Records the answer to a command. Answers may come twice.
+    func answer(_ index: Int, isRight: Bool) {
+        let now = steadyNow
+        state.withLock { journal in
+            if !isRight { journal.rejected += 1 }
+            guard !journal.isAnswered[index] else { return }
+            journal.isAnswered[index] = true
+            journal.counts.answers += 1
             journal.last = now
         }
     }

@@ -22,32 +22,38 @@ extension Results {
     }
 
     private var conclusion: String {
-        let numbers = "\(NumberFormat.count(booked)) outcomes, \(NumberFormat.count(counted)) bookings in the report"
+        func pair(_ told: Int, _ found: Int) -> String { "\(NumberFormat.count(found)) of \(NumberFormat.count(told))" }
+        let numbers = """
+            the system has \(pair(booked, counted)) bookings, \(pair(cancelled, countedCancelled)) cancellations and \
+            \(pair(seats, countedSeats)) seats
+            """
         return isComplete
-            ? "Every request has its outcome and is counted: \(numbers)."
-            : "Some requests have no outcome or are not counted: \(numbers)."
+            ? "Every command has its outcome and is counted: \(numbers)."
+            : "Some commands lack their right outcome, answer or mail, or are not counted: \(numbers)."
     }
 
     /// The most important result in one line.
     private var sentence: String {
-        guard let own = median(of: "caramelo") else {
-            let slowest = rates.last { $0.subject == "caramelo" }
+        guard let kind = mainKind else { return "A benchmark" }
+        guard let own = median(of: kind.rawValue) else {
+            let slowest = rates.last { $0.name == kind.rawValue }
             guard let slowest, let rate = slowest.rate, let outcome = slowest.outcome else { return "A benchmark" }
-            return "At \(NumberFormat.count(Int(rate))) bookings per second: p99 \(outcome.p99.milliseconds)"
+            return "At \(NumberFormat.count(Int(rate))) \(kind.outcomes) per second: p99 \(outcome.p99.milliseconds)"
         }
-        let share = share(of: "caramelo").map { ", \($0.decimals(2)) of the broker's limit" } ?? ""
-        return "\(NumberFormat.count(Int(own.outcomesPerSecond))) bookings per second\(share)"
+        let share = shareOfRaw(own.name).map { ", \($0.decimals(2)) of the broker's limit" } ?? ""
+        return "\(NumberFormat.count(Int(own.outcomesPerSecond))) \(kind.outcomes) per second\(share)"
     }
 
     private var curves: Markup {
         let measured = rates.filter { $0.outcome != nil }
         if measured.isEmpty { return "" }
         let nines = max(2, log10(Double(measured.map(\.sent).max() ?? 100)))
-        let distinct = Array(Set(measured.compactMap(\.rate))).sorted()
+        let own = measured.filter { $0.subject != "raw" }
         let lines = measured.map { measurement in
-            let index = distinct.firstIndex(of: measurement.rate ?? 0) ?? 0
+            // `raw` has the colour of the plain requests at its rate.
+            let index = own.lastIndex { $0.rate == measurement.rate && $0.kind == measurement.kind } ?? 0
             return LogPlot.Line(
-                name: "\(measurement.subject), \(NumberFormat.count(Int(measurement.rate ?? 0))) per second",
+                name: "\(measurement.name), \(NumberFormat.count(Int(measurement.rate ?? 0))) per second",
                 colour: LogPlot.colours[index % LogPlot.colours.count], isDashed: measurement.subject == "raw",
                 points: (measurement.outcome?.curve ?? []).map { point in
                     let distance = max(1 - point.percentile / 100, pow(10, -nines))

@@ -3,23 +3,22 @@ import CarameloSupport
 import Foundation
 
 extension Results {
-    var tables: [ResultTable] { [throughputTable, latencyTable, partsTable, backlogTable, choresTable, startUpTable] }
+    var tables: [ResultTable] {
+        [throughputTable, latencyTable, partsTable, costTable, mailTable, backlogTable, choresTable, startUpTable]
+    }
 
     private var throughputTable: ResultTable {
-        let rows = subjects.compactMap { subject in
-            median(of: subject).map { median in
-                [
-                    subject, NumberFormat.count(median.sent), NumberFormat.count(Int(median.outcomesPerSecond)),
-                    share(of: subject)?.decimals(2) ?? "–",
-                    throughput.filter { $0.subject == subject }.map { NumberFormat.count(Int($0.outcomesPerSecond)) }
-                        .joined(separator: " "),
-                ]
-            }
+        let rows = (["raw"] + LoadKind.allCases.map(\.rawValue)).compactMap(median).map { median -> [String] in
+            let rounds = throughput.filter { $0.name == median.name }
+            let shares = [shareOfRaw(median.name), share(of: median.name, in: LoadKind.own.rawValue)]
+            return [median.name, NumberFormat.count(median.sent), NumberFormat.count(Int(median.outcomesPerSecond))]
+                + shares.map { $0?.decimals(2) ?? "–" }
+                + [rounds.map { NumberFormat.count(Int($0.outcomesPerSecond)) }.joined(separator: " ")]
         }
         return ResultTable(
             "Throughput",
             "as fast as the broker confirms, with \(Publisher.window) unconfirmed requests; the median round",
-            headings: ["Subject", "Requests", "Outcomes/s", "Of raw", "Rounds"], rows: rows)
+            headings: ["Kind", "Outcomes", "Outcomes/s", "Of raw", "Of own", "Rounds"], rows: rows)
     }
 
     private var latencyTable: ResultTable {
@@ -27,7 +26,7 @@ extension Results {
             "Latency in milliseconds",
             "from when a request was due until the broker confirmed it, and until its outcome arrived",
             headings: [
-                "Subject", "Requests/s", "Confirm p50", "p99", "Outcome p50", "p90", "p99", "p99.9", "Max",
+                "Kind", "Outcomes/s", "Confirm p50", "p99", "Outcome p50", "p90", "p99", "p99.9", "Max",
             ],
             rows: rates.compactMap { measurement in
                 guard let rate = measurement.rate, let confirm = measurement.confirm, let outcome = measurement.outcome
@@ -35,14 +34,43 @@ extension Results {
                 let times = [
                     confirm.p50, confirm.p99, outcome.p50, outcome.p90, outcome.p99, outcome.p999, outcome.max,
                 ]
-                return [measurement.subject, NumberFormat.count(Int(rate))] + times.map { $0.decimals(2) }
+                return [measurement.name, NumberFormat.count(Int(rate))] + times.map { $0.decimals(2) }
             })
+    }
+
+    /// The measurements of the main kind: at each rate, and the median one at full load.
+    private var loads: [Measurement] {
+        guard let name = mainKind?.rawValue else { return [] }
+        return rates.filter { $0.name == name } + [median(of: name)].compactMap(\.self)
     }
 
     private var partsTable: ResultTable {
         Self.table(
-            of: (median(of: "caramelo") ?? rates.last)?.parts ?? [], "Resources",
-            "processor time per booking, and memory of the largest process (RssAnon)")
+            of: loads.last?.parts ?? [], "Resources of \(loads.last?.name ?? "")",
+            "processor time per outcome, and memory of the largest process (RssAnon)")
+    }
+
+    private var costTable: ResultTable {
+        let loads = loads
+        let names = loads.count > 1 ? loads[0].parts.map(\.name) : []
+        let rows = names.enumerated().map { index, name -> [String] in
+            let most = (throughput + rates).flatMap(\.parts).filter { $0.name == name }.map(\.megabytesMost).max() ?? 0
+            return [name] + loads.map { $0.parts[index].processorMilliseconds.decimals(3) } + [most.decimals(1)]
+        }
+        let headings = loads.map { load in load.rate.map { "\(NumberFormat.count(Int($0)))/s" } ?? "Full load" }
+        return ResultTable(
+            "Processor time by load", "milliseconds per outcome of \(loads.last?.name ?? ""); memory with any kind",
+            headings: ["Part"] + headings + ["Most MB"], rows: rows)
+    }
+
+    private var mailTable: ResultTable {
+        ResultTable(
+            "Mails", "a backlog of confirmations, to a server that takes \(SlowMailServer.milliseconds) ms for each",
+            headings: ["MAIL_CONNECTIONS", "Bookings", "Confirmations", "Repeated", "Mails/s"],
+            rows: mails.map { mailing in
+                let counts = [mailing.bookings, mailing.confirmations, mailing.duplicates, Int(mailing.mailsPerSecond)]
+                return [mailing.connections.map { "\($0)" } ?? "default"] + counts.map { NumberFormat.count($0) }
+            })
     }
 
     private var backlogTable: ResultTable {

@@ -29,7 +29,7 @@ struct DisturbanceResult: Codable, Sendable {
         func seconds(_ time: UInt64) -> Double { Double(max(time, schedule.start) - schedule.start) / 1e9 }
         scene = disturbance
         sent = journal.confirmed.count
-        outcomes = journal.arrivedCount
+        outcomes = journal.counts.arrived
         troubleFrom = seconds(trouble.lowerBound)
         troubleTo = seconds(trouble.upperBound)
         let all = journal.confirmed.indices

@@ -23,7 +23,7 @@ struct WhyRun: Sendable {
         try stage.start()
         try await stage.system.ready()
         let session = try await Session("caramelo", amqpURL: stage.system.amqpURL, log)
-        try await session.setUp()
+        try await session.catalog.createDestinations()
         log.line("Warming up")
         _ = try await session.measure(rate: nil, count: 500)
         var results = WhyResults(
@@ -39,7 +39,7 @@ struct WhyRun: Sendable {
     private func measure(
         _ disturbance: Disturbance, _ stage: Stage, _ session: Session
     ) async throws -> DisturbanceResult {
-        let batch = session.newBatch(rate: Double(rate), count: rate * seconds)
+        let batch = try await session.newBatch(rate: Double(rate), count: rate * seconds)
         let sending = Task { try await session.publish(batch) }
         let start = ContinuousClock.now
         let trouble: ClosedRange<UInt64>

@@ -1,0 +1,94 @@
+import CarameloAMQP
+import CarameloContract
+import Testing
+
+@testable import caramelo_bench
+
+@Suite("Benchmark: what it sends, and what it takes for right")
+struct ScriptTests {
+    private let requests = NumberedRequests(prefix: "bench1")
+
+    @Test("a shop's day has the mix that the manual states")
+    func mix() {
+        let steps = Array(Script(.day, first: 100, count: 20).steps)
+        let counts = [Action.seat, .family, .change, .cancellation].map { action in steps.count { $0.action == action }
+        }
+        #expect(counts == [11, 2, 2, 1] && steps.count == 16)
+    }
+
+    @Test("every outcome has one command, and no flight is overbooked", arguments: LoadKind.allCases)
+    func coverage(_ kind: LoadKind) {
+        for count in Array(1...41) + [180, 181, 200, 201, 1_000, 3_601] {
+            let script = Script(kind, first: 5_000, count: count)
+            let steps = Array(script.steps)
+            let indices = steps.flatMap { $0.indices }
+            #expect(indices == Array(0..<count))
+            #expect(steps.allSatisfy { $0.indices.count == $0.action.outcomes })
+            #expect(steps.allSatisfy { step in step.indices.allSatisfy { script.step(at: $0) == step } })
+
+            var seats = [Int](repeating: 0, count: script.flights)
+            for step in steps {
+                if let flight = step.flight { seats[flight] += step.indices.count }
+            }
+            #expect(seats.allSatisfy { 1...Script.seatsPerFlight ~= $0 }, "\(count)")
+
+            let aftersales = steps.filter { !$0.action.isBooking }
+            #expect(aftersales.map(\.booking) == Array(5_000 - script.earlierBookings..<5_000))
+            #expect(aftersales.allSatisfy { script.index(ofAftersale: $0.booking) == $0.indices.lowerBound })
+        }
+    }
+
+    @Test("only the event that a command asks for is right, and events of other batches don't count")
+    func events() {
+        // The change at index 7 is about booking 97, the cancellation at index 10 about booking 98.
+        let messages = ScriptMessages(script: Script(.day, first: 100, count: 20), requests: requests)
+        func verdict(_ type: String, _ number: Int, name: String = "Pasajero") -> String {
+            var event = AMQPMessage(
+                body: Array(#"{"request_id":"bench1-\#(number)","passenger_name":"\#(name)"}"#.utf8))
+            event.type = type
+            return messages.judge(event: event).map { "\($0.index) \($0.isRight ? "right" : "wrong")" } ?? "ignored"
+        }
+        #expect(verdict(RoutingKey.bookingConfirmed, 104) == "4 right")
+        #expect(verdict(RoutingKey.bookingRejected, 104) == "4 wrong")
+        #expect(verdict(RoutingKey.bookingChanged, 97, name: "Viajero 97") == "7 right")
+        #expect(verdict(RoutingKey.bookingChanged, 97) == "7 wrong")
+        #expect(verdict(RoutingKey.bookingCancelled, 97, name: "Viajero 97") == "7 wrong")
+        #expect(verdict(RoutingKey.bookingCancelled, 98) == "10 right")
+        #expect(verdict(RoutingKey.bookingChanged, 98, name: "Viajero 98") == "10 wrong")
+        for number in [97, 120] { #expect(verdict(RoutingKey.bookingConfirmed, number) == "ignored") }
+        #expect(verdict(RoutingKey.bookingCancelled, 96) == "ignored")
+    }
+
+    @Test("a refusal or a rejection is a wrong answer")
+    func answers() {
+        let messages = ScriptMessages(script: Script(.day, first: 100, count: 20), requests: requests)
+        func isRight(_ number: Int, _ body: String) -> Bool? {
+            var answer = AMQPMessage(body: Array(body.utf8))
+            answer.correlationID = "\(number)"
+            return messages.judge(answer: answer)?.isRight
+        }
+        #expect(isRight(100, #"{"status":"confirmed"}"#) == true && isRight(100, #"{"status":"rejected"}"#) == false)
+        #expect(isRight(107, #"{"ok":true}"#) == true && isRight(107, #"{"ok":false,"code":"not_found"}"#) == false)
+        #expect(isRight(99, #"{"ok":true}"#) == nil)
+    }
+
+    @Test("only a shop's commands name their publisher, and only answered ones a queue", arguments: LoadKind.allCases)
+    func properties(_ kind: LoadKind) {
+        let script = Script(kind, first: 100, count: 20)
+        for step in script.steps {
+            let message = ScriptMessages(script: script, requests: requests).message(for: step, replyQueue: "q").message
+            #expect(message.appID == (kind == .plain ? nil : "bench1"))
+            #expect(message.replyTo == ([.day, .answered].contains(kind) ? "q" : nil))
+        }
+    }
+
+    @Test("mails are complete only when each booking has its confirmation")
+    func mails() {
+        let ids = ["<b-1.confirmed@x.co>", "<b-1.confirmed@x.co>", "<b-2.registered@x.co>", "<b-3.confirmed@x.co>"]
+        let mails = ids.enumerated().map { SlowMailServer.Mail(id: $1, time: UInt64($0) * 100_000_000) }
+        let mailing = Mailing(mails, about: ["b-1", "b-2"], connections: nil)
+        #expect(mailing.confirmations == 1 && mailing.duplicates == 1 && !mailing.isComplete)
+        #expect(abs(mailing.mailsPerSecond - 10) < 0.001)
+        #expect(Mailing(mails, about: ["b-1", "b-3"], connections: nil).isComplete)
+    }
+}

@@ -1,0 +1,89 @@
+import CarameloClient
+import CarameloContract
+import CarameloSupport
+import Synchronization
+
+/// The destinations and flights of a run. They are its own, so the system's figures about them are those of the run.
+final class Catalog: Sendable {
+    private let client: BookingClient
+    private let destinations: [String]
+    private let flights = Mutex<[String]>([])
+
+    private static let timeout = Duration.seconds(60)
+
+    init(_ client: BookingClient, destinations: [String]) {
+        self.client = client
+        self.destinations = destinations
+    }
+
+    func createDestinations() async throws {
+        for destination in destinations {
+            _ = try await ask(
+                DestinationSet(destination: destination, baseFare: 32_000_000, tax: 2_560_000, petTax: 5_000_000))
+        }
+    }
+
+    /// Schedules flights that depart in 40 days.
+    func schedule(_ new: [(id: String, destination: String)]) async throws {
+        // First, so that an interrupted run cancels them, too.
+        flights.withLock { $0 += new.map(\.id) }
+        let departure = Timestamp(milliseconds: Timestamp.now.milliseconds + 40 * 86_400_000)
+        _ = try await each(new) { flight in
+            try await self.ask(
+                FlightSchedule(
+                    flightID: flight.id, destination: flight.destination, departsAt: departure,
+                    seats: Script.seatsPerFlight))
+        }
+    }
+
+    /// Cancels all flights, with their bookings.
+    /// - Returns: the number of those that may still be on sale.
+    func cancelFlights() async -> Int {
+        let ids = flights.withLock { $0 }
+        let left = try? await each(ids) { id in
+            guard
+                case .failed(let refusal) = try await self.client.ask(FlightCancel(flightID: id), timeout: Self.timeout)
+            else { return false }
+            return refusal.code != .unknownFlight
+        }
+        return left?.count { $0 } ?? ids.count
+    }
+
+    /// What the system has counted. The report follows the outcomes, so this waits a minute at most for `expected`.
+    func tally(expecting expected: Tally) async throws -> Tally {
+        let seats = try await each(flights.withLock { $0 }) { try await self.ask(FlightQuery(flightID: $0)).seatsTaken }
+        let end = ContinuousClock.now + Self.timeout
+        while true {
+            let reports = try await each(destinations) { try await self.ask(ReportQuery(destination: $0)) }
+            let cancelled = reports.reduce(0) { $0 + $1.bookingsCancelled }
+            let tally = Tally(
+                bookings: reports.reduce(cancelled) { $0 + $1.bookingsConfirmed }, cancellations: cancelled,
+                seats: seats.reduce(0, +))
+            let isThere = tally.bookings >= expected.bookings && tally.cancellations >= expected.cancellations
+            if isThere || ContinuousClock.now > end { return tally }
+            try await Task.sleep(for: .milliseconds(500))
+        }
+    }
+
+    private func ask<Question: Answerable>(_ question: Question) async throws -> Question.Reply {
+        switch try await client.ask(question, timeout: Self.timeout) {
+        case .answered(let reply): return reply
+        case .failed(let refusal): throw TestFailure("\(Question.routingKey) was refused: \(refusal)")
+        }
+    }
+
+    /// Works on 64 items at a time, and returns the results in any order.
+    private func each<Item: Sendable, Value: Sendable>(
+        _ items: [Item], _ work: @escaping @Sendable (Item) async throws -> Value
+    ) async throws -> [Value] {
+        try await withThrowingTaskGroup(of: Value.self) { group in
+            var values: [Value] = []
+            for (index, item) in items.enumerated() {
+                if index >= 64, let value = try await group.next() { values.append(value) }
+                group.addTask { try await work(item) }
+            }
+            for try await value in group { values.append(value) }
+            return values
+        }
+    }
+}

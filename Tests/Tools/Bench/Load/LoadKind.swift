@@ -1,0 +1,59 @@
+/// What is sent. The raw values are those of `--kinds`, and stand in `bench.json`.
+enum LoadKind: String, CaseIterable, Codable, Sendable {
+    case day, plain, own, seat, answered, family, change, cancellation
+
+    /// The commands, which repeat.
+    var pattern: [Action] {
+        switch self {
+        case .day:
+            [
+                .seat, .seat, .seat, .family, .seat, .change, .seat, .seat,
+                .cancellation, .seat, .seat, .family, .seat, .change, .seat, .seat,
+            ]
+        case .plain, .own: [.request]
+        case .seat, .answered: [.seat]
+        case .family: [.family]
+        case .change: [.change]
+        case .cancellation: [.cancellation]
+        }
+    }
+
+    /// Whether the commands have a `reply_to`.
+    var isAnswered: Bool { self == .day || self == .answered }
+
+    /// Whether the publisher has a name, and a queue of its own outcomes.
+    var isFromShop: Bool { self != .plain }
+
+    /// What the outcomes are, in words that follow their number.
+    var outcomes: String {
+        switch self {
+        case .day: "outcomes of a shop's day"
+        case .plain: "plain bookings"
+        case .own: "bookings of a named publisher"
+        case .seat: "bookings with a seat"
+        case .answered: "answered bookings with a seat"
+        case .family: "bookings in families"
+        case .change: "changes"
+        case .cancellation: "cancellations"
+        }
+    }
+}
+
+/// What one command does.
+enum Action: Sendable {
+    /// Books without a flight.
+    case request
+    /// Books a seat on a flight.
+    case seat
+    /// Books three seats as a group.
+    case family
+    /// Corrects the name of an earlier booking.
+    case change
+    /// Cancels an earlier booking.
+    case cancellation
+
+    /// The number of outcomes that it causes.
+    var outcomes: Int { self == .family ? 3 : 1 }
+    var isBooking: Bool { self != .change && self != .cancellation }
+    var takesSeats: Bool { self == .seat || self == .family }
+}

@@ -1,0 +1,88 @@
+/// The commands of one batch: a kind's pattern, repeated until it has caused `count` outcomes.
+///
+/// Each outcome has an index from 0. A new booking has the number `first` + index. Changes and cancellations are about
+/// the ``earlierBookings`` numbers before `first`, each of them once.
+struct Script: Sendable {
+    struct Step: Equatable, Sendable {
+        let action: Action
+        /// The indices of its outcomes.
+        let indices: Range<Int>
+        /// The number of its first booking.
+        let booking: Int
+        /// Which of the script's flights it takes seats on, if it does.
+        let flight: Int?
+    }
+
+    /// An outcome's command within the pattern.
+    private struct Place {
+        let action: Action
+        /// The command's position among the commands, and that of its first outcome among the outcomes.
+        let position, start: Int
+    }
+
+    static let seatsPerFlight = 180
+
+    let kind: LoadKind
+    let first: Int
+    let count: Int
+    /// The number of flights that it needs.
+    let flights: Int
+    /// The number of confirmed bookings that it needs, to change or cancel them.
+    let earlierBookings: Int
+    private let places: [Place]
+    /// Where in `places` the changes and cancellations are.
+    private let aftersales: [Int]
+
+    init(_ kind: LoadKind, first: Int, count: Int) {
+        var places: [Place] = []
+        for (position, action) in kind.pattern.enumerated() {
+            places += repeatElement(
+                Place(action: action, position: position, start: places.count), count: action.outcomes)
+        }
+        let aftersales = places.indices.filter { !places[$0].action.isBooking }
+        let (whole, rest) = count.quotientAndRemainder(dividingBy: places.count)
+        let seats = places.count { $0.action.takesSeats }
+        let patterns = whole + min(rest, 1)
+        self.kind = kind
+        self.first = first
+        self.count = count
+        self.places = places
+        self.aftersales = aftersales
+        flights = seats == 0 ? 0 : (patterns - 1) / (Self.seatsPerFlight / seats) + 1
+        earlierBookings = whole * aftersales.count + aftersales.count { $0 < rest }
+    }
+
+    /// The command that causes the outcome with this index.
+    func step(at index: Int) -> Step {
+        let (pattern, offset) = index.quotientAndRemainder(dividingBy: places.count)
+        let place = places[offset]
+        if let rank = aftersales.firstIndex(of: offset) {
+            let booking = first - earlierBookings + pattern * aftersales.count + rank
+            return Step(action: place.action, indices: index..<index + 1, booking: booking, flight: nil)
+        }
+        // All flights are on sale at once, and fill evenly.
+        let flight = place.action.takesSeats ? (pattern + place.position) % flights : nil
+        let start = index - offset + place.start
+        let end = start + place.action.outcomes
+        // Those of a last family that doesn't fit travel alone.
+        if end > count {
+            return Step(action: .seat, indices: index..<index + 1, booking: first + index, flight: flight)
+        }
+        return Step(action: place.action, indices: start..<end, booking: first + start, flight: flight)
+    }
+
+    /// The commands in their order.
+    var steps: some Sequence<Step> {
+        sequence(first: step(at: 0)) { $0.indices.upperBound < count ? step(at: $0.indices.upperBound) : nil }
+    }
+
+    /// The index of a new booking's outcome; nil if the booking is not of this script.
+    func index(ofBooking number: Int) -> Int? { 0..<count ~= number - first ? number - first : nil }
+
+    /// The index of the change or cancellation of an earlier booking; nil if this script has none.
+    func index(ofAftersale number: Int) -> Int? {
+        let rank = number - (first - earlierBookings)
+        guard 0..<earlierBookings ~= rank else { return nil }
+        return rank / aftersales.count * places.count + aftersales[rank % aftersales.count]
+    }
+}

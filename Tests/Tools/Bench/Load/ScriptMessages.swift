@@ -1,0 +1,89 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloSupport
+
+/// Writes the commands of a script as messages, and judges what comes back.
+struct ScriptMessages: Sendable {
+    let script: Script
+    let requests: NumberedRequests
+
+    /// The script's flights. No other script of the run has them.
+    var flights: [(id: String, destination: String)] { (0..<script.flights).map(flight) }
+
+    private func flight(_ index: Int) -> (id: String, destination: String) {
+        ("\(requests.prefix)-f\(script.first).\(index)", requests.destinations[index % requests.destinations.count])
+    }
+
+    /// - Parameter replyQueue: where answers go, if the script asks for them.
+    func message(for step: Script.Step, replyQueue: String) -> (key: String, message: AMQPMessage) {
+        let (key, body) = command(step)
+        var message = AMQPMessage(body: body)
+        message.contentType = "application/json"
+        message.messageID = requests.id(script.first + step.indices.lowerBound)
+        if script.kind.isFromShop { message.appID = requests.prefix }
+        if script.kind.isAnswered {
+            message.replyTo = replyQueue
+            message.correlationID = "\(script.first + step.indices.lowerBound)"
+        }
+        return (key, message)
+    }
+
+    private func command(_ step: Script.Step) -> (key: String, body: [UInt8]) {
+        let id = requests.id(step.booking)
+        switch step.action {
+        case .request, .seat:
+            return (RoutingKey.bookingRequest, request(step.booking, of: step))
+        case .family:
+            let members = step.indices.map { request(script.first + $0, of: step) }
+            let head = #"{"group_id": "\#(requests.prefix)-g\#(step.booking)", "requests": ["#
+            return (RoutingKey.bookingGroup, Array(head.utf8) + members.joined(separator: ",".utf8) + Array("]}".utf8))
+        case .change:
+            let body = #"{"request_id": "\#(id)", "passenger_name": "\#(Self.newName(step.booking))"}"#
+            return (RoutingKey.own(RoutingKey.bookingChange, of: requests.prefix), Array(body.utf8))
+        case .cancellation:
+            let body = #"{"request_id": "\#(id)"}"#
+            return (RoutingKey.own(RoutingKey.bookingCancel, of: requests.prefix), Array(body.utf8))
+        }
+    }
+
+    private func request(_ number: Int, of step: Script.Step) -> [UInt8] {
+        var request = requests.request(number)
+        // A family has one address.
+        if number != step.booking { request.email = requests.request(step.booking).email }
+        if let flight = step.flight.map(flight) {
+            request.destination = flight.destination
+            request.more = #", "flight_id": "\#(flight.id)""#
+        }
+        return request.body
+    }
+
+    private static func newName(_ booking: Int) -> String { "Viajero \(booking)" }
+
+    /// Finds the outcome that an event is, and whether it is the one that its command asked for.
+    /// - Returns: nil if the event is not about this script.
+    func judge(event: AMQPMessage) -> (index: Int, isRight: Bool)? {
+        guard let number = requests.number(in: event.body) else { return nil }
+        guard event.type == RoutingKey.bookingChanged || event.type == RoutingKey.bookingCancelled else {
+            guard let index = script.index(ofBooking: number) else { return nil }
+            // With `--raw` the messages have no type.
+            return (index, event.type == nil || event.type == RoutingKey.bookingConfirmed)
+        }
+        guard let index = script.index(ofAftersale: number) else { return nil }
+        if script.step(at: index).action == .cancellation { return (index, event.type == RoutingKey.bookingCancelled) }
+        return (index, event.type == RoutingKey.bookingChanged && event.has("\"\(Self.newName(number))\""))
+    }
+
+    /// The same for an answer, which counts for the first outcome of its command.
+    func judge(answer: AMQPMessage) -> (index: Int, isRight: Bool)? {
+        guard let number = answer.correlationID.flatMap({ Int($0) }), let index = script.index(ofBooking: number) else {
+            return nil
+        }
+        let isBooking = script.step(at: index).action.isBooking
+        return (index, answer.has(isBooking ? #""status":"confirmed""# : #""ok":true"#))
+    }
+}
+
+extension AMQPMessage {
+    /// Searches the body. Decoding it would take CPU time from what is measured.
+    fileprivate func has(_ text: String) -> Bool { body.firstRange(of: Array(text.utf8)) != nil }
+}

@@ -1,0 +1,68 @@
+import CarameloSupport
+
+/// How fast notifier mails the confirmations that wait for it, to a ``SlowMailServer``.
+struct Mailing: Codable, Sendable {
+    /// `MAIL_CONNECTIONS` of each replica; nil for the default.
+    let connections: Int?
+    let bookings: Int
+    /// The bookings whose confirmation has arrived, and the confirmations that came again.
+    let confirmations, duplicates: Int
+    /// From the first mail to the last. Welcomes count, too.
+    let mailsPerSecond: Double
+
+    var isComplete: Bool { confirmations == bookings }
+
+    /// Measures with the default number of connections, and with more.
+    static func measure(_ bookings: Int, _ stage: Stage, _ session: Session) async throws -> [Mailing] {
+        var results: [Mailing] = []
+        for connections in [nil, 32] {
+            session.log.line("Mails with \(connections.map { "\($0)" } ?? "the default number of") connections")
+            await stage.end("notifier")
+            results.append(try await measure(bookings, connections: connections, stage, session))
+        }
+        await stage.end("notifier")
+        try stage.start("notifier")
+        try await stage.system.ready()
+        return results
+    }
+
+    private static func measure(
+        _ bookings: Int, connections: Int?, _ stage: Stage, _ session: Session
+    ) async throws -> Mailing {
+        let batch = try await session.newBatch(rate: nil, count: bookings)
+        try await session.publish(batch)
+        try await session.waitForOutcomes(of: batch)
+        let ids = Set(batch.script.steps.map { session.requests.id($0.booking) })
+
+        let server = try SlowMailServer()
+        defer { server.stop() }
+        var settings = [
+            "SMTP_URL": "smtp://127.0.0.1:\(server.port)?starttls=never", "MAIL_FROM": "bookings@example.com",
+        ]
+        settings["MAIL_CONNECTIONS"] = connections.map { "\($0)" }
+        try stage.start("notifier", environment: settings)
+        let start = steadyNow
+        while true {
+            try await Task.sleep(for: .milliseconds(500))
+            let mails = server.mails
+            let result = Mailing(mails, about: ids, connections: connections)
+            let last = mails.last?.time ?? start
+            if result.isComplete || .nanoseconds(steadyNow - last) > Session.stallTimeout { return result }
+        }
+    }
+
+    /// - Parameter ids: the request ids of the bookings.
+    init(_ mails: [SlowMailServer.Mail], about ids: Set<String>, connections: Int?) {
+        // A confirmation has the id of its event, such as `<bench1-5.confirmed@example.com>`.
+        let confirmed = mails.compactMap { mail -> String? in
+            let parts = mail.id.dropFirst().split { $0 == "." || $0 == "@" }
+            return parts.count > 1 && parts[1] == "confirmed" && ids.contains(String(parts[0])) ? String(parts[0]) : nil
+        }
+        let seconds = Double((mails.last?.time ?? 0) - (mails.first?.time ?? 0)) / 1e9
+        self.connections = connections
+        bookings = ids.count
+        confirmations = Set(confirmed).count
+        duplicates = confirmed.count - confirmations
+        mailsPerSecond = seconds > 0 ? Double(mails.count - 1) / seconds : 0
+    }
+}

@@ -1,0 +1,87 @@
+import CarameloSupport
+import Foundation
+import Synchronization
+
+/// An SMTP server on loopback that takes every mail after a delay. It reads only the `Message-ID`: the mail server of
+/// the tests parses each mail, and its CPU time would be measured, too.
+final class SlowMailServer: Sendable {
+    struct Mail: Sendable {
+        /// The `Message-ID` with its brackets.
+        let id: String
+        /// When it was taken, by the steady clock.
+        let time: UInt64
+    }
+
+    static let milliseconds = 100
+
+    let port: Int
+    private let listener: Int32
+    private let taken = Mutex<[Mail]>([])
+
+    init() throws {
+        let port = try FreePort.take()
+        let listener = socket(AF_INET, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
+        var address = sockaddr_in()
+        address.sin_family = sa_family_t(AF_INET)
+        address.sin_addr.s_addr = INADDR_LOOPBACK.bigEndian
+        address.sin_port = UInt16(port).bigEndian
+        let status = withUnsafePointer(to: &address) { pointer in
+            pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) {
+                bind(listener, $0, socklen_t(MemoryLayout<sockaddr_in>.size))
+            }
+        }
+        guard status == 0, listen(listener, 1_024) == 0 else {
+            close(listener)
+            throw TestFailure("the mail server can't listen at port \(port)")
+        }
+        self.port = port
+        self.listener = listener
+        Thread.detachNewThread { self.serve() }
+    }
+
+    /// The mails so far, in their order.
+    var mails: [Mail] { taken.withLock { $0 } }
+
+    /// Takes no more connections.
+    func stop() { shutdown(listener, Int32(SHUT_RDWR)) }
+
+    private func serve() {
+        while case let connection = accept(listener, nil, nil), connection >= 0 || errno == EINTR {
+            if connection >= 0 { Thread.detachNewThread { self.talk(on: connection) } }
+        }
+        close(listener)
+    }
+
+    private func talk(on connection: Int32) {
+        guard let input = fdopen(connection, "r") else { return }
+        defer { fclose(input) }
+        func say(_ reply: String) { send(connection, reply + "\r\n", reply.utf8.count + 2, Int32(MSG_NOSIGNAL)) }
+        // RFC 5321 allows lines of 1,000 bytes.
+        var buffer = [CChar](repeating: 0, count: 1_024)
+        func line() -> String? {
+            buffer.withUnsafeMutableBufferPointer { fgets($0.baseAddress, 1_024, input).map { String(cString: $0) } }
+        }
+        say("220 mail.example.com")
+        while let command = line() {
+            if command.hasPrefix("QUIT") { return say("221 bye") }
+            if command.hasPrefix("DATA") {
+                say("354 go on")
+                guard let id = Self.messageID(line) else { return }
+                Thread.sleep(forTimeInterval: Double(Self.milliseconds) / 1_000)
+                taken.withLock { $0.append(Mail(id: id, time: steadyNow)) }
+            }
+            say("250 ok")
+        }
+    }
+
+    /// Reads a mail to its end; nil if the connection ends before.
+    private static func messageID(_ line: () -> String?) -> String? {
+        let header = "Message-ID: "
+        var id = ""
+        while let text = line() {
+            if text == ".\r\n" { return id }
+            if text.utf8.starts(with: header.utf8) { id = String(text.dropFirst(header.count).dropLast()) }
+        }
+        return nil
+    }
+}
