@@ -268,7 +268,7 @@ if Context.environment["CARAMELO_BROKEN_CONSUMERS"] != nil {
     let intake = tool(
         "broken-intake", in: "Fakes/Broken/Intake",
         runtime + ["CarameloAMQP", "CarameloConnections", "CarameloPostgres"],
-        except: ["Service/Booking/Seats.swift"])
+        except: ["Service/Booking/LockedFlights.swift"])
     intake.plugins = ["CarameloEmbedFiles"]
     package.targets += [intake, tool("broken-stats", in: "Fakes/Broken/Stats", runtime + ["CarameloRedis"])]
 }

@@ -28,7 +28,7 @@ struct Handlers: Sendable {
             Handler(
                 batches: \.bookingRequest, isDefault: true,
                 Requests(store: store, counters: counters, logger: logger).handle),
-            Handler(\.bookingGroup, isDefault: true, Groups(store: store, counters: counters).book),
+            Handler(batches: \.bookingGroup, isDefault: true, Groups(store: store, counters: counters).handle),
             Handler(batches: \.bookingRecord, isDefault: true, Records(store: store).handle),
             Handler(\.figuresReplay, isDefault: true, rebuilds.handle),
         ] + Queries(store: store, clock: clock).handlers + Mails(store: store).handlers

@@ -2,76 +2,80 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-extension PostgresConnection {
-    /// `booking.change`: corrects the name, address or flight of a confirmed booking.
+/// A change that is allowed, and not stored yet.
+struct Amendment {
+    let command: Received<BookingChange>
+    /// As it is before the change.
+    let booking: StoredBooking
+    /// The command without its outdated fields.
+    let change: BookingChange
+    /// As they are after the change; `nil` if it has no revision.
+    let revisions: Revisions?
+    let keys: ChangeKeys
+    /// The values that it replaces.
+    let before: BookingChanged.Before
+    let reply: CommandReply
+}
+
+/// What is stored about the changes before some commands, which are about different bookings.
+struct EarlierChanges {
+    /// By the commands' numbers.
+    fileprivate let keys: [Int: ChangeKeys]
+    /// By booking number, where a command has a revision.
+    fileprivate let revisions: [Int: Revisions]
+
+    init(
+        than commands: [Received<BookingChange>], _ locked: LockedBookings, on connection: isolated PostgresConnection
+    ) throws(PostgresError) {
+        keys = try connection.keys(of: commands.filter { locked[$0.message.requestID] != nil })
+        let revised = commands.filter { $0.message.revision != nil }
+        revisions = try connection.revisions(of: revised.compactMap { locked[$0.message.requestID] })
+    }
+}
+
+extension LockedBookings {
+    /// `booking.change`: corrects the name, address or flight of a confirmed booking. It moves the seat.
     /// - Returns: `nil` if no such request is stored.
-    func change(
-        _ command: Received<BookingChange>, _ locked: inout LockedBookings
-    ) throws(PostgresError) -> Execution? {
-        guard let booking = locked[command.message.requestID] else { return nil }
-        guard booking.isVisible(to: command.publisher) else { return .reply(.notFound(.booking(booking.requestID))) }
-        let ignored = command.ignored(for: booking.current)
-        if try isDuplicate(command) { return .reply(.repeated.ignoring(ignored)) }
-        var revisions = command.message.revision == nil ? nil : try revisions(of: booking)
-        let (change, outdated) = revisions?.admit(command.message) ?? (command.message, [])
-        if let obstacle = locked.obstacle(to: change.actions(on: booking), on: booking, by: command.publisher) {
-            return obstacle
+    mutating func decide(_ command: Received<BookingChange>, after earlier: EarlierChanges) -> Decision? {
+        guard let booking = self[command.message.requestID], let keys = earlier.keys[command.delivery.id] else {
+            return nil
         }
-        if change.isEmpty { return .reply(.superseded.ignoring(ignored)) }
+        guard booking.isVisible(to: command.publisher) else {
+            return .ends(.reply(.notFound(.booking(booking.requestID))))
+        }
+        let ignored = command.ignored(for: booking.current)
+        if keys.areStored { return .ends(.reply(.repeated.ignoring(ignored))) }
+        var revisions = earlier.revisions[booking.number]
+        let (change, outdated) = revisions?.admit(command.message) ?? (command.message, [])
+        if let obstacle = obstacle(to: change.actions(on: booking), on: booking, by: command.publisher) {
+            return .ends(obstacle)
+        }
+        if change.isEmpty { return .ends(.reply(.superseded.ignoring(ignored))) }
         var before = BookingChanged.Before()
         if let name = change.passengerName, name != booking.passengerName {
             before.passengerName = booking.passengerName
         }
         if let email = change.email, email != booking.email { before.email = booking.email ?? "" }
         if let flightID = change.flightID, change.movesFlight(of: booking) {
-            if let refusal = try moveSeat(of: booking, to: StoredKey(flightID)) { return .reply(refusal) }
+            if let refusal = moveSeat(of: booking, to: flightID) { return .ends(.reply(refusal)) }
             before.flightID = booking.flightID ?? ""
+            let former = flights[booking.flightID]?.departsAt
+            if flights[flightID]?.departsAt != former { before.departsAt = former }
         }
-        try markApplied(command)
-        let changed = try update(booking, with: change, revisions)
-        locked.update([changed])
-        let departure = locked.departure(of: changed)
-        if departure != locked.departure(of: booking) { before.departsAt = locked.departure(of: booking) }
-        var result = CommandResult(.done.ignoring(ignored + outdated))
-        if before == BookingChanged.Before() { return .done(result) }
-        if changed.isRecord {
-            try storeSilentChanges(of: [changed], from: before, reason: .requested, by: command.author)
-        } else {
-            result.changes = try addToOutbox(
-                changes: [(changed.current, departure, before)], reason: .requested, by: command.author)
-        }
-        return .done(result)
-    }
-
-    /// The booking keeps its customer, so the points stay with the address that earned them.
-    private func update(
-        _ booking: StoredBooking, with change: BookingChange, _ revisions: Revisions?
-    ) throws(PostgresError) -> StoredBooking {
-        let email = PostgresBinding(.text(change.email ?? booking.email))
-        let rows = try run(
-            """
-            UPDATE bookings b SET passenger_name = \(change.passengerName ?? booking.passengerName), email = \(email),
-                customer = nullif(\(booking.customer), \(email)), flight_id = \(change.flightID ?? booking.flightID),
-                \(Revisions.assignments(revisions)), confirmed_as = \(ConfirmedAs.preserved)
-            WHERE number = \(booking.number)
-            RETURNING \(StoredBooking.columns)
-            """)
-        return try StoredBooking(rows[0])
+        return .amends(
+            Amendment(
+                command: command, booking: booking, change: change, revisions: revisions, keys: keys, before: before,
+                reply: .done.ignoring(ignored + outdated)))
     }
 
     /// Takes a seat on another flight, and frees the one on the current flight.
     /// - Returns: the refusal, if there is no seat for the booking.
-    private func moveSeat(of booking: StoredBooking, to new: StoredKey) throws(PostgresError) -> CommandReply? {
+    private mutating func moveSeat(of booking: StoredBooking, to flightID: String) -> CommandReply? {
         if booking.isRecord { return .failed(.notConfirmed, "a booking of another system has no flight") }
-        if let reason = BookingStore.refusal(to: booking.destination, try lockFlights([new])[new]) {
-            return .failed(reason.code, "\(new.text): \(reason.rawValue)")
+        if let reason = flights.takeSeat(on: flightID, to: booking.destination) {
+            return .failed(reason.code, "\(flightID): \(reason.rawValue)")
         }
-        let target = PostgresBinding(.text(new.text))
-        try run(
-            """
-            UPDATE flights SET seats_taken = seats_taken + CASE WHEN flight_id = \(target) THEN 1 ELSE -1 END
-            WHERE flight_id = \(target) OR flight_id = \(booking.flightID)
-            """)
+        flights.freeSeat(on: booking.flightID)
         return nil
     }
 }

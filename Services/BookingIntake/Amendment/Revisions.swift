@@ -30,28 +30,43 @@ struct Revisions {
         return (change, outdated)
     }
 
-    /// For the SET of an UPDATE of `bookings`. For `nil` the stored revisions stay.
-    static func assignments(_ new: Revisions?) -> PostgresStatement {
-        """
-        revision = coalesce(\(new?.greatest), revision), name_revision = coalesce(\(new?.name), name_revision),
-        email_revision = coalesce(\(new?.email), email_revision),
-        flight_revision = coalesce(\(new?.flight), flight_revision)
-        """
+    /// The input of ``assignments``. For `nil` the stored revisions stay.
+    static func input(_ new: [Revisions?]) -> [InputColumn] {
+        [
+            InputColumn("revision", "bigint", .ints(new.map { $0?.greatest })),
+            InputColumn("name_revision", "bigint", .ints(new.map { $0?.name })),
+            InputColumn("email_revision", "bigint", .ints(new.map { $0?.email })),
+            InputColumn("flight_revision", "bigint", .ints(new.map { $0?.flight })),
+        ]
     }
+
+    /// For the SET of an UPDATE of `bookings b`.
+    static let assignments: PostgresStatement = """
+        revision = coalesce(r.revision, b.revision), name_revision = coalesce(r.name_revision, b.name_revision),
+        email_revision = coalesce(r.email_revision, b.email_revision),
+        flight_revision = coalesce(r.flight_revision, b.flight_revision)
+        """
 }
 
 extension PostgresConnection {
-    func revisions(of booking: StoredBooking) throws(PostgresError) -> Revisions {
-        let row = try run(
+    /// - Returns: by booking number.
+    func revisions(of bookings: [StoredBooking]) throws(PostgresError) -> [Int: Revisions] {
+        if bookings.isEmpty { return [:] }
+        let rows = try run(
             """
-            SELECT revision, name_revision, email_revision, flight_revision FROM bookings
-            WHERE number = \(booking.number)
-            """)[0]
-        let fields = Revisions(
-            name: try row.optionalInt("name_revision"), email: try row.optionalInt("email_revision"),
-            flight: try row.optionalInt("flight_revision"))
-        let whole = try row.optionalInt("revision")
-        // 0.3 stores one revision, without the fields that it has set. So that one counts for all.
-        return whole == fields.greatest ? fields : Revisions(name: whole, email: whole, flight: whole)
+            SELECT number, revision, name_revision, email_revision, flight_revision FROM bookings
+            WHERE number = ANY(\(bookings.map(\.number))::bigint[])
+            """)
+        var revisions: [Int: Revisions] = [:]
+        for row in rows {
+            let fields = Revisions(
+                name: try row.optionalInt("name_revision"), email: try row.optionalInt("email_revision"),
+                flight: try row.optionalInt("flight_revision"))
+            let whole = try row.optionalInt("revision")
+            // 0.3 stores one revision, without the fields that it has set. So that one counts for all.
+            revisions[try row.int("number")] =
+                whole == fields.greatest ? fields : Revisions(name: whole, email: whole, flight: whole)
+        }
+        return revisions
     }
 }

@@ -18,26 +18,27 @@ extension BookingStore {
         if entries.isEmpty { return Acceptances() }
         let first = Dictionary(entries.map { ($0.message.requestID, $0) }, uniquingKeysWith: { first, _ in first })
         let creators = first.mapValues(\.delivery.id)
-        let distinct = first.values.sorted {
-            $0.message.requestID.utf8.lexicographicallyPrecedes($1.message.requestID.utf8)
+        let distinct = first.values.map {
+            NewBooking(request: $0.message, publisher: $0.sender, hasReplyAddress: ReplyAddress($0.delivery) != nil)
         }
         let accept: @Sendable (isolated PostgresConnection) throws(PostgresError) -> Acceptances = { connection in
             var acceptances = Acceptances()
-            let new = try Self.insert(
-                distinct.map(\.message), from: distinct.map(\.sender), group: nil, on: connection)
+            let new = try connection.insert(distinct)
             for booking in new {
                 acceptances.bookings[booking.requestID] = booking
                 if let creator = creators[booking.requestID] { acceptances.creators.insert(creator) }
             }
-            let duplicates = distinct.map(\.message.requestID).filter { acceptances.bookings[$0] == nil }
+            let duplicates = distinct.map(\.request.requestID).filter { acceptances.bookings[$0] == nil }
             if !duplicates.isEmpty {
                 // The lock keeps a booking from being settled before its reply address is stored.
                 let stored = try connection.bookings(
                     where: "request_id = ANY(\(duplicates)::text[]) ORDER BY number FOR UPDATE")
                 for booking in stored { acceptances.bookings[booking.requestID] = booking }
             }
-            let plan = try Self.planSeats(for: new.sorted { $0.number < $1.number }, on: connection)
-            for booking in try Self.apply(plan, on: connection) { acceptances.bookings[booking.requestID] = booking }
+            let travellers = new.filter { $0.flightID != nil }.sorted { $0.number < $1.number }
+            for booking in try connection.seat(travellers.map { [$0] }) {
+                acceptances.bookings[booking.requestID] = booking
+            }
             try connection.storeReplyAddresses(Self.waiting(entries, acceptances))
             return acceptances
         }

@@ -1,42 +1,45 @@
 import CarameloContract
 import CarameloPostgres
 
-extension BookingStore {
-    /// Inserts the requests whose ids are new. The unique `request_id` deduplicates the others.
-    /// - Parameters:
-    ///   - requests: sorted by id, so that all replicas take locks in the same order.
-    ///   - publishers: one for each request.
-    ///   - group: the group's id, if the requests belong to one.
-    /// - Returns: the new bookings.
-    static func insert(
-        _ requests: [ReceivedRequest], from publishers: [String], group: String?,
-        on connection: isolated PostgresConnection
-    ) throws(PostgresError) -> [StoredBooking] {
-        let rows = try connection.run(
-            insertion(requests, from: publishers, group: group, isSingle: requests.count == 1))
-        // A group may contain an id twice. Then one of the two is inserted, and the caller refuses the group.
+/// A request, and what is stored with it.
+struct NewBooking: Sendable {
+    let request: ReceivedRequest
+    let publisher: String
+    /// The group with which it is requested.
+    var groupID: String?
+    /// Whether its sender waits for the outcome: see ``ReplyAddress``.
+    var hasReplyAddress = false
+}
+
+extension PostgresConnection {
+    /// Inserts the requests whose ids are new. The unique `request_id` deduplicates the others. It inserts them in the
+    /// order of their ids, so that all replicas take locks in the same order.
+    /// - Returns: the new bookings. Of an id that occurs twice, one is inserted.
+    func insert(_ requests: [NewBooking]) throws(PostgresError) -> [StoredBooking] {
+        let rows = try run(BookingStore.insertion(requests, isSingle: requests.count == 1))
         let indices = Dictionary(
-            zip(requests.map(\.requestID), requests.indices), uniquingKeysWith: { first, _ in first })
+            zip(requests.map(\.request.requestID), requests.indices), uniquingKeysWith: { first, _ in first })
         var new: [StoredBooking] = []
         for row in rows {
             guard let index = indices[try row.string("request_id")] else { continue }
-            new.append(try StoredBooking(requests[index], from: publishers[index], group: group, row))
+            new.append(try StoredBooking(requests[index], row))
         }
         return new
     }
+}
 
+extension BookingStore {
     /// Connects and has the server plan both statements, so that the first booking doesn't wait. Stores nothing.
     func warmUpForRequests() async {
         for isSingle in [true, false] {
-            _ = try? await run(Self.insertion([], from: [], group: nil, isSingle: isSingle))
+            _ = try? await run(Self.insertion([], isSingle: isSingle))
         }
     }
 
     /// The contract sets the order of the rejection reasons: invalid, expired, unknown destination.
     /// - Parameter isSingle: whether to use the faster form for one request.
-    private static func insertion(
-        _ requests: [ReceivedRequest], from publishers: [String], group: String?, isSingle: Bool
-    ) -> PostgresStatement {
+    fileprivate static func insertion(_ bookings: [NewBooking], isSingle: Bool) -> PostgresStatement {
+        let requests = bookings.map(\.request)
         let contents = requests.map(\.contents)
         let stored = [
             InputColumn("request_id", "text", .texts(requests.map(\.requestID))),
@@ -50,13 +53,15 @@ extension BookingStore {
             InputColumn("has_promotion", "boolean", .bools(contents.map(\.hasPromotion))),
             InputColumn("flight_id", "text", .texts(contents.map(\.flightID))),
             InputColumn("problems", "jsonb", .texts(requests.map(\.problems).map(StoredProblems.json))),
-            InputColumn("publisher", "text", .texts(publishers)),
+            InputColumn("publisher", "text", .texts(bookings.map(\.publisher))),
+            InputColumn("group_id", "text", .texts(bookings.map(\.groupID))),
+            InputColumn("has_askers", "boolean", .bools(bookings.map(\.hasReplyAddress))),
         ]
         let input = stored + [InputColumn("expires_at", "bigint", .times(contents.map(\.expiresAt)))]
         return """
-            INSERT INTO bookings AS b (\(stored.names), group_id, base_fare, tax, pet_tax,
+            INSERT INTO bookings AS b (\(stored.names), base_fare, tax, pet_tax,
                 accepted_at, status, reason, settled_at, reads_spellings, accepted_epoch, settled_epoch)
-            SELECT \(stored.qualifiedNames), \(group)::text,
+            SELECT \(stored.qualifiedNames),
                 d.base_fare, d.tax, CASE WHEN r.has_pet THEN d.pet_tax ELSE 0 END,
                 now(), CASE WHEN v.reason IS NULL THEN 'pending' ELSE 'rejected' END, v.reason,
                 CASE WHEN v.reason IS NOT NULL THEN now() END, true,
@@ -68,7 +73,7 @@ extension BookingStore {
                 WHEN r.expires_at <= extract(epoch FROM now()) * 1000 THEN 'expired'
                 WHEN d.destination IS NULL THEN 'unknown_destination' END AS reason) v
             WHERE r.request_id IS NOT NULL
-            ORDER BY r.request_id
+            ORDER BY r.request_id COLLATE "C"
             ON CONFLICT (request_id) DO NOTHING
             RETURNING \(StoredBooking.generatedColumns)
             """

@@ -11,8 +11,8 @@ struct LockedBookings {
     private var bookings: [String: StoredBooking] = [:]
     /// The request ids of each group that a command names.
     private var groups: [String: [String]] = [:]
-    /// The flights of the bookings, and those that changes name. Their free seats are not kept up to date.
-    private var flights: [StoredKey: SeatedFlight] = [:]
+    /// The flights of the bookings, and those that changes name.
+    var flights: LockedFlights
 
     init(for commands: [InboxCommand], on connection: isolated PostgresConnection) throws(PostgresError) {
         var requestIDs: [String] = []
@@ -28,8 +28,9 @@ struct LockedBookings {
             default: break
             }
         }
-        groups = try connection.members(ofGroups: groupIDs)
+        groups = try connection.members(ofGroups: groupIDs).mapValues { $0.map(\.requestID) }
         requestIDs += groups.values.joined()
+        flights = try LockedFlights([], on: connection)
         if requestIDs.isEmpty { return }
         let stored = try connection.bookings(
             where: "request_id = ANY(\(requestIDs)::text[]) ORDER BY number FOR UPDATE")
@@ -40,7 +41,7 @@ struct LockedBookings {
             try connection.run(
                 "SELECT 1 FROM customers WHERE email = ANY(\(customers)::text[]) ORDER BY email FOR UPDATE")
         }
-        flights = try connection.lockFlights(Set((stored.compactMap(\.flightID) + flightIDs).map(StoredKey.init)))
+        flights = try LockedFlights(stored.compactMap(\.flightID) + flightIDs, on: connection)
     }
 
     /// `nil` if no such request is stored.
@@ -49,26 +50,33 @@ struct LockedBookings {
     /// `nil` if no such group is stored.
     func members(of groupID: String) -> [StoredBooking]? { groups[groupID]?.compactMap { bookings[$0] } }
 
-    /// When the booking's flight departs; `nil` without a flight.
-    func departure(of booking: StoredBooking) -> Timestamp? { flight(of: booking)?.departsAt }
-
     mutating func update(_ changed: [StoredBooking]) {
         for booking in changed { bookings[booking.requestID] = booking }
     }
 
     /// The subjects whose earlier commands come first: a booking and its group, or a group and its members.
-    func subjects(relatedTo subject: Subject) -> [Subject] {
+    func subjects(relatedTo subject: Subject?) -> [Subject] {
         switch subject {
-        case .booking(let id): [subject] + (bookings[id]?.groupID.map { [.group($0)] } ?? [])
-        case .group(let id): [subject] + (groups[id] ?? []).map(Subject.booking)
-        default: [subject]
+        case .booking(let id): [.booking(id)] + (bookings[id]?.groupID.map { [.group($0)] } ?? [])
+        case .group(let id): [.group(id)] + (groups[id] ?? []).map(Subject.booking)
+        case let other?: [other]
+        case nil: []
+        }
+    }
+
+    /// The request ids of the bookings that a command about this subject may change.
+    func requestIDs(of subject: Subject?) -> [String] {
+        switch subject {
+        case .booking(let id): [id]
+        case .group(let id): groups[id] ?? []
+        default: []
         }
     }
 
     /// What becomes of a command that the booking's state does not allow now; `nil` if it allows all its actions.
     /// - Parameter publisher: the name in the command's key.
     func obstacle(to actions: [BookingState.Action], on booking: StoredBooking, by publisher: String?) -> Execution? {
-        for state in booking.states(hasDeparted: flight(of: booking)?.hasDeparted ?? false) {
+        for state in booking.states(hasDeparted: flights[booking.flightID]?.hasDeparted ?? false) {
             for action in actions {
                 switch state.permits(action, isPublisher: publisher != nil) {
                 case .allowed: continue
@@ -79,29 +87,9 @@ struct LockedBookings {
         }
         return nil
     }
-
-    private func flight(of booking: StoredBooking) -> SeatedFlight? {
-        booking.flightID.flatMap { flights[StoredKey($0)] }
-    }
 }
 
 extension StoredBooking {
     /// Whether a message whose key names this publisher, or none, may act on it.
     func isVisible(to publisher: String?) -> Bool { publisher == nil || self.publisher == publisher }
-}
-
-extension PostgresConnection {
-    /// The request ids of the groups that are stored, in the order of their requests.
-    fileprivate func members(ofGroups ids: [String]) throws(PostgresError) -> [String: [String]] {
-        if ids.isEmpty { return [:] }
-        let rows = try run(
-            """
-            SELECT g.group_id, (SELECT request_id FROM bookings WHERE number = m.number) AS request_id
-            FROM groups g CROSS JOIN LATERAL unnest(g.members) WITH ORDINALITY AS m(number, place)
-            WHERE g.group_id = ANY(\(ids)::text[]) ORDER BY m.place
-            """)
-        var members: [String: [String]] = [:]
-        for row in rows { members[try row.string("group_id"), default: []].append(try row.string("request_id")) }
-        return members
-    }
 }

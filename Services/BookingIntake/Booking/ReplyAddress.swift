@@ -43,7 +43,7 @@ extension PostgresConnection {
                 SELECT * FROM unnest(\(numbers)::bigint[], \(addresses.map(\.replyTo))::text[],
                     \(addresses.map(\.correlationID))::text[])
                 ORDER BY 1 ON CONFLICT DO NOTHING)
-            UPDATE bookings SET has_askers = true WHERE number = ANY(\(numbers)::bigint[])
+            UPDATE bookings SET has_askers = true WHERE number = ANY(\(numbers)::bigint[]) AND NOT has_askers
             """)
     }
 

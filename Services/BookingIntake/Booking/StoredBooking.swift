@@ -127,16 +127,16 @@ final class StoredBooking: Sendable {
 
     /// A request that was just inserted.
     /// - Parameter row: its ``generatedColumns``.
-    init(
-        _ request: ReceivedRequest, from publisher: String, group: String?, _ row: PostgresRow
-    ) throws(PostgresError) {
+    init(_ new: NewBooking, _ row: PostgresRow) throws(PostgresError) {
+        let request = new.request
         let contents = request.contents
         requestID = request.requestID
         contentHash = request.contentHash
         readsSpellings = true
         problems = StoredProblems.json(request.problems)
-        self.publisher = publisher
-        groupID = group
+        publisher = new.publisher
+        groupID = new.groupID
+        hasReplyAddresses = new.hasReplyAddress
         flightID = contents.flightID
         email = contents.email
         customer = contents.email?.lowercased()
@@ -160,7 +160,6 @@ final class StoredBooking: Sendable {
         cancelledAt = nil
         cancelledEpoch = nil
         cancelRequested = false
-        hasReplyAddresses = false
         isRecord = false
         discount = nil
         totalPrice = nil

@@ -23,9 +23,16 @@ extension PostgresConnection {
     /// - Parameter author: `nil` for a cancellation that was remembered, whose author is stored already.
     /// - Returns: the bookings as they are stored now.
     func cancel(_ confirmed: [StoredBooking], by author: String?) throws(PostgresError) -> [StoredBooking] {
-        if confirmed.isEmpty { return [] }
         try takePointsBack(of: confirmed)
-        try freeSeats(of: confirmed)
+        var flights = try LockedFlights(confirmed.compactMap(\.flightID), on: self)
+        for booking in confirmed { flights.freeSeat(on: booking.flightID) }
+        try flights.store(on: self)
+        return try markCancelled(confirmed, by: author)
+    }
+
+    /// The part of ``cancel(_:by:)`` that changes the bookings themselves.
+    func markCancelled(_ confirmed: [StoredBooking], by author: String?) throws(PostgresError) -> [StoredBooking] {
+        if confirmed.isEmpty { return [] }
         return try bookings(
             returnedBy: """
                 UPDATE bookings b SET status = 'cancelled', cancelled_at = now(), cancelled_epoch = \(PostgresStatement.epoch),
@@ -36,7 +43,7 @@ extension PostgresConnection {
     }
 
     /// Takes back the points for the prices. A customer keeps the bonus for the first booking.
-    private func takePointsBack(of bookings: [StoredBooking]) throws(PostgresError) {
+    func takePointsBack(of bookings: [StoredBooking]) throws(PostgresError) {
         var customers: [StoredKey: (points: Int, bookings: Int)] = [:]
         for booking in bookings {
             guard let customer = booking.customer.map(StoredKey.init) else { continue }
@@ -45,6 +52,7 @@ extension PostgresConnection {
             customers[customer, default: (0, 0)].points += points
             customers[customer, default: (0, 0)].bookings += 1
         }
+        if customers.isEmpty { return }
         let emails = PostgresBinding(.texts(customers.map(\.key.text)))
         try run(
             """
@@ -55,22 +63,6 @@ extension PostgresConnection {
                 WHERE c.email = ANY(\(emails)::text[]) ORDER BY c.email FOR UPDATE OF c)
             UPDATE customers c SET points = c.points - l.points, bookings = c.bookings - l.bookings
             FROM locked l WHERE c.email = l.email
-            """)
-    }
-
-    private func freeSeats(of bookings: [StoredBooking]) throws(PostgresError) {
-        var seats: [StoredKey: Int] = [:]
-        for flight in bookings.compactMap(\.flightID) { seats[StoredKey(flight), default: 0] += 1 }
-        if seats.isEmpty { return }
-        try run(
-            """
-            WITH freed AS (
-                SELECT f.flight_id, t.seats FROM flights f
-                JOIN unnest(\(seats.map(\.key.text))::text[], \(seats.map(\.value))::int[])
-                    AS t(flight_id, seats) USING (flight_id)
-                ORDER BY f.flight_id FOR UPDATE OF f)
-            UPDATE flights f SET seats_taken = seats_taken - freed.seats
-            FROM freed WHERE f.flight_id = freed.flight_id
             """)
     }
 }

@@ -2,55 +2,95 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// A confirmed booking is cancelled at once, a pending one as soon as it is confirmed.
-extension PostgresConnection {
+/// A cancellation that is allowed, and not stored yet. A confirmed booking is cancelled at once, a pending one as soon
+/// as it is confirmed.
+struct Cancellation {
+    /// The command's number in the inbox.
+    fileprivate let number: Int
+    fileprivate let author: String
+    fileprivate let reply: CommandReply
+    fileprivate let pending: [StoredBooking]
+    fileprivate let confirmed: [StoredBooking]
+    /// Cancelled already, and to be published again.
+    fileprivate let unpublished: [StoredBooking]
+}
+
+extension LockedBookings {
     /// `booking.cancel`
     /// - Returns: `nil` if no such request is stored.
-    func cancel(
-        _ command: Received<BookingCancel>, _ locked: inout LockedBookings
-    ) throws(PostgresError) -> Execution? {
-        guard let booking = locked[command.message.requestID] else { return nil }
-        guard booking.isVisible(to: command.publisher) else { return .reply(.notFound(.booking(booking.requestID))) }
-        return try cancel([booking], for: command, &locked)
+    mutating func decide(_ command: Received<BookingCancel>) -> Decision? {
+        let id = command.message.requestID
+        return self[id].map { decide(command, cancelling: [$0], of: .booking(id)) }
     }
 
     /// `booking.group_cancel`
     /// - Returns: `nil` if no such group is stored.
-    func cancel(_ command: Received<GroupCancel>, _ locked: inout LockedBookings) throws(PostgresError) -> Execution? {
-        let groupID = command.message.groupID
-        guard let members = locked.members(of: groupID) else { return nil }
-        guard members.allSatisfy({ $0.isVisible(to: command.publisher) }) else {
-            return .reply(.notFound(.group(groupID)))
-        }
-        return try cancel(members, for: command, &locked)
+    mutating func decide(_ command: Received<GroupCancel>) -> Decision? {
+        let id = command.message.groupID
+        return members(of: id).map { decide(command, cancelling: $0, of: .group(id)) }
     }
 
-    /// Cancels all of the bookings or none.
-    private func cancel<Command>(
-        _ bookings: [StoredBooking], for command: Received<Command>, _ locked: inout LockedBookings
-    ) throws(PostgresError) -> Execution {
+    /// Allows all of the bookings to be cancelled, and frees their seats; or none.
+    private mutating func decide<Command>(
+        _ command: Received<Command>, cancelling bookings: [StoredBooking], of subject: Subject
+    ) -> Decision {
+        if let obstacle = obstacle(toCancelling: bookings, of: subject, by: command.publisher) {
+            return .ends(obstacle.ignoring(command.ignored))
+        }
+        let confirmed = bookings.filter { $0.status == .confirmed }
+        for booking in confirmed { flights.freeSeat(on: booking.flightID) }
+        // A replica of 0.3 may have cancelled them, and died before it published that.
+        let unpublished = bookings.filter { command.delivery.isRepeat && $0.status == .cancelled }
+        return .cancels(
+            Cancellation(
+                number: command.delivery.id, author: command.author, reply: .done.ignoring(command.ignored),
+                pending: bookings.filter { $0.status == .pending }, confirmed: confirmed, unpublished: unpublished))
+    }
+
+    private func obstacle(
+        toCancelling bookings: [StoredBooking], of subject: Subject, by publisher: String?
+    ) -> Execution? {
+        guard bookings.allSatisfy({ $0.isVisible(to: publisher) }) else { return .reply(.notFound(subject)) }
         // `flight.cancel` may have rejected some members of a group, and left the others.
         let booked = bookings.filter { $0.status != .rejected }
         for booking in booked.isEmpty ? bookings : booked {
-            if let obstacle = locked.obstacle(to: [.cancel], on: booking, by: command.publisher) {
-                guard booked.isEmpty, case .done(var result) = obstacle else { return obstacle }
-                result.isHarmless = true
-                return .done(result)
-            }
+            guard let obstacle = obstacle(to: [.cancel], on: booking, by: publisher) else { continue }
+            guard booked.isEmpty, case .done(var result) = obstacle else { return obstacle }
+            result.isHarmless = true
+            return .done(result)
         }
-        let pending = bookings.filter { $0.status == .pending }.map(\.number)
-        if !pending.isEmpty {
-            try run(
-                """
-                UPDATE bookings SET cancel_requested = true, cancelled_by = coalesce(cancelled_by, \(command.author))
-                WHERE number = ANY(\(pending)::bigint[])
-                """)
+        return nil
+    }
+}
+
+extension PostgresConnection {
+    /// Stores cancellations of different bookings, except for their seats.
+    /// - Returns: their results, by the commands' numbers.
+    func store(
+        _ cancellations: [Cancellation], _ locked: inout LockedBookings
+    ) throws(PostgresError) -> [Int: CommandResult] {
+        for (author, own) in Dictionary(grouping: cancellations, by: \.author) {
+            try requestCancellation(of: own.flatMap(\.pending), by: author)
+            let confirmed = own.flatMap(\.confirmed)
+            try takePointsBack(of: confirmed)
+            locked.update(try markCancelled(confirmed, by: author))
         }
-        var result = CommandResult(.done)
-        result.cancelled = try cancel(bookings.filter { $0.status == .confirmed }, by: command.author)
-        // A replica of 0.3 may have cancelled them, and died before it published that.
-        result.settled = result.cancelled + bookings.filter { command.delivery.isRepeat && $0.status == .cancelled }
-        locked.update(result.cancelled)
-        return .done(result)
+        var results: [Int: CommandResult] = [:]
+        for cancellation in cancellations {
+            var result = CommandResult(cancellation.reply)
+            result.cancelled = cancellation.confirmed.compactMap { locked[$0.requestID] }
+            result.settled = result.cancelled + cancellation.unpublished
+            results[cancellation.number] = result
+        }
+        return results
+    }
+
+    private func requestCancellation(of pending: [StoredBooking], by author: String) throws(PostgresError) {
+        if pending.isEmpty { return }
+        try run(
+            """
+            UPDATE bookings SET cancel_requested = true, cancelled_by = coalesce(cancelled_by, \(author))
+            WHERE number = ANY(\(pending.map(\.number))::bigint[])
+            """)
     }
 }

@@ -34,9 +34,8 @@ extension PostgresConnection {
         if let target {
             result.changes = try move(moving, to: target, from: flight.departsAt, by: received.author)
         }
-        var plan = SeatPlan()
-        for booking in staying where booking.status == .pending { plan.rejections[booking.number] = .flightCancelled }
-        let rejected = try BookingStore.apply(plan, on: self)
+        let pending = staying.filter { $0.status == .pending }
+        let rejected = try reject(Dictionary(uniqueKeysWithValues: pending.map { ($0.number, .flightCancelled) }))
         let addresses = try replyAddresses(of: rejected)
         result.replies = rejected.flatMap { $0.replies(to: addresses[$0.number], causedBy: received.delivery) }
         result.cancelled = try cancel(flight: id, with: staying.filter { $0.status == .confirmed }, by: received.author)

@@ -13,101 +13,93 @@ enum GroupBooking: Sendable {
 }
 
 extension BookingStore {
-    /// Stores a new group and takes its seats, or rejects all of it, in one transaction. Stores the reply address
-    /// while the group is pending.
-    func book(_ group: BookingGroup, from publisher: String, for delivery: Delivery) async throws -> GroupBooking {
-        let requests = group.requests.sorted { $0.requestID.utf8.lexicographicallyPrecedes($1.requestID.utf8) }
-        let publishers = Array(repeating: publisher, count: requests.count)
-        let id = group.groupID
-        return try await inTransaction { connection throws(PostgresError) in
-            try connection.execute(script: "SAVEPOINT before_group")
-            let created = try connection.run(
-                """
-                INSERT INTO groups (group_id, content_hash, reads_spellings)
-                VALUES (\(id), \(group.contentHash), true)
-                ON CONFLICT DO NOTHING
-                """)
-            if created.affected == 0 {
-                let same = try connection.run(
-                    """
-                    SELECT 1 FROM groups WHERE group_id = \(id) AND (content_hash = \(group.contentHash)
-                        OR reads_spellings IS NULL AND content_hash = \(group.literalHash))
-                    """)
-                if same.first == nil, try !connection.matchesErased(group) { return .otherContents }
+    /// The most requests in one transaction. Their flights are locked meanwhile.
+    private static let maxRequestsOfGroups = 1_024
+
+    /// Stores new groups and takes their seats, in their order. The result is the same as if each came alone.
+    ///
+    /// They share one transaction. If that would be too large, or one of them has a known request, each half is booked
+    /// by itself.
+    func book(_ commands: [Groups.Entry]) async throws -> [GroupBooking] {
+        let fits = commands.reduce(0) { $0 + $1.message.requests.count } <= Self.maxRequestsOfGroups
+        guard fits, let new = try await storeNew(commands) else {
+            if commands.count == 1 { return [.knownRequest] }
+            let first = try await book(Array(commands[..<(commands.count / 2)]))
+            return try await first + book(Array(commands[first.count...]))
+        }
+        if let highest = new.values.joined().map(\.number).max() { witness.saw(booking: highest) }
+        var results: [GroupBooking] = []
+        for command in commands {
+            if let members = new[command.delivery.id] {
+                results.append(.stored(members, isNew: true))
             } else {
-                let new = try Self.insert(requests, from: publishers, group: id, on: connection)
-                guard new.count == group.requests.count else {
-                    try connection.execute(script: "ROLLBACK TO SAVEPOINT before_group")
-                    return .knownRequest
+                results.append(try await compareWithStored(command))
+            }
+        }
+        return results
+    }
+
+    /// Stores the groups whose ids are new, with the reply addresses of those that are pending.
+    /// - Returns: their bookings by the id of their delivery; `nil` if a request is known, and nothing was stored.
+    private func storeNew(_ commands: [Groups.Entry]) async throws -> [Int: [StoredBooking]]? {
+        try await inTransaction { connection throws(PostgresError) in
+            try connection.execute(script: "SAVEPOINT before_groups")
+            let new = try connection.insertGroups(commands)
+            if new.isEmpty { return [:] }
+            let requests = new.flatMap { command in
+                command.message.requests.map {
+                    NewBooking(request: $0, publisher: command.sender, groupID: command.message.groupID)
                 }
-                let byID = Dictionary(uniqueKeysWithValues: new.map { ($0.requestID, $0) })
-                let members = group.requests.compactMap { byID[$0.requestID] }
-                _ = try Self.apply(Self.planAllOrNone(members, on: connection), on: connection)
-                try connection.run(
-                    "UPDATE groups SET members = \(members.map(\.number))::bigint[] WHERE group_id = \(id)")
             }
+            let inserted = try connection.insert(requests)
+            guard inserted.count == requests.count else {
+                try connection.execute(script: "ROLLBACK TO SAVEPOINT before_groups")
+                return nil
+            }
+            var bookings = Dictionary(uniqueKeysWithValues: inserted.map { ($0.requestID, $0) })
+            func members(of command: Groups.Entry) -> [StoredBooking] {
+                command.message.requests.compactMap { bookings[$0.requestID] }
+            }
+            try connection.storeMembers(new.flatMap(members))
+            for rejected in try connection.seat(new.map(members)) { bookings[rejected.requestID] = rejected }
+            try connection.storeReplyAddresses(ofGroups: new.filter { members(of: $0).hasPending })
+            return Dictionary(uniqueKeysWithValues: new.map { ($0.delivery.id, members(of: $0)) })
+        }
+    }
+
+    /// Handles a group whose id is stored. Stores the reply address of a duplicate while the group is pending.
+    private func compareWithStored(_ command: Groups.Entry) async throws -> GroupBooking {
+        let group = command.message
+        return try await inTransaction { connection throws(PostgresError) in
+            let same = try connection.run(
+                """
+                SELECT 1 FROM groups WHERE group_id = \(group.groupID) AND (content_hash = \(group.contentHash)
+                    OR reads_spellings IS NULL AND content_hash = \(group.literalHash))
+                """)
+            if same.first == nil, try !connection.matchesErased(group) { return .otherContents }
             // The lock keeps the last booking from being settled before the reply address is stored.
-            let bookings = try connection.lockMembers(of: id)
-            if bookings.contains(where: { $0.status == .pending }), let address = ReplyAddress(delivery) {
-                try connection.run(
-                    """
-                    INSERT INTO group_askers (group_id, reply_to, correlation_id)
-                    VALUES (\(id), \(address.replyTo), \(address.correlationID)) ON CONFLICT DO NOTHING
-                    """)
-            }
-            return .stored(bookings, isNew: created.affected > 0)
+            let bookings = try connection.lockMembers(of: group.groupID)
+            if bookings.hasPending { try connection.storeReplyAddresses(ofGroups: [command]) }
+            return .stored(bookings, isNew: false)
         }
-    }
-
-    /// Plans seats for all bookings of a new group. If one can't be booked, all are rejected.
-    private static func planAllOrNone(
-        _ members: [StoredBooking], on connection: isolated PostgresConnection
-    ) throws(PostgresError) -> SeatPlan {
-        var plan = try planSeats(for: members, on: connection)
-        if plan.rejections.isEmpty, !members.contains(where: { $0.status == .rejected }) { return plan }
-        plan.taken = [:]
-        for booking in members where booking.status == .pending && plan.rejections[booking.number] == nil {
-            plan.rejections[booking.number] = .group
-        }
-        return plan
-    }
-
-    /// The replies to the senders of those groups that have no pending booking left.
-    func replies(toGroups groupIDs: Set<String>, causedBy delivery: Delivery) async throws -> [Reply] {
-        var replies: [Reply] = []
-        for groupID in groupIDs {
-            let bookings = try await inStatements { connection throws(PostgresError) in
-                try connection.members(of: groupID)
-            }
-            if bookings.contains(where: { $0.status == .pending }) { continue }
-            let body = JSON.encode(GroupAnswer(groupID, bookings))
-            let rows = try await run("SELECT reply_to, correlation_id FROM group_askers WHERE group_id = \(groupID)")
-            replies += try rows.map { row in
-                try ReplyAddress(row).reply(type: RoutingKey.bookingGroup + ".answer", body: body, causedBy: delivery)
-            }
-        }
-        return replies
     }
 }
 
 extension PostgresConnection {
-    /// The bookings of a group, in the order of its requests; none if there is no such group.
-    fileprivate func members(of groupID: String) throws(PostgresError) -> [StoredBooking] {
-        try bookings(
-            returnedBy: """
-                SELECT \(StoredBooking.columns)
-                FROM groups g CROSS JOIN LATERAL unnest(g.members) WITH ORDINALITY AS m(number, place)
-                JOIN bookings b ON b.number = m.number WHERE g.group_id = \(groupID) ORDER BY m.place
-                """)
-    }
-
-    /// As ``members(of:)``, but first locks the bookings in the order of their numbers.
-    fileprivate func lockMembers(of groupID: String) throws(PostgresError) -> [StoredBooking] {
-        try run(
+    /// Inserts the rows of groups, in the order of their ids. Of an id that occurs twice, the first counts.
+    /// - Returns: the commands whose groups are new, in their order.
+    fileprivate func insertGroups(_ commands: [Groups.Entry]) throws(PostgresError) -> [Groups.Entry] {
+        var seen: Set<String> = []
+        let distinct = commands.filter { seen.insert($0.message.groupID).inserted }
+        let rows = try run(
             """
-            SELECT 1 FROM bookings WHERE number = ANY(SELECT unnest(members) FROM groups WHERE group_id = \(groupID))
-            ORDER BY number FOR UPDATE
+            INSERT INTO groups (group_id, content_hash, reads_spellings)
+            SELECT group_id, content_hash, true
+            FROM unnest(\(distinct.map(\.message.groupID))::text[], \(distinct.map(\.message.contentHash))::bigint[])
+                AS g(group_id, content_hash)
+            ORDER BY group_id COLLATE "C" ON CONFLICT DO NOTHING RETURNING group_id
             """)
-        return try members(of: groupID)
+        let new = Set(try rows.map { row throws(PostgresError) in try row.string("group_id") })
+        return distinct.filter { new.contains($0.message.groupID) }
     }
 }

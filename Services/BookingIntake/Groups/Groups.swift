@@ -6,12 +6,18 @@ struct Groups: Sendable {
     let store: BookingStore
     let counters: BookingCounters
 
-    func book(_ command: Received<BookingGroup>) async throws -> Verdict {
+    typealias Entry = Received<BookingGroup>
+
+    func handle(_ batch: [Entry]) async throws -> [Verdict] {
+        try await zip(batch, store.book(batch)).map(verdict)
+    }
+
+    private func verdict(on command: Entry, _ booking: GroupBooking) -> Verdict {
         let group = command.message
         let delivery = command.delivery
         let bookings: [StoredBooking]
         let isNew: Bool
-        switch try await store.book(group, from: command.sender, for: delivery) {
+        switch booking {
         case .otherContents:
             return .answer(delivery, .failed(.requestIDReused, "another group has used this group_id before"))
         case .knownRequest:
@@ -29,7 +35,7 @@ struct Groups: Sendable {
                 ? [OutgoingMessage.event(booking.accepted, causedBy: delivery)]
                 : booking.events(causedBy: delivery)
         }
-        let isDecided = !bookings.contains { $0.status == .pending }
+        let isDecided = !bookings.hasPending
         return .done(
             mustPublish ? messages : [],
             replies: isDecided || !mustPublish ? Reply.to(delivery, GroupAnswer(group.groupID, bookings)) : [])

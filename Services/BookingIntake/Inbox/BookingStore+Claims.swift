@@ -3,7 +3,7 @@ import CarameloPostgres
 /// The statements by which an executor takes commands from the inbox, and deletes them.
 extension BookingStore {
     /// The most commands in a batch. Their bookings and flights are locked meanwhile.
-    private static let inboxBatchSize = 64
+    private static let inboxBatchSize = 256
     /// After so many starts without an end a command is executed alone, to find the one that ends the process.
     private static let startsTogether = 2
 
@@ -43,12 +43,14 @@ extension BookingStore {
         }
     }
 
-    /// Deletes commands whose events the broker has. If the commit is lost in a crash, they are published again.
-    func deleteFromInbox(_ numbers: [Int]) async throws {
+    /// Deletes commands whose events the broker has, and their changes from the outbox. If the commit is lost in a
+    /// crash, they are published again.
+    func deleteFromInbox(_ numbers: [Int], with changes: [ChangeID]) async throws {
         if numbers.isEmpty { return }
         try await inTransaction { connection throws(PostgresError) in
             try connection.lockInbox(isDurable: false)
             try connection.run("DELETE FROM inbox WHERE number = ANY(\(numbers)::bigint[])")
+            try connection.deleteFromOutbox(changes: changes)
         }
     }
 }

@@ -16,6 +16,14 @@ final class InboxExecutor: Sendable {
     /// How often a command's execution may start without an end. Then it becomes a dead letter.
     private static let maxStarts = 5
 
+    /// The commands of a batch that are done.
+    private struct Done {
+        /// In their order.
+        var verdicts: [(Delivery, Verdict)] = []
+        /// What they have added to the outbox.
+        var changes: [ChangeID] = []
+    }
+
     private var store: BookingStore { inbox.store }
 
     init(inbox: CommandInbox, counters: BookingCounters, retrySchedule: RetryLadder) {
@@ -48,20 +56,19 @@ final class InboxExecutor: Sendable {
         claimed.withLock { $0 = entries.map(\.number) }
         if entries.isEmpty { return false }
         try await CrashPoints.within(CommandInbox.name, entries.map(\.delivery)) {
-            let verdicts = try await broker.watching { try await execute(entries, broker) }
+            let done = try await broker.watching { try await execute(entries, broker) }
             CrashPoints.pass(.stored)
-            try await broker.conclude(verdicts, from: CommandInbox.name)
+            try await broker.conclude(done.verdicts, from: CommandInbox.name)
             CrashPoints.pass(.confirmed)
-            try await store.deleteFromInbox(verdicts.map(\.0.id))
+            try await store.deleteFromInbox(done.verdicts.map(\.0.id), with: done.changes)
         }
         claimed.withLock { $0 = [] }
         return true
     }
 
-    /// - Returns: the verdicts on those that are done, in their order.
-    private func execute(_ entries: [InboxEntry], _ broker: any StoreBroker) async throws -> [(Delivery, Verdict)] {
+    private func execute(_ entries: [InboxEntry], _ broker: any StoreBroker) async throws -> Done {
         if let poison = entries.first, poison.starts > Self.maxStarts {
-            if let verdict = try await giveUp(on: poison) { return [(poison.delivery, verdict)] }
+            if let verdict = try await giveUp(on: poison) { return Done(verdicts: [(poison.delivery, verdict)]) }
         }
         CrashPoints.pass(.received)
         let steps = entries.map { (entry: $0, command: InboxCommand($0.delivery, logins: inbox.logins)) }
@@ -69,19 +76,18 @@ final class InboxExecutor: Sendable {
         for batch in Self.batches(of: steps.filter { $0.entry.result == nil }) {
             executions.merge(try await execute(batch: batch)) { $1 }
         }
-        var verdicts: [(Delivery, Verdict)] = []
+        var done = Done()
         for (entry, command) in steps {
             if let execution = executions[entry.number] { note(execution, of: entry.delivery, broker) }
             var result = try await entry.result?.load(from: store)
             if case .done(let new) = executions[entry.number] { result = new }
             guard let result else { continue }
-            if case .refused(let verdict) = command {
-                verdicts.append((entry.delivery, verdict))
-            } else {
-                verdicts.append((entry.delivery, result.verdict(on: command.delivery ?? entry.delivery, store: store)))
-            }
+            var verdict = result.verdict(on: command.delivery ?? entry.delivery, store: store)
+            if case .refused(let refusal) = command { verdict = refusal }
+            done.verdicts.append((entry.delivery, verdict))
+            done.changes += result.changes.map(ChangeID.init)
         }
-        return verdicts
+        return done
     }
 
     /// Splits commands into those that share a transaction.

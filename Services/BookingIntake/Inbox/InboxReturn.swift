@@ -31,7 +31,7 @@ struct InboxReturn: Sendable {
                 }
             }
             try await broker.conclude(verdicts, from: CommandInbox.name)
-            try await store.deleteFromInbox(entries.map(\.number))
+            try await store.deleteFromInbox(entries.map(\.number), with: [])
             count += entries.count
             last = end.number
         }

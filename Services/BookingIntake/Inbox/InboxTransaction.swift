@@ -32,24 +32,26 @@ struct InboxTransaction: Sendable {
         // Read this before the bookings: a request that was handled by then is among them.
         let drainedAt = try connection.drainedAt(QueueDrain.requestQueues)
         var locked = try LockedBookings(for: error == nil ? steps.map(\.command) : [], on: connection)
-        let related = steps.map { $0.command.subject.map(locked.subjects(relatedTo:)) ?? [] }
-        var waiting = try connection.firstInInbox(about: Set(related.joined()), except: Array(due))
+        let related = steps.flatMap { locked.subjects(relatedTo: $0.command.subject) }
+        var waiting = try connection.firstInInbox(about: Set(related), except: Array(due))
         var executions: [Int: Execution] = [:]
-        for (step, subjects) in zip(steps, related) {
-            let number = step.entry.number
-            let execution: Execution
-            if let predecessor = subjects.compactMap({ waiting[$0] }).min(), predecessor < number {
-                execution = .waits(.predecessor(predecessor))
-            } else if let error {
-                execution = retry(step.entry, after: error)
-            } else {
-                let executed = try connection.execute(step.command, step.entry, &locked)
-                execution = resolve(executed, of: step, drainedAt: drainedAt)
+        for steps in InboxRound.split(steps, locked) {
+            var round = try InboxRound(steps, locked, on: connection)
+            for step in steps {
+                let number = step.entry.number
+                let predecessor = locked.subjects(relatedTo: step.command.subject).compactMap { waiting[$0] }.min()
+                if let predecessor, predecessor < number {
+                    executions[number] = .waits(.predecessor(predecessor))
+                } else if let error {
+                    executions[number] = retry(step.entry, after: error)
+                } else if let executed = try round.execute(step, &locked, on: connection) {
+                    executions[number] = resolve(executed, of: step, drainedAt: drainedAt)
+                }
+                if case .waits = executions[number], let subject = step.command.subject {
+                    waiting[subject] = min(number, waiting[subject] ?? .max)
+                }
             }
-            if case .waits = execution, let subject = step.command.subject {
-                waiting[subject] = min(number, waiting[subject] ?? .max)
-            }
-            executions[number] = execution
+            executions.merge(try round.store(&locked, on: connection)) { $1 }
         }
         try connection.storeInInbox(steps.compactMap { step in executions[step.entry.number].map { (step, $0) } })
         return executions
@@ -83,27 +85,6 @@ struct InboxTransaction: Sendable {
             return .done(CommandResult(failure: DeadLetterReason.exhausted, error))
         }
         return .waits(.retry(milliseconds: delay.milliseconds, error: error))
-    }
-}
-
-extension PostgresConnection {
-    fileprivate func execute(
-        _ command: InboxCommand, _ entry: InboxEntry, _ locked: inout LockedBookings
-    ) throws(PostgresError) -> Execution {
-        let unknown = Execution.waits(.request(until: entry.storedAt))
-        switch command {
-        case .cancel(let command): return try cancel(command, &locked)?.ignoring(command.ignored) ?? unknown
-        case .cancelGroup(let command): return try cancel(command, &locked)?.ignoring(command.ignored) ?? unknown
-        case .change(let command): return try change(command, &locked) ?? unknown
-        case .comment(let command): return try comment(command, locked)?.ignoring(command.ignored) ?? unknown
-        case .setDestination(let command): return try set(command).ignoring(command.ignored)
-        case .schedule(let command): return try schedule(command).ignoring(command.ignored)
-        case .cancelFlight(let command):
-            guard entry.hasWaited else { return .waits(.schedules(until: entry.storedAt)) }
-            return try cancelFlight(command).ignoring(command.ignored)
-        case .forget(let command): return try erase(command)
-        case .refused: return .done(CommandResult())
-        }
     }
 }
 

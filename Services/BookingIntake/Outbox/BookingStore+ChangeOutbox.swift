@@ -1,7 +1,6 @@
 import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
-import Logging
 
 // The outbox of `booking.changed` is the column `booking_changes.event`. It has the whole event, because a later change
 // overwrites the booking. After the publisher confirm the column is cleared; the row stays, for the history.
@@ -53,18 +52,28 @@ extension PostgresConnection {
             """)
         return events
     }
+
+    /// Deletes changes whose events the broker has.
+    func deleteFromOutbox(changes: [ChangeID]) throws(PostgresError) {
+        if changes.isEmpty { return }
+        let numbers = PostgresBinding(.ints(changes.map(\.booking)))
+        try run(
+            """
+            UPDATE booking_changes c SET event = NULL
+            FROM unnest(\(numbers)::bigint[], \(changes.map(\.change))::int[]) AS e(number, change)
+            WHERE c.booking_number = e.number AND c.change = e.change AND c.booking_number = ANY(\(numbers)::bigint[])
+            """)
+    }
 }
 
 extension BookingStore {
-    /// The messages for changes in the outbox. Their publisher confirm deletes the changes from it.
+    /// The messages for changes.
     func messages(for events: [BookingChanged], causedBy cause: Delivery?) -> [OutgoingMessage] {
-        var messages = events.flatMap { event in
+        events.flatMap { event in
             let message = OutgoingMessage.event(event, to: Exchange.bookingNotifications, causedBy: cause)
             guard publishesChanges else { return [message.onlyForUs] }
             return [message, message.copy(forPublisher: event.booking.publisher ?? "unknown", "changed")]
         }
-        if let first = messages.first { messages[0] = first.then { await deleteFromOutbox(changes: events) } }
-        return messages
     }
 
     /// Up to 500 changes that have been in the outbox for longer than `age`.
@@ -90,20 +99,6 @@ extension BookingStore {
     private func changes(selectedBy statement: PostgresStatement) async throws -> [BookingChanged] {
         try await run(statement).compactMap {
             try? JSON.decode(BookingChanged.self, from: Array($0.string("event").utf8))
-        }
-    }
-
-    private func deleteFromOutbox(changes: [BookingChanged]) async {
-        let numbers = changes.map(\.booking.bookingNumber)
-        do {
-            try await run(
-                """
-                UPDATE booking_changes c SET event = NULL
-                FROM unnest(\(numbers)::bigint[], \(changes.map(\.change))::int[]) AS e(number, change)
-                WHERE c.booking_number = e.number AND c.change = e.change
-                """)
-        } catch {
-            logger.debug("published changes stay in the outbox", metadata: ["error": "\(error)"])
         }
     }
 }

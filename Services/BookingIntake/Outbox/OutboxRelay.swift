@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloPostgres
 import CarameloRuntime
 import Logging
 
@@ -24,13 +25,14 @@ struct OutboxRelay: Sendable {
     }
 
     private func publishChanges(_ broker: any BackgroundBroker) async throws {
-        var seen: Set<String> = []
         while true {
             let changes = try await store.changesInOutbox(olderThan: minAge)
-            // The same page comes back if its entries could not be deleted.
-            guard let first = changes.first, seen.insert(first.eventID).inserted else { return }
+            if changes.isEmpty { return }
             logger.warning("publishing changes from the outbox", metadata: ["count": "\(changes.count)"])
             try await broker.publish(store.messages(for: changes, causedBy: nil))
+            try await store.inStatements { connection throws(PostgresError) in
+                try connection.deleteFromOutbox(changes: changes.map(ChangeID.init))
+            }
         }
     }
 

@@ -115,17 +115,13 @@ struct InboxTests {
             var refused = request.renaming("Late")
             refused.message.replyTo = nil
             try await intake.deliver([request.renaming("Ana"), request.command("booking.cancel.tests"), refused])
-            // The copy brings the rows back as they were when the process died.
-            try await intake.execute("CREATE TABLE kept (LIKE inbox)")
-            try await intake.execute("CREATE RULE keep AS ON DELETE TO inbox DO ALSO INSERT INTO kept SELECT OLD.*")
             let first = try await intake.executeInbox(InboxBroker(isPublishing: false)).map(\.verdict)
-            try await intake.execute("UPDATE kept SET claimed_until = NULL")
-            try await intake.execute("INSERT INTO inbox OVERRIDING SYSTEM VALUE SELECT * FROM kept")
             let second = try await intake.executeInbox().map(\.verdict)
             #expect(first.map(\.messages.count) == [2, 2, 0])
             #expect(second.flatMap(\.messages).map(\.message) == first.flatMap(\.messages).map(\.message))
             #expect(second.map(\.deadLetterReason) == [nil, nil, "not_confirmed"])
             #expect(try await intake.stored("SELECT count(*) FROM booking_changes") == 1)
+            #expect(try await intake.store.changesInOutbox(olderThan: .seconds(-1)).isEmpty)
         }
     }
 

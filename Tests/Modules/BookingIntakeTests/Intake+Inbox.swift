@@ -16,15 +16,17 @@ final class InboxBroker: StoreBroker {
 
     var conclusions: [Conclusion] { concluded.withLock { $0 } }
 
-    /// - Parameter consumers: of each queue; nil for a backlog.
+    /// - Parameters:
+    ///   - isPublishing: false if the service stops before the broker has the events of its first batch.
+    ///   - consumers: of each queue; nil for a backlog.
     init(isPublishing: Bool = true, consumers: Int? = 1) {
         self.isPublishing = isPublishing
         self.consumers = consumers
     }
 
-    func conclude(_ verdicts: [(Delivery, Verdict)], from source: String) async {
+    func conclude(_ verdicts: [(Delivery, Verdict)], from source: String) async throws(CancellationError) {
         concluded.withLock { $0 += verdicts.map { ($0.message.correlationID, $1) } }
-        if isPublishing { await RecordingBroker().publish(verdicts.flatMap(\.1.messages)) }
+        if !isPublishing { throw CancellationError() }
     }
 
     func watching<T>(_ handler: () async throws -> T) async rethrows -> T { try await handler() }
@@ -42,7 +44,11 @@ extension Intake {
     func executeInbox(_ broker: InboxBroker = InboxBroker()) async throws -> [InboxBroker.Conclusion] {
         let watch = InboxWatch(inbox: handlers.inbox)
         repeat {
-            while try await handlers.executor.executeBatch(broker) {}
+            do {
+                while try await handlers.executor.executeBatch(broker) {}
+            } catch is CancellationError {
+                break
+            }
             // A queue must have been empty after the millisecond in which a command was stored.
             try await Task.sleep(for: .milliseconds(2))
             try await watch.round(broker)

@@ -41,12 +41,14 @@ struct Intake: Sendable {
 
     /// Gives messages, as one batch, to the handler whose queue is bound for the first. Those that go to the inbox are
     /// executed; the verdict stays `stored` for one that waits.
-    /// - Parameter isPublished: false if the process dies before the broker has the handler's messages.
+    /// - Parameter isPublished: false if the process dies before the broker has the handler's messages, and the
+    ///   commands are lost. Then only the outbox is left.
     func handle(_ batch: [SampleMessage], isPublished: Bool = true) async throws -> [Verdict] {
         let verdicts = try await deliver(batch)
         if isPublished { await RecordingBroker().publish(verdicts.flatMap(\.messages)) }
         guard verdicts.contains(where: \.isStored) else { return verdicts }
         let executed = try await executeInbox(InboxBroker(isPublishing: isPublished))
+        if !isPublished { try await execute("DELETE FROM inbox WHERE state = 'done'") }
         return zip(batch, verdicts).map { message, verdict in
             executed.first { $0.correlationID == message.message.correlationID }?.verdict ?? verdict
         }

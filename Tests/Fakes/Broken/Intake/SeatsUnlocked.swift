@@ -1,69 +1,40 @@
 import CarameloContract
 import CarameloPostgres
 
-/// Which of some new bookings get a seat.
-struct SeatPlan: Sendable {
-    /// How many seats of each flight are taken then.
-    var taken: [StoredKey: Int] = [:]
-    var rejections: [Int: BookingOutcome.Reason] = [:]
-}
+/// Replaces the real type. It reads the free seats and takes them without a lock, so concurrent requests get the same
+/// seat. The sleep makes that happen on slow machines too. The chaos command must notice.
+struct LockedFlights {
+    private var flights: [StoredKey: SeatedFlight] = [:]
+    private var changed: Set<StoredKey> = []
 
-extension BookingStore {
-    /// Replaces the real method. It reads the free seats and takes them without a lock, so concurrent requests get the
-    /// same seat. The sleep makes that happen on slow machines too. The chaos command must notice.
-    static func planSeats(
-        for new: [StoredBooking], on connection: isolated PostgresConnection
-    ) throws(PostgresError) -> SeatPlan {
-        var plan = SeatPlan()
-        for booking in new where booking.status == .pending {
-            guard let flight = booking.flightID.map(StoredKey.init) else { continue }
-            let row = try connection.run(
-                """
-                SELECT coalesce(seats_taken, 0) AS taken, coalesce(seats, 0) AS seats,
-                    CASE WHEN f.flight_id IS NULL THEN 'unknown_flight'
-                        WHEN f.destination <> b.destination THEN 'wrong_destination'
-                        WHEN f.departs_at <= now() THEN 'flight_departed' END AS reason, pg_sleep(0.005)
-                FROM bookings b LEFT JOIN flights f ON f.flight_id = b.flight_id WHERE b.number = \(booking.number)
-                """)[0]
-            var taken = try row.int("taken")
-            if let planned = plan.taken[flight] { taken = planned }
-            if let reason = try row.optionalString("reason") {
-                plan.rejections[booking.number] = BookingOutcome.Reason(rawValue: reason)
-            } else if try taken >= row.int("seats") {
-                plan.rejections[booking.number] = .flightFull
-            } else {
-                plan.taken[flight] = taken + 1
-            }
+    init(_ ids: [String], on connection: isolated PostgresConnection) throws(PostgresError) {
+        if ids.isEmpty { return }
+        for row in try connection.run(SeatedFlight.select(ids)) {
+            flights[StoredKey(try row.string("flight_id"))] = try SeatedFlight(row)
         }
-        return plan
+        try connection.run("SELECT pg_sleep(0.005 * \(ids.count)::int)")
     }
 
-    static func apply(
-        _ plan: SeatPlan, on connection: isolated PostgresConnection
-    ) throws(PostgresError) -> [StoredBooking] {
-        for (flight, taken) in plan.taken {
-            try connection.run("UPDATE flights SET seats_taken = \(taken) WHERE flight_id = \(flight.text)")
-        }
-        let numbers = plan.rejections.map(\.key)
-        let reasons = plan.rejections.map(\.value.rawValue)
-        return try connection.bookings(
-            returnedBy: """
-                UPDATE bookings b SET status = 'rejected', settled_at = now(), reason = r.reason
-                FROM unnest(\(numbers)::bigint[], \(reasons)::text[]) AS r(number, reason) WHERE b.number = r.number
-                RETURNING \(StoredBooking.columns)
-                """)
+    subscript(id: String?) -> SeatedFlight? { id.flatMap { flights[StoredKey($0)] } }
+
+    mutating func takeSeat(on id: String, to destination: String?) -> BookingOutcome.Reason? {
+        if let reason = BookingStore.refusal(to: destination, self[id]) { return reason }
+        flights[StoredKey(id)]?.free -= 1
+        changed.insert(StoredKey(id))
+        return nil
     }
 
-    /// For quotes, which take no seat.
-    func refusal(of flightID: String, to destination: String) async throws -> BookingOutcome.Reason? {
-        let rows = try await run(
-            """
-            SELECT CASE WHEN destination <> \(destination) THEN 'wrong_destination'
-                WHEN departs_at <= now() THEN 'flight_departed'
-                WHEN seats = seats_taken THEN 'flight_full' END AS reason
-            FROM flights WHERE flight_id = \(flightID)
-            """)
-        guard let flight = rows.first else { return .unknownFlight }
-        return try flight.optionalString("reason").flatMap(BookingOutcome.Reason.init)
+    mutating func freeSeat(on id: String?) {
+        guard let id else { return }
+        flights[StoredKey(id)]?.free += 1
+        changed.insert(StoredKey(id))
+    }
+
+    mutating func store(on connection: isolated PostgresConnection) throws(PostgresError) {
+        for (id, flight) in flights where changed.contains(id) {
+            let taken = max(0, flight.seats - flight.free)
+            try connection.run("UPDATE flights SET seats_taken = least(seats, \(taken)) WHERE flight_id = \(id.text)")
+        }
+        changed = []
     }
 }

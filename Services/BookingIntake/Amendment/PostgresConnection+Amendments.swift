@@ -1,0 +1,67 @@
+import CarameloContract
+import CarameloPostgres
+import CarameloRuntime
+
+extension PostgresConnection {
+    /// Stores changes of different bookings, except for their seats, and adds their events to the outbox.
+    /// - Returns: their results, by the commands' numbers.
+    func store(_ amendments: [Amendment], _ locked: inout LockedBookings) throws(PostgresError) -> [Int: CommandResult]
+    {
+        if amendments.isEmpty { return [:] }
+        try markApplied(amendments)
+        locked.update(try updateBookings(amendments))
+        var events: [BookingChanged] = []
+        for (author, own) in Dictionary(grouping: amendments, by: \.command.author) {
+            events += try record(own.filter { $0.before != BookingChanged.Before() }, by: author, locked)
+        }
+        let byBooking = Dictionary(grouping: events, by: \.booking.bookingNumber)
+        var results: [Int: CommandResult] = [:]
+        for amendment in amendments {
+            var result = CommandResult(amendment.reply)
+            result.changes = byBooking[amendment.booking.number] ?? []
+            results[amendment.command.delivery.id] = result
+        }
+        return results
+    }
+
+    /// A booking keeps its customer, so the points stay with the address that earned them.
+    /// - Returns: the bookings as they are stored now.
+    private func updateBookings(_ amendments: [Amendment]) throws(PostgresError) -> [StoredBooking] {
+        let numbers = amendments.map(\.booking.number)
+        let names = amendments.map { $0.change.passengerName ?? $0.booking.passengerName }
+        let input = [
+            InputColumn("number", "bigint", .ints(numbers)),
+            InputColumn("new_name", "text", .texts(names)),
+            InputColumn("new_email", "text", .texts(amendments.map { $0.change.email ?? $0.booking.email })),
+            InputColumn("new_flight", "text", .texts(amendments.map { $0.change.flightID ?? $0.booking.flightID })),
+            InputColumn("customer", "text", .texts(amendments.map(\.booking.customer))),
+        ]
+        return try bookings(
+            returnedBy: """
+                UPDATE bookings b SET passenger_name = r.new_name, email = r.new_email, flight_id = r.new_flight,
+                    customer = nullif(r.customer, r.new_email), \(Revisions.assignments),
+                    confirmed_as = \(ConfirmedAs.preserved)
+                FROM \((input + Revisions.input(amendments.map(\.revisions))).allRows)
+                WHERE b.number = r.number AND b.number = ANY(\(numbers)::bigint[])
+                RETURNING \(StoredBooking.columns)
+                """)
+    }
+
+    /// Adds changes to their bookings' history.
+    /// - Parameter locked: has the bookings as they are after the changes.
+    /// - Returns: the events. A record of another system has none.
+    private func record(
+        _ amendments: [Amendment], by author: String, _ locked: LockedBookings
+    ) throws(PostgresError) -> [BookingChanged] {
+        var published: [(booking: BookingOutcome, departsAt: Timestamp?, before: BookingChanged.Before)] = []
+        for amendment in amendments {
+            guard let changed = locked[amendment.booking.requestID] else { continue }
+            if changed.isRecord {
+                try storeSilentChanges(of: [changed], from: amendment.before, reason: .requested, by: author)
+            } else {
+                published.append((changed.current, changed.departsAt, amendment.before))
+            }
+        }
+        return try addToOutbox(changes: published, reason: .requested, by: author)
+    }
+}

@@ -1,0 +1,46 @@
+import CarameloContract
+import CarameloPostgres
+
+/// Flights that a transaction has locked, so that no seat is sold twice. It counts the seats that are taken and freed,
+/// and stores the sums with one statement.
+struct LockedFlights {
+    private var flights: [StoredKey: SeatedFlight]
+    /// The seats that were taken since the last ``store(on:)``, less those that were freed.
+    private var taken: [StoredKey: Int] = [:]
+
+    init(_ ids: [String], on connection: isolated PostgresConnection) throws(PostgresError) {
+        flights = try connection.lockFlights(Set(ids.map(StoredKey.init)))
+    }
+
+    /// `nil` if there is no such flight, or no id.
+    subscript(id: String?) -> SeatedFlight? { id.flatMap { flights[StoredKey($0)] } }
+
+    /// - Returns: the reason if there is no seat for a booking to this destination.
+    mutating func takeSeat(on id: String, to destination: String?) -> BookingOutcome.Reason? {
+        if let reason = BookingStore.refusal(to: destination, self[id]) { return reason }
+        count(1, on: StoredKey(id))
+        return nil
+    }
+
+    /// - Parameter id: `nil` for a booking without a flight.
+    mutating func freeSeat(on id: String?) {
+        if let id { count(-1, on: StoredKey(id)) }
+    }
+
+    mutating func store(on connection: isolated PostgresConnection) throws(PostgresError) {
+        if taken.isEmpty { return }
+        let ids = PostgresBinding(.texts(taken.map(\.key.text)))
+        try connection.run(
+            """
+            UPDATE flights f SET seats_taken = seats_taken + t.seats
+            FROM unnest(\(ids)::text[], \(taken.map(\.value))::int[]) AS t(flight_id, seats)
+            WHERE f.flight_id = t.flight_id AND f.flight_id = ANY(\(ids)::text[])
+            """)
+        taken = [:]
+    }
+
+    private mutating func count(_ seats: Int, on id: StoredKey) {
+        flights[id]?.free -= seats
+        taken[id, default: 0] += seats
+    }
+}

@@ -1,0 +1,48 @@
+import CarameloPostgres
+
+/// The column `groups.members`: the numbers of a group's bookings, in the order of its requests.
+extension PostgresConnection {
+    /// - Parameter bookings: all of some new groups, each group's in their order.
+    func storeMembers(_ bookings: [StoredBooking]) throws(PostgresError) {
+        let ids = PostgresBinding(.texts(bookings.map(\.groupID)))
+        try run(
+            """
+            UPDATE groups g SET members = n.members
+            FROM (
+                SELECT group_id, array_agg(number ORDER BY place) AS members
+                FROM unnest(\(ids)::text[], \(bookings.map(\.number))::bigint[])
+                    WITH ORDINALITY AS m(group_id, number, place)
+                GROUP BY group_id) n
+            WHERE g.group_id = n.group_id AND g.group_id = ANY(\(ids)::text[])
+            """)
+    }
+
+    /// The bookings of those groups that are stored, by group id.
+    func members(ofGroups ids: [String]) throws(PostgresError) -> [String: [StoredBooking]] {
+        if ids.isEmpty { return [:] }
+        // LIMIT keeps PostgreSQL from joining the whole table.
+        let members = try bookings(
+            returnedBy: """
+                SELECT \(StoredBooking.columns)
+                FROM groups g CROSS JOIN LATERAL unnest(g.members) WITH ORDINALITY AS m(number, place)
+                CROSS JOIN LATERAL (SELECT * FROM bookings WHERE number = m.number LIMIT 1) b
+                WHERE g.group_id = ANY(\(ids)::text[]) ORDER BY m.place
+                """)
+        return Dictionary(grouping: members) { $0.groupID ?? "" }
+    }
+
+    /// Locks the bookings of a group in the order of their numbers, and returns them in the group's order.
+    func lockMembers(of groupID: String) throws(PostgresError) -> [StoredBooking] {
+        try run(
+            """
+            SELECT 1 FROM bookings WHERE number = ANY(SELECT unnest(members) FROM groups WHERE group_id = \(groupID))
+            ORDER BY number FOR UPDATE
+            """)
+        return try members(ofGroups: [groupID])[groupID] ?? []
+    }
+}
+
+extension [StoredBooking] {
+    /// Whether one of them is not decided yet.
+    var hasPending: Bool { contains { $0.status == .pending } }
+}

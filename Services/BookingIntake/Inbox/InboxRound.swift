@@ -1,0 +1,84 @@
+import CarameloContract
+import CarameloPostgres
+import CarameloRuntime
+
+/// What a cancellation or a change will do.
+enum Decision {
+    /// It has nothing to store: it is refused, is a duplicate, or waits.
+    case ends(Execution)
+    case cancels(Cancellation)
+    case amends(Amendment)
+}
+
+/// Consecutive commands of a transaction that are about different bookings.
+///
+/// All that they share is seats, and ``LockedFlights`` counts those. So cancellations and changes are decided one by
+/// one, in their order, and then stored together. That takes a few statements for the round instead of for each.
+struct InboxRound {
+    private let earlier: EarlierChanges
+    private var cancellations: [Cancellation] = []
+    private var amendments: [Amendment] = []
+
+    /// Begins a new round at each command about a booking that the current round has.
+    static func split(_ steps: [InboxTransaction.Step], _ locked: LockedBookings) -> [[InboxTransaction.Step]] {
+        var rounds: [[InboxTransaction.Step]] = [[]]
+        var current: Set<String> = []
+        for step in steps {
+            let requestIDs = locked.requestIDs(of: step.command.subject)
+            if !current.isDisjoint(with: requestIDs) {
+                rounds.append([])
+                current = []
+            }
+            rounds[rounds.count - 1].append(step)
+            current.formUnion(requestIDs)
+        }
+        return rounds
+    }
+
+    init(
+        _ steps: [InboxTransaction.Step], _ locked: LockedBookings, on connection: isolated PostgresConnection
+    ) throws(PostgresError) {
+        let changes = steps.compactMap { if case .change(let change) = $0.command { change } else { nil } }
+        earlier = try EarlierChanges(than: changes, locked, on: connection)
+    }
+
+    /// - Returns: `nil` if the command is left to ``store(_:on:)``.
+    mutating func execute(
+        _ step: InboxTransaction.Step, _ locked: inout LockedBookings, on connection: isolated PostgresConnection
+    ) throws(PostgresError) -> Execution? {
+        let unknown = Execution.waits(.request(until: step.entry.storedAt))
+        switch step.command {
+        case .cancel(let command): return keep(locked.decide(command) ?? .ends(unknown))
+        case .cancelGroup(let command): return keep(locked.decide(command) ?? .ends(unknown))
+        case .change(let command): return keep(locked.decide(command, after: earlier) ?? .ends(unknown))
+        case .comment(let command): return try connection.comment(command, locked)?.ignoring(command.ignored) ?? unknown
+        case .setDestination(let command): return try connection.set(command).ignoring(command.ignored)
+        case .schedule(let command): return try connection.schedule(command).ignoring(command.ignored)
+        case .cancelFlight(let command):
+            guard step.entry.hasWaited else { return .waits(.schedules(until: step.entry.storedAt)) }
+            return try connection.cancelFlight(command).ignoring(command.ignored)
+        case .forget(let command): return try connection.erase(command)
+        case .refused: return .done(CommandResult())
+        }
+    }
+
+    /// Stores the cancellations and changes, and their seats.
+    /// - Returns: their executions by number.
+    func store(
+        _ locked: inout LockedBookings, on connection: isolated PostgresConnection
+    ) throws(PostgresError) -> [Int: Execution] {
+        var results = try connection.store(cancellations, &locked)
+        results.merge(try connection.store(amendments, &locked)) { $1 }
+        try locked.flights.store(on: connection)
+        return results.mapValues(Execution.done)
+    }
+
+    private mutating func keep(_ decision: Decision) -> Execution? {
+        switch decision {
+        case .ends(let execution): return execution
+        case .cancels(let cancellation): cancellations.append(cancellation)
+        case .amends(let amendment): amendments.append(amendment)
+        }
+        return nil
+    }
+}
