@@ -84,25 +84,30 @@ struct BenchTests {
             #expect(measurements(results, "throughput").map { $0["kind"] as? String } == ["day"])
             for measurement in measurements(results, "throughput") { checkTotals(measurement, sent: 200) }
             #expect(try await system.bookings("group_id IS NOT NULL") > 0)
-            try await checkCleanUp(system, results)
+            #expect(results["counted"] as? Int == results["booked"] as? Int)
+            #expect(try await system.bookings("status = 'cancelled'") == results["booked"] as? Int)
+            try await checkCleanUp(system)
         }
     }
 
-    @Test("cancels bookings without a flight, too")
-    func deploymentRunWithoutFlights() async throws {
+    @Test("cleans up when it is interrupted, also bookings without a flight")
+    func interruptedDeploymentRun() async throws {
         try await TestSystem.with { system in
-            let (results, _, _) = try await bench(
-                "--against", system.amqpURL, "--yes", "--kinds", "plain,seat", "--count", "20", "--rounds", "1",
-                "--rates", "none")
-            #expect(results["booked"] as? Int == 80 && results["counted_seats"] as? Int == 40)
-            try await checkCleanUp(system, results)
+            let bench = try ChildProgram([
+                TestEnvironment.binaries + "/caramelo-bench", "--against", system.amqpURL, "--yes", "--kinds",
+                "plain,day", "--count", "20", "--rounds", "0", "--rates", "1", "--seconds", "3600",
+            ])
+            defer { bench.signal(SIGKILL) }
+            // The warm-up books 40.
+            try await eventually("a booking at the rate") { try await system.bookings() > 40 }
+            bench.signal(SIGINT)
+            #expect(await bench.ended() == 3)
+            try await checkCleanUp(system)
         }
     }
 
-    private func checkCleanUp(_ system: TestSystem, _ results: [String: Any]) async throws {
-        #expect(results["counted"] as? Int == results["booked"] as? Int)
-        #expect(try await system.bookings("status = 'confirmed'") == 0)
-        #expect(try await system.bookings("status = 'cancelled'") == results["booked"] as? Int)
+    private func checkCleanUp(_ system: TestSystem) async throws {
+        #expect(try await system.bookings("status <> 'cancelled'") == 0)
         let flights = try await system.ask("query.flights", "{}", as: FlightList.self).flights
         #expect(!flights.isEmpty && flights.allSatisfy { $0.status == .cancelled && $0.seatsTaken == 0 })
     }

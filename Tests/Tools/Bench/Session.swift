@@ -120,6 +120,8 @@ final class Session: Sendable {
             }
         } catch {
             sending?.cancel()
+            // Whoever cleans up must know all that was sent.
+            _ = await sending?.result
             throw error
         }
         if batch.counts.confirmed < batch.script.count { sending?.cancel() }
