@@ -64,6 +64,8 @@ struct ClusterTests {
                 }
                 try await pause(60)
                 try await cluster.act("mend", node)
+                // It has paused itself. The next fault must wait until it is back, or no majority would be left.
+                try await cluster.act("start", node)
             }
             try await pause(15)
         } catch {
