@@ -42,7 +42,7 @@ struct ReportTests {
                 .init(queue: "q", key: "k", gap: "stored", hits: 2), .init(queue: "q", key: "k", gap: "acked", hits: 0),
             ]
         }
-        let start = "10:00 minutes of load, 2 faults of 1 kind; all faults repaired at 10:04, "
+        let start = "10:00 minutes of load at 300 commands a second, 2 faults of 1 kind; all faults repaired at 10:04, "
         let end = " 1 of 2 gaps between two steps of a service’s work had a kill."
         #expect(run.course == start + "but the work never ended." + end)
         var quiet = run
@@ -145,9 +145,10 @@ struct ReportTests {
         }
         #expect(
             run.course == """
-                1:05 minutes of load; all faults repaired at 1:05, all work done 1.0 s later. 3 replicas ended by SIGTERM and \
-                replaced, switching between two versions. Half of the outcomes arrived within 1.0 s, 99 % within 2.0 s \
-                (2.0 s in the worst ten seconds), all within 2.0 s. These are times of debug builds.
+                1:05 minutes of load at 300 commands a second; all faults repaired at 1:05, all work done 1.0 s later. \
+                3 replicas ended by SIGTERM and replaced, switching between two versions. Half of the outcomes arrived \
+                within 1.0 s, 99 % within 2.0 s (2.0 s in the worst ten seconds), all within 2.0 s. \
+                These are times of debug builds.
                 """)
         #expect(run.setup.commandLine.hasSuffix(" --replicas 2 --rollout sigterm --rounds 2 --from 'a b'"))
         let cells = Report.handovers(run.handovers).markup.text.matches(of: /<td class="number">([^<]*)</).map {

@@ -22,7 +22,7 @@ extension Verdict {
     var course: String {
         let kinds = Set(timeline.faults.map(\.fault)).count
         let length = setup.rollout == nil ? Double(setup.seconds) : timeline.healed ?? 0
-        var text = "\(Words.clock(length)) minutes of load"
+        var text = "\(Words.clock(length)) minutes of load at \(Words.count(setup.rate, "command")) a second"
         text += kinds > 0 ? ", \(Words.count(timeline.faults.count, "fault")) of \(Words.count(kinds, "kind"))" : ""
         if let healed = timeline.healed {
             text +=
