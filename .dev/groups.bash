@@ -17,7 +17,7 @@ kubernetes       change  the chart in a real cluster
 tools            change  the benchmark, and whether the chaos command notices broken consumers
 chaos            night   600 s of all faults
 cluster          night   three nodes of RabbitMQ: killed, cut off and without power
-updates          night   rollouts at 1,000 commands a second; from each release to this version and back
+updates          night   rollouts at up to 1,000 commands a second; from each release to this version and back
 users            night   all tests of the services with the least permissions at the broker
 servers          night   all tests of the services with the oldest and the newest supported servers
 kubernetes-long  night   the chart's policies; drains, lost nodes and rollbacks in a real cluster
@@ -108,7 +108,9 @@ group_tools() {
 # --- At night --------------------------------------------------------------------------------------------------------
 
 group_chaos() {
-    part "Breaking everything for 600 s" break_everything "$CARAMELO_TEST_FOLDER/chaos" --seconds 600
+    local folder=$CARAMELO_TEST_FOLDER/chaos rate
+    rate=$(sustainable_rate "$folder" 300) || return
+    part "Breaking everything for 600 s at $rate commands a second" break_everything "$folder" --seconds 600 --rate "$rate"
     part "Finding the faults of broken consumers from outside" Tests/Fakes/Broken/check "$CARAMELO_TEST_FOLDER" --from-outside
 }
 

@@ -28,6 +28,21 @@ at_once() {
         bash -c 'said=$({} 2>&1) && status=0 || status=$?; printf "%s\n" "$said"; exit "$status"'
 }
 
+# Prints the commands a second that a long run may send: half of what this machine sustains, and at most $2. To measure
+# that, it sends a burst in folder $1, and waits for the last outcome.
+sustainable_rate() {
+    local report=$1/calibration sustained
+    step "Measuring what this machine sustains" >&2
+    mkdir -p "$report"
+    if ! break_everything "$1" --faults none --seconds 5 --rate $((3 * $2)) --report "$report" >"$report/run.log" 2>&1; then
+        tail -n 40 "$report/run.log" >&2
+        return 1
+    fi
+    sustained=$(jq '.setup.rate * .setup.seconds / (.setup.seconds + .latency.longest) | ceil' "$report/report.json")
+    say "  $sustained commands a second" >&2
+    say $((sustained >= 2 * $2 ? $2 : (sustained + 1) / 2))
+}
+
 # --- Tests in Swift --------------------------------------------------------------------------------------------------
 
 # Runs a command with the servers that tests in Swift share, and stops them.
