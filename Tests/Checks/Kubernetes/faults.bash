@@ -41,6 +41,7 @@ crash_containers() {
     names=$(sed -n '/^    containerNames:/,/]/p' docs/operating/chaos-tools.md)
     for name in "${services[@]}" postgresql redis rabbitmq; do
         grep -qw -- "$name" <<<"$names"
+        keep_load
         for pod in $(in_cluster get pods -o name -l "app.kubernetes.io/component=$name"); do crash "$pod"; done
     done
     are_ready
@@ -49,6 +50,7 @@ crash_containers() {
 upgrade_and_roll_back() {
     upgrade --set defaults.env.LOG_FORMAT=text
     are_ready
+    keep_load
     helm rollback caramelo -n "$namespace"
     are_ready
 }
@@ -56,6 +58,8 @@ upgrade_and_roll_back() {
 scale_pricing() {
     local count
     for count in 4 0 2; do
+        # No Job ends without pricing.
+        if ((count != 2)); then keep_load; fi
         upgrade --set "services.pricing.replicas=$count"
         are_ready
     done
@@ -64,6 +68,7 @@ scale_pricing() {
 drain_nodes() {
     local node
     for node in kube-1 kube-2; do
+        keep_load
         kubectl drain "$node" --delete-emptydir-data --timeout "${hang}s" --pod-selector 'app.kubernetes.io/component!=test'
         kubectl uncordon "$node"
         are_ready

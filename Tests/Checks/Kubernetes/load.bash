@@ -15,13 +15,28 @@ has_logged() { [[ $(in_cluster logs job/chaos) == *"$1"* ]]; }
 
 job_is() { [[ $(in_cluster get job chaos -o 'jsonpath={.status.conditions[?(@.status=="True")].type}') =~ $1 ]]; }
 
-# under_load SECONDS FAULT...: the faults are functions, which take about that long.
-under_load() {
-    local fault
-    start_load "$1"
-    for fault in "${@:2}"; do "$fault"; done
+judge_load() {
     in_cluster logs -f job/chaos
     eventually job_is 'Complete|Failed'
     job_is Complete
     in_cluster logs job/chaos --tail 1 | jq -e '.findings == [] and .counts.confirmed > 0'
+}
+
+# under_load SECONDS FAULT...: the faults are functions, which take about that long.
+under_load() {
+    local load_seconds=$1 fault
+    start_load "$load_seconds"
+    for fault in "${@:2}"; do "$fault"; done
+    judge_load
+}
+
+# A fault of several steps calls this before each, since it may outlast the load on a slow machine. A later step would
+# then meet no bookings, or break the Job while it judges. So a Job that is near its end is followed by another.
+keep_load() {
+    local time
+    time=$(in_cluster logs job/chaos | grep -oP '^\[\K\d+:\d+' | tail -n 1)
+    # The Job logs every 5 s.
+    if ((10#${time%:*} * 60 + 10#${time#*:} + 15 < load_seconds)); then return; fi
+    judge_load
+    start_load "$load_seconds"
 }
