@@ -46,7 +46,8 @@ services:
     healthcheck:
       test: ["CMD", "rabbitmq-diagnostics", "-q", "check_port_connectivity"]
       interval: 5s
-      timeout: 10s
+      timeout: 60s # the command starts Erlang, which takes many seconds on a busy machine
+      start_period: 5m
       retries: 20
   postgres:
     image: ${POSTGRES_IMAGE:-postgres:18}
@@ -65,6 +66,7 @@ services:
       test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "postgres", "-d", "bookings"]
       interval: 2s
       timeout: 5s
+      start_period: 5m
       retries: 20
   redis:
     image: ${REDIS_IMAGE:-redis:8}
@@ -77,6 +79,7 @@ services:
       test: ["CMD", "redis-cli", "ping"]
       interval: 2s
       timeout: 5s
+      start_period: 5m
       retries: 20
 
   booking-intake:

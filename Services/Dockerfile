@@ -54,6 +54,6 @@ ENV HTTP_HOST=0.0.0.0 HTTP_PORT=8080
 EXPOSE 8080
 USER 10001:10001
 # Healthy if the service consumes its queues. The image has no curl, so bash sends the HTTP request.
-HEALTHCHECK --interval=5s --timeout=5s --start-period=30s --retries=3 \
+HEALTHCHECK --interval=5s --timeout=5s --start-period=5m --retries=3 \
     CMD ["bash", "-c", "exec 3<>\"/dev/tcp/127.0.0.1/$HTTP_PORT\" && printf 'GET /readyz HTTP/1.0\\r\\n\\r\\n' >&3 && read -r _ status _ <&3 && [[ $status == 200 ]]"]
 CMD ["bookings", "--help"]
