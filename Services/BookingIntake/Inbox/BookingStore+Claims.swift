@@ -20,10 +20,11 @@ extension BookingStore {
                     WHERE number = ANY(\(interrupted)::bigint[])
                     """)
             }
+            // With a constant limit PostgreSQL plans for a nearly empty table, and sorts a whole backlog each time.
             let next = try connection.run(
                 """
                 SELECT number, starts, coalesce(claimed_until BETWEEN clock_timestamp() AND \(.claimEnd), false) AS is_claimed
-                FROM inbox WHERE state IN ('due', 'done') ORDER BY number LIMIT \(constant: Self.inboxBatchSize)
+                FROM inbox WHERE state IN ('due', 'done') ORDER BY number LIMIT \(Self.inboxBatchSize)::bigint
                 """)
             var numbers: [Int] = []
             var isComplete = false

@@ -43,12 +43,13 @@ extension PostgresConnection {
     func finishInInbox(_ results: [(number: Int, result: CommandResult)]) throws(PostgresError) {
         if results.isEmpty { return }
         let numbers = PostgresBinding(.ints(results.map(\.number)))
+        let texts = results.map { StoredResult($0.result).json }
+        // For a join PostgreSQL would expect one due row, and compare each with all results.
         try run(
             """
-            UPDATE inbox i SET state = 'done', result = r.result, claimed_until = \(.claimEnd)
-            FROM unnest(\(numbers)::bigint[], \(results.map { StoredResult($0.result).json })::text[])
-                AS r(number, result)
-            WHERE i.number = r.number AND i.number = ANY(\(numbers)::bigint[]) AND i.state = 'due'
+            UPDATE inbox SET state = 'done', claimed_until = \(.claimEnd),
+                result = (\(texts)::text[])[array_position(\(numbers)::bigint[], number)]
+            WHERE number = ANY(\(numbers)::bigint[]) AND state = 'due'
             """)
     }
 

@@ -56,12 +56,11 @@ extension PostgresConnection {
     /// Deletes changes whose events the broker has.
     func deleteFromOutbox(changes: [ChangeID]) throws(PostgresError) {
         if changes.isEmpty { return }
-        let numbers = PostgresBinding(.ints(changes.map(\.booking)))
         try run(
             """
             UPDATE booking_changes c SET event = NULL
-            FROM unnest(\(numbers)::bigint[], \(changes.map(\.change))::int[]) AS e(number, change)
-            WHERE c.booking_number = e.number AND c.change = e.change AND c.booking_number = ANY(\(numbers)::bigint[])
+            FROM unnest(\(changes.map(\.booking))::bigint[], \(changes.map(\.change))::int[]) AS e(number, change)
+            WHERE c.booking_number = e.number AND c.change = e.change
             """)
     }
 }
