@@ -2,8 +2,8 @@ import CarameloPostgres
 
 /// The statements by which an executor takes commands from the inbox, and deletes them.
 extension BookingStore {
-    /// The most commands in a batch. Their bookings and flights are locked meanwhile.
-    private static let inboxBatchSize = 256
+    /// The most commands in a batch, and the size of their bodies at which it ends sooner.
+    private static let inboxBatch = (commands: 512, bytes: 4 << 20)
     /// After so many starts without an end a command is executed alone, to find the one that ends the process.
     private static let startsTogether = 2
 
@@ -23,16 +23,19 @@ extension BookingStore {
             // With a constant limit PostgreSQL plans for a nearly empty table, and sorts a whole backlog each time.
             let next = try connection.run(
                 """
-                SELECT number, starts, coalesce(claimed_until BETWEEN clock_timestamp() AND \(.claimEnd), false) AS is_claimed
-                FROM inbox WHERE state IN ('due', 'done') ORDER BY number LIMIT \(Self.inboxBatchSize)::bigint
+                SELECT number, starts, octet_length(body) AS bytes,
+                    coalesce(claimed_until BETWEEN clock_timestamp() AND \(.claimEnd), false) AS is_claimed
+                FROM inbox WHERE state IN ('due', 'done') ORDER BY number LIMIT \(Self.inboxBatch.commands)::bigint
                 """)
             var numbers: [Int] = []
+            var bytes = 0
             var isComplete = false
             for row in next {
                 if try row.bool("is_claimed") { return [] }
                 let isSuspect = try row.int("starts") >= Self.startsTogether
                 if !isComplete, !isSuspect || numbers.isEmpty { numbers.append(try row.int("number")) }
-                if isSuspect { isComplete = true }
+                bytes += try row.int("bytes")
+                if isSuspect || bytes >= Self.inboxBatch.bytes { isComplete = true }
             }
             if numbers.isEmpty { return [] }
             let rows = try connection.run(

@@ -15,13 +15,17 @@ final class InboxExecutor: Sendable {
 
     /// How often a command's execution may start without an end. Then it becomes a dead letter.
     private static let maxStarts = 5
+    /// The most commands in a transaction. Their bookings and flights are locked meanwhile.
+    private static let partSize = 128
 
-    /// The commands of a batch that are done.
+    /// The commands of a part that are done.
     private struct Done {
         /// In their order.
         var verdicts: [(Delivery, Verdict)] = []
         /// What they have added to the outbox.
         var changes: [ChangeID] = []
+
+        var deliveries: [Delivery] { verdicts.map(\.0) }
     }
 
     private var store: BookingStore { inbox.store }
@@ -55,15 +59,36 @@ final class InboxExecutor: Sendable {
         let entries = try await store.claimFromInbox(interrupted: claimed.withLock { $0 })
         claimed.withLock { $0 = entries.map(\.number) }
         if entries.isEmpty { return false }
-        try await CrashPoints.within(CommandInbox.name, entries.map(\.delivery)) {
-            let done = try await broker.watching { try await execute(entries, broker) }
-            CrashPoints.pass(.stored)
-            try await broker.conclude(done.verdicts, from: CommandInbox.name)
-            CrashPoints.pass(.confirmed)
-            try await store.deleteFromInbox(done.verdicts.map(\.0.id), with: done.changes)
-        }
+        let done = try await executeAndPublish(entries, broker)
+        try await store.deleteFromInbox(done.flatMap(\.deliveries).map(\.id), with: done.flatMap(\.changes))
         claimed.withLock { $0 = [] }
         return true
+    }
+
+    /// Works in parts, so that the broker takes the events of one while PostgreSQL executes the next. A part is
+    /// published only when the one before is confirmed.
+    private func executeAndPublish(_ entries: [InboxEntry], _ broker: any StoreBroker) async throws -> [Done] {
+        var parts: [Done] = []
+        for start in stride(from: 0, to: entries.count, by: Self.partSize) {
+            let previous = parts.last
+            async let confirmed: Void = publish(previous, broker)
+            let part = Array(entries[start...].prefix(Self.partSize))
+            try await CrashPoints.within(CommandInbox.name, part.map(\.delivery)) {
+                parts.append(try await broker.watching { try await execute(part, broker) })
+                CrashPoints.pass(.stored)
+            }
+            try await confirmed
+        }
+        try await publish(parts.last, broker)
+        return parts
+    }
+
+    private func publish(_ done: Done?, _ broker: any StoreBroker) async throws {
+        guard let done else { return }
+        try await CrashPoints.within(CommandInbox.name, done.deliveries) {
+            try await broker.conclude(done.verdicts, from: CommandInbox.name)
+            CrashPoints.pass(.confirmed)
+        }
     }
 
     private func execute(_ entries: [InboxEntry], _ broker: any StoreBroker) async throws -> Done {

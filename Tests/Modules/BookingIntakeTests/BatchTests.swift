@@ -150,6 +150,32 @@ struct BatchTests {
         }
     }
 
+    @Test("a backlog is executed and published in its order, also if the service stops in between")
+    func backlog() async throws {
+        try await Intake.with { intake in
+            let requests = (0..<50).map { _ in SampleRequest() }
+            for verdict in try await intake.handle(requests.map(\.message)) { try await intake.price(verdict) }
+            let commands = (0..<600).map { requests[$0 % 50].renaming("Name \($0)") }
+            try await intake.deliver(commands)
+            try await intake.executeInbox(InboxBroker(isPublishing: false))
+            let messages = try await intake.executeInbox().flatMap(\.verdict.messages)
+            let events = try messages.bodies("booking.changed", as: BookingChanged.self)
+            #expect(events.map(\.booking.passengerName) == (0..<600).map { "Name \($0)" })
+            #expect(events.map(\.change) == (0..<600).map { $0 / 50 + 1 })
+            #expect(try await intake.stored("SELECT count(*) FROM inbox") == 0)
+        }
+    }
+
+    @Test("a batch of large commands ends at 4 MiB")
+    func largeCommands() async throws {
+        try await Intake.with { intake in
+            // 64 KiB in the inbox's Base64.
+            let command = SampleMessage("booking.change", String(repeating: " ", count: 49_152))
+            try await intake.deliver(Array(repeating: command, count: 100))
+            #expect(try await intake.store.claimFromInbox(interrupted: []).count == 64)
+        }
+    }
+
     @Test("commands about different bookings share their statements, and each keeps its author")
     func sharedStatements() async throws {
         try await Intake.with { intake in
