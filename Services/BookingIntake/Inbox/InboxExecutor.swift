@@ -59,8 +59,12 @@ final class InboxExecutor: Sendable {
         let entries = try await store.claimFromInbox(interrupted: claimed.withLock { $0 })
         claimed.withLock { $0 = entries.map(\.number) }
         if entries.isEmpty { return false }
-        let done = try await executeAndPublish(entries, broker)
-        try await store.deleteFromInbox(done.flatMap(\.deliveries).map(\.id), with: done.flatMap(\.changes))
+        do {
+            let done = try await executeAndPublish(entries, broker)
+            try await store.deleteFromInbox(done.flatMap(\.deliveries).map(\.id), with: done.flatMap(\.changes))
+        } catch is InboxTransaction.TakenOver {
+            // The other replica publishes and deletes them all.
+        }
         claimed.withLock { $0 = [] }
         return true
     }

@@ -16,24 +16,31 @@ struct InboxTransaction: Sendable {
     /// How often a command without `reply_to` is retried if the destination or flight that it names is unknown.
     private static let maxRetriesOfRefusal = 3
 
-    /// - Returns: the executions by number. Commands that another replica has executed meanwhile are left out.
+    /// Another replica has executed some of the commands, after their claim had ended. It alone must go on: otherwise
+    /// later events could be published before those that it holds.
+    struct TakenOver: Error {}
+
+    /// - Returns: the executions by number.
+    /// - Throws: ``TakenOver``, and then nothing is executed.
     func run(in store: BookingStore) async throws -> [Int: Execution] {
-        try await store.inTransaction { connection throws(PostgresError) in try run(on: connection) }
+        let executions = try await store.inTransaction { connection throws(PostgresError) in try run(on: connection) }
+        guard let executions else { throw TakenOver() }
+        return executions
     }
 
-    private func run(on connection: isolated PostgresConnection) throws(PostgresError) -> [Int: Execution] {
+    private func run(on connection: isolated PostgresConnection) throws(PostgresError) -> [Int: Execution]? {
         try connection.lockInbox(isDurable: true)
         if steps.first?.command.subject?.isBatched == false {
             // With a very large flight, the work between two statements takes longer than the pool allows.
             try connection.execute(script: "SET LOCAL idle_in_transaction_session_timeout = '25s'")
         }
-        let due = try connection.dueInInbox(steps.map(\.entry.number))
-        let steps = steps.filter { due.contains($0.entry.number) }
+        let numbers = steps.map(\.entry.number)
+        guard try connection.areDueInInbox(numbers) else { return nil }
         // Read this before the bookings: a request that was handled by then is among them.
         let drainedAt = try connection.drainedAt(QueueDrain.requestQueues)
         var locked = try LockedBookings(for: error == nil ? steps.map(\.command) : [], on: connection)
         let related = steps.flatMap { locked.subjects(relatedTo: $0.command.subject) }
-        var waiting = try connection.firstInInbox(about: Set(related), except: Array(due))
+        var waiting = try connection.firstInInbox(about: Set(related), except: numbers)
         var executions: [Int: Execution] = [:]
         for steps in InboxRound.split(steps, locked) {
             var round = try InboxRound(steps, locked, on: connection)

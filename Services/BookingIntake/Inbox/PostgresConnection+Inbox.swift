@@ -4,10 +4,11 @@ import CarameloRuntime
 
 /// The statements of an ``InboxTransaction``.
 extension PostgresConnection {
-    /// Those of the commands that are still due.
-    func dueInInbox(_ numbers: [Int]) throws(PostgresError) -> Set<Int> {
-        let rows = try run("SELECT number FROM inbox WHERE number = ANY(\(numbers)::bigint[]) AND state = 'due'")
-        return Set(try rows.map { row throws(PostgresError) in try row.int("number") })
+    /// Whether all of the commands are still due.
+    func areDueInInbox(_ numbers: [Int]) throws(PostgresError) -> Bool {
+        let rows = try run(
+            "SELECT count(*) AS due FROM inbox WHERE number = ANY(\(numbers)::bigint[]) AND state = 'due'")
+        return try rows[0].int("due") == numbers.count
     }
 
     /// For each subject, the number of the first command that has had to wait and is not done.

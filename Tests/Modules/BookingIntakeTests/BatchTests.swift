@@ -166,6 +166,31 @@ struct BatchTests {
         }
     }
 
+    @Test("an executor publishes nothing more once another has executed commands of its batch")
+    func takeover() async throws {
+        try await Intake.with { intake in
+            let requests = (0..<50).map { _ in SampleRequest() }
+            for verdict in try await intake.handle(requests.map(\.message)) { try await intake.price(verdict) }
+            try await intake.deliver((0..<300).map { requests[$0 % 50].renaming("Name \($0)") })
+            let endClaims = "UPDATE inbox SET claimed_until = NULL, starts = 0"
+            let other = InboxExecutor(
+                inbox: intake.handlers.inbox, counters: BookingCounters(), retrySchedule: RetryLadder(fast: false))
+            // The other executes the second part, and stops before it has published that.
+            let slow = InboxBroker { part in
+                guard part == 2 else { return }
+                try? await intake.execute(endClaims)
+                _ = try? await other.executeBatch(InboxBroker(isPublishing: false))
+            }
+            _ = try await intake.handlers.executor.executeBatch(slow)
+            #expect(slow.conclusions.count == 128)
+            #expect(try await intake.stored("SELECT count(*) FROM booking_changes") == 256)
+            try await intake.execute(endClaims)
+            let messages = try await intake.executeInbox().flatMap(\.verdict.messages)
+            let events = try messages.bodies("booking.changed", as: BookingChanged.self)
+            #expect(events.map(\.booking.passengerName) == (0..<300).map { "Name \($0)" })
+        }
+    }
+
     @Test("a batch of large commands ends at 4 MiB")
     func largeCommands() async throws {
         try await Intake.with { intake in

@@ -12,6 +12,8 @@ final class InboxBroker: StoreBroker {
 
     private let isPublishing: Bool
     private let consumers: Int?
+    private let pause: @Sendable (Int) async -> Void
+    private let parts = Atomic(0)
     private let concluded = Mutex<[Conclusion]>([])
 
     var conclusions: [Conclusion] { concluded.withLock { $0 } }
@@ -19,7 +21,9 @@ final class InboxBroker: StoreBroker {
     /// - Parameters:
     ///   - isPublishing: false if the service stops before the broker has the events of its first batch.
     ///   - consumers: of each queue; nil for a backlog.
-    init(isPublishing: Bool = true, consumers: Int? = 1) {
+    ///   - pause: runs before each part of a batch is executed, and gets its number from 1.
+    init(isPublishing: Bool = true, consumers: Int? = 1, pause: @escaping @Sendable (Int) async -> Void = { _ in }) {
+        self.pause = pause
         self.isPublishing = isPublishing
         self.consumers = consumers
     }
@@ -29,7 +33,10 @@ final class InboxBroker: StoreBroker {
         if !isPublishing { throw CancellationError() }
     }
 
-    func watching<T>(_ handler: () async throws -> T) async rethrows -> T { try await handler() }
+    func watching<T>(_ handler: () async throws -> T) async rethrows -> T {
+        await pause(parts.add(1, ordering: .relaxed).newValue)
+        return try await handler()
+    }
 
     func noteRetry(of delivery: Delivery, after error: String) {}
 
