@@ -28,8 +28,10 @@ struct NumberedRequests: Sendable {
 
     /// Finds the number of this run's request in a request or outcome; nil if it belongs to another run.
     func number(in body: [UInt8]) -> Int? {
-        for found in body.ranges(of: mark) {
-            let digits = body[found.upperBound...].prefix { (0x30...0x39).contains($0) }
+        var next = 0
+        while let start = body.index(behind: mark, from: next) {
+            next = start
+            let digits = body[start...].prefix { (0x30...0x39).contains($0) }
             // Event ids also begin with the request's id.
             guard !digits.isEmpty, digits.count < 18, body[digits.endIndex...].first == UInt8(ascii: "\"") else {
                 continue

@@ -85,5 +85,5 @@ struct ScriptMessages: Sendable {
 
 extension AMQPMessage {
     /// Searches the body. Decoding it would take CPU time from what is measured.
-    fileprivate func has(_ text: String) -> Bool { body.firstRange(of: Array(text.utf8)) != nil }
+    fileprivate func has(_ text: String) -> Bool { body.index(behind: Array(text.utf8)) != nil }
 }
