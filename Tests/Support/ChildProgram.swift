@@ -59,7 +59,26 @@ package final class ChildProgram: Sendable {
 
     package var isRunning: Bool { status.withLock { $0 == nil } }
 
-    package func signal(_ number: Int32) { if isRunning { kill(id, number) } }
+    /// After SIGSTOP it waits until the program stands still. The kernel wakes one thread to stop the others, and on a
+    /// busy machine those work on meanwhile.
+    package func signal(_ number: Int32) {
+        guard isRunning else { return }
+        kill(id, number)
+        // Another task may let it go on before it was seen stopped.
+        let deadline = ContinuousClock.now + .seconds(10)
+        while number == SIGSTOP, !isStopped, .now < deadline { usleep(1_000) }
+    }
+
+    /// Whether each of its threads is stopped or has ended.
+    private var isStopped: Bool {
+        let threads = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/\(id)/task")) ?? []
+        return threads.allSatisfy { thread in
+            guard let status = try? String(contentsOfFile: "/proc/\(id)/task/\(thread)/status", encoding: .utf8) else {
+                return true
+            }
+            return ["T", "Z", "X"].contains { status.contains("\nState:\t" + $0) }
+        }
+    }
 
     /// Waits until it ends.
     /// - Returns: its exit status, or the negative number of the signal that ended it.
