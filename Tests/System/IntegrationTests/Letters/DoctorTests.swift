@@ -11,6 +11,10 @@ struct DoctorTests {
         let mend: String
     }
 
+    /// A policy up to its definition. Its priority puts it above those of the broker's definitions.
+    private static let policy =
+        #"{"pattern": "^pricing.accepted$", "apply-to": "queues", "priority": 1, "definition": "#
+
     private func doctor(
         _ system: TestSystem, _ arguments: [String] = []
     ) async throws -> (status: Int32, output: String, errors: String) {
@@ -54,7 +58,7 @@ struct DoctorTests {
             #expect(well.output.hasPrefix("All well: "))
 
             let vhost = system.name
-            let policy = #"{"pattern": "^pricing.accepted$", "apply-to": "queues", "definition": "#
+            let policy = Self.policy
             try await system.broker(
                 "PUT", "policies/\(vhost)/short", policy + #"{"delivery-limit": 3, "max-length": 9}}"#)
             try await system.broker("PUT", "operator-policies/\(vhost)/old", policy + #"{"message-ttl": 99999}}"#)
@@ -147,7 +151,7 @@ struct DoctorTests {
     @Test("warns of a delivery limit that messages may reach, and not of one that protects them")
     func limits() async throws {
         try await TestSystem.with { system in
-            let policy = #"{"pattern": "^pricing.accepted$", "apply-to": "queues", "definition": {"delivery-limit": "#
+            let policy = Self.policy + #"{"delivery-limit": "#
             // Earlier versions refuse such a policy.
             let unlimited = try await system.brokerVersion()[0] >= 4 ? [(-1, false)] : []
             for (limit, isTooLow) in [(1_000_000, false), (20, false), (5, true)] + unlimited {
