@@ -130,9 +130,10 @@ actor Supervisor {
 
     private func isTrue(within limit: Duration, _ condition: () async -> Bool) async -> Bool {
         let end = ContinuousClock.now + limit
-        while ContinuousClock.now < end, !isStopping {
+        while !isStopping {
+            // The condition comes first, because this process may have stood still until after the end.
             if await condition() { return true }
-            guard (try? await Task.sleep(for: .milliseconds(100))) != nil else { break }
+            guard .now < end, (try? await Task.sleep(for: .milliseconds(100))) != nil else { break }
         }
         return false
     }
