@@ -54,9 +54,7 @@ struct InboxRound {
         case .comment(let command): return try connection.comment(command, locked)?.ignoring(command.ignored) ?? unknown
         case .setDestination(let command): return try connection.set(command).ignoring(command.ignored)
         case .schedule(let command): return try connection.schedule(command).ignoring(command.ignored)
-        case .cancelFlight(let command):
-            guard step.entry.hasWaited else { return .waits(.schedules(until: step.entry.storedAt)) }
-            return try connection.cancelFlight(command).ignoring(command.ignored)
+        case .cancelFlight(let command): return try connection.cancelFlight(command).ignoring(command.ignored)
         case .forget(let command): return try connection.erase(command)
         case .refused: return .done(CommandResult())
         }

@@ -47,7 +47,10 @@ struct InboxTransaction: Sendable {
             for step in steps {
                 let number = step.entry.number
                 let predecessor = locked.subjects(relatedTo: step.command.subject).compactMap { waiting[$0] }.min()
-                if let predecessor, predecessor < number {
+                if case .cancelFlight = step.command, !step.entry.hasWaited {
+                    // It doesn't wait for its turn first. So the waits of a backlog overlap, and don't add up.
+                    executions[number] = .waits(.schedules(until: step.entry.storedAt))
+                } else if let predecessor, predecessor < number {
                     executions[number] = .waits(.predecessor(predecessor))
                 } else if let error {
                     executions[number] = retry(step.entry, after: error)

@@ -2,6 +2,7 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 import CarameloSupport
+import Synchronization
 import Testing
 
 @testable import CarameloBookingIntake
@@ -188,6 +189,26 @@ struct BatchTests {
             let messages = try await intake.executeInbox().flatMap(\.verdict.messages)
             let events = try messages.bodies("booking.changed", as: BookingChanged.self)
             #expect(events.map(\.booking.passengerName) == (0..<300).map { "Name \($0)" })
+        }
+    }
+
+    @Test("a backlog of flight.cancel waits for the schedules once, not once for each")
+    func flightCancellations() async throws {
+        try await Intake.with { intake in
+            let flights = (1...20).map { "F\($0)" }
+            try await intake.deliver(flights.map { SampleMessage("flight.cancel", #"{"flight_id": "\#($0)"}"#) })
+            // The schedules come through another queue, and late.
+            let schedules = flights.map { flight in
+                let body = """
+                    {"flight_id": "\(flight)", "destination": "Cali", "departs_at": "2100-01-01T00:00:00Z", "seats": 1}
+                    """
+                return SampleMessage("flight.schedule", body)
+            }
+            try await intake.deliver(schedules)
+            let batches = Mutex(0)
+            let replies = try await intake.inboxReplies(InboxBroker { part in batches.withLock { $0 = part } })
+            #expect(replies.map(\.ok) == Array(repeating: true, count: 40))
+            #expect(batches.withLock { $0 } == 2)
         }
     }
 
