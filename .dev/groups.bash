@@ -109,7 +109,9 @@ group_tools() {
 
 group_chaos() {
     local folder=$CARAMELO_TEST_FOLDER/chaos rate
-    rate=$(sustainable_rate "$folder" 300) || return
+    rate=$(sustainable_rate "$folder" 400) || return
+    # The faults keep the services from working for most of the time. At the full rate the backlog would only grow.
+    rate=$(((rate + 3) / 4))
     part "Breaking everything for 600 s at $rate commands a second" break_everything "$folder" --seconds 600 --rate "$rate"
     part "Finding the faults of broken consumers from outside" Tests/Fakes/Broken/check "$CARAMELO_TEST_FOLDER" --from-outside
 }
