@@ -33,14 +33,10 @@ extension StoredBooking {
 extension PostgresConnection {
     /// Whether the stored group's hash is erased, and each request matches its member.
     func matchesErased(_ group: BookingGroup) throws(PostgresError) -> Bool {
-        let members = try bookings(
-            returnedBy: """
-                SELECT \(StoredBooking.columns)
-                FROM groups g CROSS JOIN LATERAL unnest(g.members) WITH ORDINALITY AS m(number, place)
-                JOIN bookings b ON b.number = m.number
-                WHERE g.group_id = \(group.groupID) AND g.content_hash = \(constant: StoredBooking.erasedHash)
-                ORDER BY m.place
-                """)
+        let id = group.groupID
+        let erased = try run(
+            "SELECT 1 FROM groups WHERE group_id = \(id) AND content_hash = \(constant: StoredBooking.erasedHash)")
+        guard erased.first != nil, let members = try members(ofGroups: [id])[id] else { return false }
         return members.elementsEqual(group.requests) { $0.requestID == $1.requestID && $0.matches($1) }
     }
 }
