@@ -131,10 +131,10 @@ struct PrivateRun {
                 let statistics = session.translator.statistics(report)
                 let waiting = await stage.backlog().map { Session.backlog($0).values.reduce(0, +) } ?? .max
                 let left = waiting == .max ? waiting : waiting + (try await stored.pending())
-                if left < minLeft {
-                    minLeft = left
-                    end = .now + Self.stallTimeout
-                }
+                // A rebuild keeps refilling the queue of stats, so its progress shows only in the statistics.
+                let hasRebuiltMore = report.rebuilding == true && statistics != last
+                if left < minLeft || hasRebuiltMore { end = .now + Self.stallTimeout }
+                minLeft = min(minLeft, left)
                 quiet = left == 0 && report.rebuilding != true && statistics == last ? quiet + 1 : 0
                 last = statistics
             } catch {
