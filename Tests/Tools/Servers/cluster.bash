@@ -132,13 +132,28 @@ answers() {
         "http://$clients.$1:15672/api/health/checks/port-listener/5672"
 }
 
-wait_for_node() {
-    local end=$((SECONDS + 120)) log=$folder/node$1/log/out.log
+# Fails if the node has ended, or does not answer within 120 s.
+answers_in_time() {
+    local end=$((SECONDS + 120))
     until answers "$1"; do
-        alive "$folder/run/node$1" >/dev/null || { tail -n 15 "$log" >&2; die "node $1 ended while starting"; }
-        ((SECONDS < end)) || { tail -n 15 "$log" >&2; die "node $1 does not answer within 120 s"; }
+        if ! alive "$folder/run/node$1" >/dev/null || ((SECONDS >= end)); then return 1; fi
         sleep 0.2
     done
+}
+
+wait_for_node() {
+    if answers_in_time "$1"; then return; fi
+    tail -n 15 "$folder/node$1/log/out.log" >&2
+    alive "$folder/run/node$1" >/dev/null || die "node $1 ended while starting"
+    die "node $1 does not answer within 120 s"
+}
+
+# A node that has paused itself resumes when it sees the others again. The management plugin of RabbitMQ 3.10 may crash
+# then, and the node stays paused. This kills such a node, as a liveness probe would.
+kill_if_stuck() {
+    if answers_in_time "$1" || ! alive "$folder/run/node$1" >/dev/null; then return; fi
+    echo "node $1 has not resumed, and is restarted" >&2
+    kill_node "$1"
 }
 
 # Puts the data of a node, or of all, on file systems whose power can be cut, if that is wanted.
@@ -151,7 +166,10 @@ supply_nodes() {
 
 start_cluster() {
     local node nodes=("${NODES[@]}")
-    if [[ -n ${1:-} ]]; then nodes=("$1"); fi
+    if [[ -n ${1:-} ]]; then
+        nodes=("$1")
+        kill_if_stuck "$1"
+    fi
     for node in "${nodes[@]}"; do launch_node "$node"; done
     for node in "${nodes[@]}"; do wait_for_node "$node"; done
     if [[ -z ${1:-} ]]; then in_node 1 /usr/lib/rabbitmq/bin/rabbitmqctl -q --timeout 60 await_online_nodes 3; fi
