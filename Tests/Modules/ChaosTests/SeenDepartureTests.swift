@@ -4,7 +4,7 @@ import CarameloContract
 import Foundation
 import Testing
 
-@Suite("Chaos: departures in confirmations")
+@Suite("Chaos: fields that earlier releases leave out")
 struct SeenDepartureTests {
     /// Counts the faults in confirmations of one booking on a flight, each with a departure in so many seconds or none.
     private func faults(_ departures: [Int?], hasEarlierRelease: Bool) -> Int {
@@ -34,5 +34,29 @@ struct SeenDepartureTests {
         #expect(faults([60, nil], hasEarlierRelease: true) == 0)
         #expect(faults([nil, 60], hasEarlierRelease: true) == 0)
         #expect(faults([60, 120], hasEarlierRelease: true) == 1)
+    }
+
+    @Test("0.1 may leave out the publisher and the flight, too, but only all together")
+    func earliest() {
+        func faults(after change: (inout BookingOutcome) -> Void, hasEarlierRelease: Bool = true) -> Int {
+            var run = SampleRun()
+            run.announced = []
+            var outcome = BookingOutcome(
+                status: .confirmed, requestID: "a", bookingNumber: 1, occurredAt: SampleRun.time)
+            (outcome.publisher, outcome.flightID, outcome.departsAt) = ("shop-7", "F", SampleRun.time)
+            run.announce(outcome)
+            change(&outcome)
+            run.announce(outcome)
+            var seen = SeenEvents(Translator(zone: .gmt), hasEarlierRelease: hasEarlierRelease)
+            for message in run.announced { seen.add(message) }
+            return seen.differences.count
+        }
+        func leaveAllOut(_ outcome: inout BookingOutcome) {
+            (outcome.publisher, outcome.flightID, outcome.departsAt) = (nil, nil, nil)
+        }
+        #expect(faults(after: leaveAllOut) == 0)
+        #expect(faults(after: leaveAllOut, hasEarlierRelease: false) == 1)
+        #expect(faults(after: { $0.publisher = nil }) == 1)
+        #expect(faults(after: { $0.publisher = "shop-8" }) == 1)
     }
 }

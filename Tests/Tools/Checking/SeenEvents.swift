@@ -13,6 +13,11 @@ package struct SeenEvents: Sendable {
         package func string(_ name: String) -> String? { (try? JSON.object(body))?[name]?.string }
     }
 
+    /// The fields of today's outcomes that earlier releases leave out, also when they publish an event again.
+    private static let unknownFields = [
+        "0.1": ["publisher", "flight_id", "group_id", "departs_at"], "0.2 and 0.3": ["departs_at"],
+    ]
+
     private let translator: Translator
     private let hasEarlierRelease: Bool
     private let isOurs: @Sendable (String) -> Bool
@@ -30,7 +35,7 @@ package struct SeenEvents: Sendable {
     package private(set) var differences: [Difference] = []
 
     /// - Parameters:
-    ///   - hasEarlierRelease: replicas of a release up to 0.3 may run. They publish outcomes without `departs_at`.
+    ///   - hasEarlierRelease: replicas of a release up to 0.3 may run. Their outcomes have fewer fields.
     ///   - isOurs: selects the request ids to watch; others are ignored.
     package init(
         _ translator: Translator, hasEarlierRelease: Bool = false,
@@ -64,7 +69,10 @@ package struct SeenEvents: Sendable {
         if let known = events[id] {
             if !isRedelivered { events[id]?.copies += 1 }
             if !isRepetition(message.body, of: known.body) {
-                fault(known.string("request_id") ?? id, "\(id) was published again with other bytes")
+                let bodies = [known.body, message.body].map { String(decoding: $0, as: UTF8.self) }
+                fault(
+                    known.string("request_id") ?? id,
+                    "\(id) was published again with other bytes: \(bodies.joined(separator: ", then "))")
             }
             return nil
         }
@@ -108,15 +116,21 @@ package struct SeenEvents: Sendable {
 
     private func isRepetition(_ body: [UInt8], of first: [UInt8]) -> Bool {
         if body == first { return true }
-        return hasEarlierRelease && (Self.withoutDeparture(first) == body || Self.withoutDeparture(body) == first)
+        guard hasEarlierRelease else { return false }
+        return Self.unknownFields.values.contains { fields in
+            Self.outcome(first, without: fields) == body || Self.outcome(body, without: fields) == first
+        }
     }
 
-    /// An outcome as releases up to 0.3 write it.
-    private static func withoutDeparture(_ body: [UInt8]) -> [UInt8] {
-        guard let object = try? JSON.object(body), object["event"]?.string != RoutingKey.bookingChanged,
-            let departure = object["departs_at"]?.string
-        else { return body }
-        return body.replacing(Array(#","departs_at":"\#(departure)""#.utf8), with: [UInt8]())
+    /// An outcome as a release writes it that lacks these fields.
+    private static func outcome(_ body: [UInt8], without fields: [String]) -> [UInt8] {
+        guard let object = try? JSON.object(body), object["event"]?.string != RoutingKey.bookingChanged else {
+            return body
+        }
+        return fields.reduce(body) { body, name in
+            guard let value = object[name]?.string else { return body }
+            return body.replacing(Array(#","\#(name)":"\#(value)""#.utf8), with: [UInt8]())
+        }
     }
 
     private mutating func note(_ outcome: Outcome, of requestID: String) {
