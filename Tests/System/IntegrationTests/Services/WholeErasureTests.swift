@@ -175,15 +175,16 @@ struct WholeErasureTests {
         #expect(try await system.bookings("passenger_name IS NOT NULL AND email IS NOT NULL") == 3)
         #expect(try await system.bookings("email IS NULL AND content_hash = 0") == 5)
         #expect(try await system.stored("SELECT count(*) FROM inbox") == 0)
+        // Read Redis first: stats begins a rebuild when it notices that bookings are deleted.
+        let keys = try await system.redis("KEYS", "*")
+        let values = try await system.redis("EVAL", Self.allValues, "0")
+        #expect(values.contains("San Andr"), "\(values)")
         // These two have a right to texts that look like hers.
         let namesakes = "request_id IN ('namesake', 'julia')"
         #expect(
             try await system.stored(
                 "WITH b AS (DELETE FROM bookings WHERE \(namesakes) RETURNING 1) SELECT count(*) FROM b") == 2)
         #expect(try await system.stored("DELETE FROM customers WHERE email LIKE 'julia%' RETURNING points") == 534)
-        let keys = try await system.redis("KEYS", "*")
-        let values = try await system.redis("EVAL", Self.allValues, "0")
-        #expect(values.contains("San Andr"), "\(values)")
         for secret in secrets {
             #expect(try await tables(with: secret, system) == 0, "\(secret)")
             #expect(!(keys + values).lowercased().contains(secret.lowercased()), "\(secret)")
