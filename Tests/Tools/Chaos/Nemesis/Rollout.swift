@@ -106,7 +106,8 @@ struct Rollout: ParsableArguments, Sendable {
     /// Publishes the commands of the inbox to their queues, because earlier releases don't look there.
     private func returnCommands(on stage: Stage) async throws {
         let program = "\(TestEnvironment.binaries)/\(Self.intake)"
-        let done = try await CarameloSupport.run(program, ["--return-commands"], environment: stage.environment)
+        let environment = stage.environment.merging(["HTTP_PORT": "0"]) { $1 }
+        let done = try await CarameloSupport.run(program, ["--return-commands"], environment: environment)
         guard done.status == 0 else { throw TestFailure("--return-commands ended with \(done.status): \(done.errors)") }
     }
 }
