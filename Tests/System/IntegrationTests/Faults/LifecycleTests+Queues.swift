@@ -11,18 +11,24 @@ extension LifecycleTests {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             var raw = try RawChannel(system.amqpURL)
             try raw.listen("watch", to: "booking_notifications")
-            for round in 1...4 {
+            func book() throws {
                 let request = SampleRequest()
                 try raw.publish(request.body, key: "booking.request")
                 // A redelivered request would have published the outcome before it again.
                 #expect(try raw.take(1).map(\.message.messageID) == ["\(request.id).confirmed"])
-                if round < 4 { try await system.replace("booking-intake") }
             }
-            try await eventually("the last request is acknowledged") {
+            try book()
+            // Count before a channel is closed: the broker may drop its counters before it has collected them.
+            try await eventually("a lone request is acknowledged") {
                 let queue =
                     try await system.broker("GET", "queues/\(system.name)/booking-intake.requests") as? [String: Any]
-                return (queue?["message_stats"] as? [String: Any])?["ack"] as? Int == 4
+                return (queue?["message_stats"] as? [String: Any])?["ack"] as? Int == 1
             }
+            for _ in 1...3 {
+                try book()
+                try await system.replace("booking-intake")
+            }
+            try book()
         }
     }
 
