@@ -205,7 +205,7 @@ let package = Package(
         tool("caramelo-routes", in: "Tools/Routes", ["CarameloContract"]),
         tool("poison-consumer", in: "Fakes/Poison", ["CarameloContract", "CarameloRuntime", log]),
 
-        tests("Connections", ["CarameloAMQP", "CarameloPostgres", "CarameloRedis", "CarameloSMTP"]),
+        tests("Connections", ["CarameloAMQP", "CarameloPostgres", "CarameloRedis", "CarameloSMTP", "CarameloSupport"]),
         tests("Contract", ["CarameloClient", "CarameloSupport"]),
         tests("AMQP"),
         tests("Postgres", ["CarameloConnections", "CarameloSupport"]),

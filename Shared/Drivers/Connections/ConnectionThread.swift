@@ -17,7 +17,8 @@ public final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Se
 
         /// - Parameters:
         ///   - socket: the file descriptor to wait for.
-        ///   - interval: milliseconds after which `onReady` is called even if nothing arrived (for heartbeats).
+        ///   - interval: milliseconds after which `onReady` is called even if nothing arrived, however busy the thread
+        ///     is. Heartbeats and timeouts depend on it.
         ///   - onReady: called on the thread when any watched socket is readable or the interval is over.
         public init(socket: Int32, interval: Int32, onReady: @escaping @Sendable () -> Void) {
             self.socket = socket
@@ -153,6 +154,7 @@ public final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Se
         pthread_sigmask(SIG_SETMASK, &all, nil)
         pthread_setspecific(Self.key, Unmanaged.passUnretained(self).toOpaque())
         var lastLook = ContinuousClock.now
+        var lastCall = ContinuousClock.now
         while true {
             let (jobs, watches, isStopped) = state.withLock { state in
                 defer { state.jobs.removeAll(keepingCapacity: true) }
@@ -165,13 +167,23 @@ public final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Se
             // millisecond.
             if !jobs.isEmpty, watches.isEmpty || .now - lastLook < .milliseconds(1) { continue }
             if isStopped, jobs.isEmpty { return }
-            wait(for: watches, milliseconds: jobs.isEmpty ? watches.map(\.interval).min() ?? -1 : 0)
+            let due = watches.map { lastCall + .milliseconds($0.interval) }.min()
+            let isReadable = wait(for: watches, until: jobs.isEmpty ? due : .now)
+            if isReadable || due.map({ $0 <= .now }) == true {
+                // Call all watchers. Otherwise one busy socket would keep the others' intervals from ever ending.
+                for watch in watches { watch.onReady() }
+                lastCall = .now
+            }
             lastLook = .now
         }
     }
 
-    /// Waits for a socket or a wake-up.
-    private func wait(for watches: Dictionary<ObjectIdentifier, Watch>.Values, milliseconds: Int32) {
+    /// Waits for a socket, a wake-up or the deadline.
+    /// - Returns: whether a socket is readable.
+    private func wait(
+        for watches: Dictionary<ObjectIdentifier, Watch>.Values, until deadline: ContinuousClock.Instant?
+    ) -> Bool {
+        let milliseconds = deadline.map { Int32(max(0, (($0 - .now) / .milliseconds(1)).rounded(.up))) } ?? -1
         var descriptors = [pollfd(fd: wakeUp.read, events: Int16(POLLIN), revents: 0)]
         for watch in watches { descriptors.append(pollfd(fd: watch.socket, events: Int16(POLLIN), revents: 0)) }
         let ready = poll(&descriptors, nfds_t(descriptors.count), milliseconds)
@@ -181,8 +193,6 @@ public final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Se
             _ = read(wakeUp.read, &byte, 1)
             state.withLock { $0.isWoken = false }
         }
-        let isSilent = ready == 0 && milliseconds > 0
-        // Call all watchers. Otherwise one busy socket would keep the others' intervals from ever ending.
-        if ready > (isWoken ? 1 : 0) || isSilent { for watch in watches { watch.onReady() } }
+        return ready > (isWoken ? 1 : 0)
     }
 }
