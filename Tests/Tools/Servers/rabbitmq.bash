@@ -48,7 +48,8 @@ with_rabbitmq_environment() {
 # Evaluates the Erlang expression $1 in the broker. It fails if the expression does, or if its value has an error.
 evaluate() {
     local value
-    value=$(with_rabbitmq_environment erl_call -sname "caramelo-$epmd_port@localhost" -R -h localhost -e \
+    # The broker refuses a second caller of the same name, so each has its own.
+    value=$(with_rabbitmq_environment erl_call -sname "caramelo-$epmd_port@localhost" -h "call-$$" -e \
         -c "$(<"$folder/rabbitmq/.erlang.cookie")" <<<"$1")
     [[ $value == '{ok,'* && $value != *'{error'* ]] || die "$value"
     echo "$value"
