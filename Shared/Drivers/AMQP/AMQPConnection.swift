@@ -252,6 +252,9 @@ import Glibc
     // MARK: Asynchronous methods
 
     /// Fetches one message of a queue. ``next()`` returns it as a delivery, or ``AMQPIncoming/empty(channel:)``.
+    ///
+    /// Hold few such messages at a time. A quorum queue counts each as a consumer until it is acknowledged, and before
+    /// RabbitMQ 4.1.1 a queue with more than 32 consumers can lose messages when it restarts or changes its leader.
     public mutating func get(_ queue: String, channel: UInt16) throws(AMQPError) {
         arena.recycle()
         var method = unsafe amqp_basic_get_t(ticket: 0, queue: arena.bytes(queue), no_ack: 0)

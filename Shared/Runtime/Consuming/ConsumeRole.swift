@@ -67,8 +67,7 @@ struct ConsumeRole: ConnectionRole {
         guard let step = consumers[index].nextStep() else { return }
         let consumer = consumers[index]
         switch step {
-        case .fetch(let count):
-            for _ in 0..<count { try connection.get(consumer.subscription.queue, channel: consumer.channel) }
+        case .fetch: try connection.get(consumer.subscription.queue, channel: consumer.channel)
         case .consume: try subscribe(index, on: &connection)
         }
     }

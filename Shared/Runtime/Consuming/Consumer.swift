@@ -66,21 +66,22 @@ struct Consumer {
 
     /// What to ask of the broker.
     enum Step: Equatable {
-        case fetch(Int)
+        case fetch
         case consume
     }
 
     /// Whether a delivery on `channel` is for this consumer. Late deliveries of a closed channel are not.
     func accepts(channel: UInt16) -> Bool { !isPaused && channel == self.channel }
 
-    /// The next step of the slow start: fetch more once the last round is handled, or consume normally when it is over.
+    /// The next step of the slow start: fetch a message once the last is handled, or consume normally when it is over.
     mutating func nextStep() -> Step? {
         if start?.isOver == true {
             start = nil
             return .consume
         }
         guard start?.isDue == true, acks.isEmpty else { return nil }
-        return (start?.begin(atMost: Int(prefetch))).map(Step.fetch)
+        start?.begin()
+        return .fetch
     }
 
     /// Begins with the smallest window.
@@ -98,7 +99,7 @@ struct Consumer {
     var reducedPrefetch: UInt16? {
         guard acks.size > Self.maxBytes, acks.count > 1 else { return nil }
         let fewer = UInt16(clamping: max(1, Self.maxBytes / acks.largest))
-        // Reconnect only if the prefetch shrinks. Otherwise the slow start would fetch as many again.
+        // Reconnect only if the prefetch shrinks. Otherwise the next consumer would take as many again.
         return fewer < prefetch ? fewer : nil
     }
 

@@ -17,8 +17,11 @@ struct QuarantineWorker: Service, CustomStringConvertible {
     /// How often the handling of a message may start.
     private static let maxStarts = 4
     /// How many messages are handled together at their first start. Most are harmless: they were prefetched together
-    /// with a poison message, or requeued for another reason.
-    private static let maxBatchSize = 64
+    /// with a poison message, or requeued for another reason. Ten replicas must stay within the 32 fetched messages
+    /// that are safe in one queue (see ``AMQPConnection/get(_:channel:)``).
+    private static let maxBatchSize = 3
+    /// How many batches of one queue are handled before the other queues have their turn.
+    private static let maxBatchesInTurn = 20
     /// How long the process waits for further messages before it ends.
     private static let idleTimeout = Duration.seconds(20)
 
@@ -84,8 +87,11 @@ struct QuarantineWorker: Service, CustomStringConvertible {
             var survived: Set<String> = []
             var lastFound = ContinuousClock.now
             while !isStopping.load(ordering: .relaxed), ContinuousClock.now - lastFound < Self.idleTimeout {
-                for subscription in subscriptions where !isStopping.load(ordering: .relaxed) {
-                    if await handleNext(of: subscription, &survived) { lastFound = .now }
+                for subscription in subscriptions {
+                    for _ in 0..<Self.maxBatchesInTurn where !isStopping.load(ordering: .relaxed) {
+                        guard await handleNext(of: subscription, &survived) else { break }
+                        lastFound = .now
+                    }
                 }
                 if lastFound < .now - .milliseconds(200) { try? await Task.sleep(for: .milliseconds(200)) }
             }

@@ -14,6 +14,7 @@ struct PoisonConsumer {
                 return ServicePlan([Subscription(held) { _ in throw DependencyUnavailable("everything", Never()) }])
             }
             let subscription = Subscription(QueueName.notifications) { batch in
+                service.logger.info("received", metadata: ["batch": "\(batch.count)"])
                 for delivery in batch {
                     let name = try? JSON.decode(BookingOutcome.self, from: delivery.body).passengerName
                     switch name {

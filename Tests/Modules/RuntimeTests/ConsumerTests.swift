@@ -6,18 +6,17 @@ import Testing
     private var consumer = Consumer(
         subscription: Subscription("queue", prefetch: 100) { _ in [] }, buffer: DeliveryBuffer(), channel: 2)
 
-    @Test("it fetches more only when the messages before are handled, until one is no suspect")
+    @Test("it fetches a message only when the one before is handled, until one is no suspect")
     mutating func startsSlowly() {
         consumer.start = SlowStart()
-        #expect(consumer.nextStep() == .fetch(1))
+        #expect(consumer.nextStep() == .fetch)
+        #expect(consumer.nextStep() == nil)
         let place = consumer.acks.note(1, 1)
         consumer.start?.note(isSuspect: true)
         #expect(consumer.nextStep() == nil)
         _ = consumer.acks.finish([place])
-        #expect(consumer.nextStep() == .fetch(2))
+        #expect(consumer.nextStep() == .fetch)
         consumer.start?.note(isSuspect: false)
-        #expect(consumer.nextStep() == nil)
-        consumer.start?.note(isSuspect: true)
         #expect(consumer.nextStep() == .consume)
         #expect(consumer.nextStep() == nil)
     }

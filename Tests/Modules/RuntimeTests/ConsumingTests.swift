@@ -106,53 +106,25 @@ struct InboxTests {
 
 @Suite("A consumer's slow start")
 struct SlowStartTests {
-    private func answer(_ start: inout SlowStart, _ answers: [Bool]) {
-        for each in answers { start.note(isSuspect: each) }
-    }
-
     @Test("ends with the first message that has not come back often, or none")
     func usual() {
         var start = SlowStart()
         #expect(start.isDue && !start.isOver)
-        #expect(start.begin(atMost: 512) == 1)
+        start.begin()
         #expect(!start.isDue && !start.isOver)
         start.note(isSuspect: false)
         #expect(start.isOver && !start.isDue)
     }
 
-    @Test("takes twice as many of the others each time, and all at last")
+    @Test("fetches 64 of the others one by one, and then ends")
     func suspects() {
         var start = SlowStart()
-        for size in [1, 2, 4, 8, 16, 32, 64] {
+        for _ in 1...64 {
             #expect(start.isDue)
-            #expect(start.begin(atMost: 512) == size)
-            for _ in 0..<size {
-                #expect(!start.isDue && !start.isOver)
-                start.note(isSuspect: true)
-            }
+            start.begin()
+            #expect(!start.isDue && !start.isOver)
+            start.note(isSuspect: true)
         }
-        #expect(start.isOver)
-    }
-
-    @Test("takes no more than the consumer may hold")
-    func large() {
-        var start = SlowStart()
-        for size in [1, 2, 3, 3, 3, 3, 3] {
-            #expect(start.begin(atMost: 3) == size)
-            answer(&start, Array(repeating: true, count: size))
-        }
-        #expect(start.isOver)
-    }
-
-    @Test("waits for all answers")
-    func mixed() {
-        var start = SlowStart()
-        _ = start.begin(atMost: 512)
-        start.note(isSuspect: true)
-        #expect(start.begin(atMost: 512) == 2)
-        start.note(isSuspect: false)
-        #expect(!start.isOver)
-        start.note(isSuspect: true)
         #expect(start.isOver)
     }
 }

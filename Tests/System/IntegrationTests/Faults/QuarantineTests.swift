@@ -1,3 +1,4 @@
+import CarameloAMQP
 import CarameloClient
 import CarameloContract
 import CarameloSupport
@@ -46,6 +47,27 @@ struct QuarantineTests {
             #expect(starts <= 1 + 3 * 3)
             let isRunning = system.replicas(of: "poison-consumer").last?.isRunning
             #expect(isRunning == true)
+        }
+    }
+
+    @Test("ten replicas hold no more fetched messages than RabbitMQ before 4.1.1 keeps safely")
+    func fewAtATime() async throws {
+        try await TestSystem.with([], hasBrokerUsers: false) { system in
+            let first = try system.start("poison-consumer")
+            try await eventually("the queues exist") { first.logged.contains(/connected broker.*=consume/) }
+            first.signal(SIGKILL)
+            await first.end()
+            let queue = QueueName.quarantine(of: QueueName.notifications)
+            var raw = try RawChannel(system.amqpURL)
+            for _ in 1...100 {
+                try raw.publish(Array("{}".utf8), to: "", key: queue, headers: ["caramelo-starts": .int(1)])
+            }
+            try await eventually("the messages wait") { try raw.look(at: queue)?.messages == 100 }
+
+            let consumer = try system.start("poison-consumer")
+            func batches() -> [Int] { consumer.logged.matches(of: /received batch=(\d+)/).compactMap { Int($0.1) } }
+            try await eventually("all are handled") { batches().reduce(0, +) >= 100 }
+            #expect(batches().allSatisfy { 10 * $0 <= 32 })
         }
     }
 
