@@ -41,7 +41,7 @@ struct MailReportTests {
     @Test("is not reported if mails are only logged, which the service's health says")
     func logged() async throws {
         let notifications = try notifications(nil, intake: intake)
-        _ = try await notifications.handle(delivery(confirmed()))
+        _ = try await notifications.verdict(on: delivery(confirmed()))
         await notifications.finish()
         var health = ServiceHealth(of: .notifier)
         await notifications.describe(&health)
@@ -54,7 +54,7 @@ struct MailReportTests {
     func health() async throws {
         let notifications = try notifications(server)
         func state(after name: String) async -> ServiceHealth.Dependency? {
-            _ = try? await notifications.handle(delivery(confirmed(name, email: name + "@example.com")))
+            _ = try? await notifications.verdict(on: delivery(confirmed(name, email: name + "@example.com")))
             var health = ServiceHealth(of: .notifier)
             await notifications.describe(&health)
             return health.dependencies.first
@@ -87,7 +87,7 @@ struct MailReportTests {
     @Test("lets replies go to the contact, if that is an address")
     func replies() async throws {
         for contact in ["Ayuda <ayuda@example.com>", "601 555 0100"] {
-            _ = try await notifications(server, ["MAIL_CONTACT": contact]).handle(delivery(confirmed()))
+            _ = try await notifications(server, ["MAIL_CONTACT": contact]).verdict(on: delivery(confirmed()))
         }
         #expect(try server.report().mails.map(\.replyTo) == ["Ayuda <ayuda@example.com>", nil])
     }

@@ -126,8 +126,16 @@ func word(_ verdict: Verdict) -> String {
 }
 
 extension Notifications {
+    /// The verdict of the service on a message. One that is put back comes again, as from the broker: on a busy
+    /// machine a mail may wait too long for its connection.
+    func verdict(on delivery: Delivery) async throws -> Verdict {
+        let verdict = try await handle(delivery)
+        if case .putBack = verdict { return try await handle(delivery) }
+        return verdict
+    }
+
     /// The verdicts of the service on a batch.
     func handle(_ batch: [Delivery]) async throws -> [Verdict] {
-        try await Subscription(each: "notifications", handle: handle).handle(batch)
+        try await Subscription(each: "notifications", handle: verdict).handle(batch)
     }
 }
