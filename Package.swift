@@ -122,7 +122,7 @@ let package = Package(
         shared("Drivers/Postgres", ["CarameloCLibPQ", "CarameloConnections", metrics], isWrapper: true),
         shared(
             "Drivers/Redis", ["CarameloCCrypto", "CarameloCHiredis", "CarameloConnections", metrics], isWrapper: true),
-        shared("Drivers/SMTP", ["CarameloCCurl", "CarameloConnections"], isWrapper: true),
+        shared("Drivers/SMTP", ["CarameloCCurl", "CarameloConnections", "CarameloContract"], isWrapper: true),
         shared("Drivers/Workbook", ["CarameloCWorkbook", "CarameloCZlib", "CarameloContract"], isWrapper: true),
         shared("Client", ["CarameloAMQP", "CarameloConnections", "CarameloContract"]),
         shared("Presentation/CommandLine", ["CarameloAMQP", "CarameloClient", "CarameloContract", arguments]),

@@ -55,7 +55,14 @@ extension LockedBookings {
         if let name = change.passengerName, name != booking.passengerName {
             before.passengerName = booking.passengerName
         }
-        if let email = change.email, email != booking.email { before.email = booking.email ?? "" }
+        if let email = change.email, email != booking.email {
+            // The stored address is exempt, because publishers send unchanged fields along.
+            guard AddressSyntax.isUsable(email) else {
+                let problem = Problem(field: "email", problem: "must be \(AddressSyntax.expectation)", code: .malformed)
+                return .ends(.reply(.invalid([problem])))
+            }
+            before.email = booking.email ?? ""
+        }
         if let flightID = change.flightID, change.movesFlight(of: booking) {
             if let refusal = moveSeat(of: booking, to: flightID) { return .ends(.reply(refusal)) }
             before.flightID = booking.flightID ?? ""

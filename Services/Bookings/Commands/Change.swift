@@ -33,6 +33,7 @@ struct Change: AsyncParsableCommand {
             "request_id": .text(id), "passenger_name": name.map(FieldValue.text), "email": email.map(FieldValue.text),
             "flight_id": flight.map(FieldValue.text), "revision": revision.map(FieldValue.number),
         ])
+        if let email { try consent.check(address: email, broker) }
         let before = try await consent.check(id: id, before: "Change", broker)
         try await broker.carryOut(change) { side in
             let booking = await side.summary(ofID: id)

@@ -22,7 +22,8 @@ struct Request: AsyncParsableCommand {
         abstract: "Request a booking, and wait for its outcome.",
         discussion: """
             The request is sent as you type it, and the services say what is wrong with it. The same request with the \
-            same --id books nothing more, and shows the booking as it is.
+            same --id books nothing more, and shows the booking as it is. An undeliverable address causes a warning, \
+            and a question on a terminal.
 
             Examples:
               bookings request --name "Ana Gómez" --age 34 --email ana@example.com \\
@@ -53,6 +54,7 @@ struct Request: AsyncParsableCommand {
     var id: String?
     @Flag(name: .customLong("no-wait"), help: "Only publish the request; don't wait for its outcome.")
     var noWait = false
+    @OptionGroup var consent: Consent
     @OptionGroup var broker: Broker
 
     func run() async throws {
@@ -64,6 +66,7 @@ struct Request: AsyncParsableCommand {
             "destination": .text(trip.destination), "has_pet": .flag(trip.pet), "has_promotion": .flag(trip.promotion),
             "flight_id": trip.flight.map(FieldValue.text), "expires_at": expiry.map(FieldValue.text),
         ]
+        try consent.check(address: email, broker)
         if !companions.isEmpty {
             let first = fields.compactMapValues(\.self)
             let others = companions.map { companion in

@@ -1,7 +1,6 @@
-/// An e-mail address that needs no quoting in SMTP commands and mail headers.
-///
-/// Nearly every real address qualifies. Quoted local parts (`"a b"@example.com`), white space, control characters and
-/// angle brackets are refused on purpose: a server could misread them.
+import CarameloContract
+
+/// An e-mail address that needs no quoting in SMTP commands and mail headers: see `AddressSyntax`.
 public struct MailAddress: Sendable, Hashable, CustomStringConvertible {
     /// The whole address.
     public let description: String
@@ -12,49 +11,10 @@ public struct MailAddress: Sendable, Hashable, CustomStringConvertible {
 
     /// Nil for any other text.
     public init?(_ text: String) {
-        let parts = text.split(separator: "@", omittingEmptySubsequences: false)
-        guard parts.count == 2, text.utf8.count <= 1000 else { return nil }
-        let isUsable =
-            !parts[0].isEmpty && parts[0].unicodeScalars.allSatisfy(Self.isOfLocalPart) && Self.isDomain(parts[1])
-        guard isUsable else { return nil }
+        guard AddressSyntax.isUsable(text) else { return nil }
         description = text
-        domain = String(parts[1])
+        domain = String(text.drop { $0 != "@" }.dropFirst())
         isBeyondASCII = !text.utf8.allSatisfy { $0 < 0x80 }
-    }
-
-    private static func isDomain(_ text: Substring) -> Bool {
-        if text.hasPrefix("["), text.hasSuffix("]") {
-            let literal = text.dropFirst().dropLast().unicodeScalars
-            return !literal.isEmpty
-                && literal.allSatisfy { isASCIIAlphanumeric($0) || ".:-".unicodeScalars.contains($0) }
-        }
-        return !text.isEmpty
-            && text.unicodeScalars.allSatisfy {
-                isASCIIAlphanumeric($0) || ".-_".unicodeScalars.contains($0) || isVisibleBeyondASCII($0)
-            }
-    }
-
-    /// RFC 5322's atext, the dot, and RFC 6532's additions.
-    private static func isOfLocalPart(_ scalar: Unicode.Scalar) -> Bool {
-        isASCIIAlphanumeric(scalar) || ".!#$%&'*+-/=?^_`{|}~".unicodeScalars.contains(scalar)
-            || isVisibleBeyondASCII(scalar)
-    }
-
-    private static func isASCIIAlphanumeric(_ scalar: Unicode.Scalar) -> Bool {
-        switch scalar {
-        case "A"..."Z", "a"..."z", "0"..."9": true
-        default: false
-        }
-    }
-
-    private static func isVisibleBeyondASCII(_ scalar: Unicode.Scalar) -> Bool {
-        guard !scalar.isASCII else { return false }
-        return switch scalar.properties.generalCategory {
-        case .control, .format, .lineSeparator, .paragraphSeparator, .spaceSeparator, .surrogate, .privateUse,
-            .unassigned:
-            false
-        default: true
-        }
     }
 }
 

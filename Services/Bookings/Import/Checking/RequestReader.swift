@@ -82,13 +82,8 @@ struct RequestReader {
     private mutating func addAddress(_ text: String) {
         let address = text.bareAddress.cleaned
         members[ImportField.email.name] = .text(address)
-        let parts = address.split(separator: "@")
-        guard parts.count == 2 else { return }
-        let labels = parts[1].split(separator: ".", omittingEmptySubsequences: false)
-        let isDomain = labels.allSatisfy { !$0.isEmpty && $0.allSatisfy { $0.isLetter || $0.isNumber || $0 == "-" } }
-        let isMailbox = !parts[0].contains { $0.isWhitespace || "(),:;<>[]".contains($0) }
-        if isMailbox, isDomain, labels.count > 1 || parts[1] == "localhost" { return }
-        problem(.email, "must be one e-mail address and nothing else, not \(text.shown)")
+        guard address.split(separator: "@").count == 2, !AddressSyntax.isComplete(address) else { return }
+        problem(.email, "must be \(AddressSyntax.expectation), not \(text.shown)")
     }
 
     private mutating func addAge(_ text: String, _ values: ImportValues) {
