@@ -21,6 +21,7 @@ RUN --mount=type=cache,target=/source/.build,sharing=locked \
         swift build -c release --product "$product" -Xlinker -s; \
         cp ".build/release/$product" /stage/bin/; \
     done; \
+    sh Services/check-exports /stage/bin/*; \
     ldd /stage/bin/* | awk '$3 ~ "/swift/linux/" { print $3 }' | sort -u | xargs cp -t /stage/lib/; \
     swift --version | head -n 1 > /stage/swift-version; \
     sh Services/notices . .build/checkouts > /stage/copyright
