@@ -41,10 +41,13 @@ services:
       # RabbitMQ 4 drops a message after 20 deliveries by default.
       RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -rabbit default_policies [{operator,[{<<"delivery">>,[{<<"delivery_limit">>,1000000}]}]}]
     ports: ["127.0.0.1:${AMQP_PORT:-5672}:5672", "127.0.0.1:${ADMIN_PORT:-15672}:15672"]
-    volumes: ["rabbitmq:/var/lib/rabbitmq", *check-volume]
+    volumes: ["rabbitmq:/var/lib/rabbitmq", *check-volume, "./helm/caramelo/files:/caramelo:ro"]
     hostname: rabbitmq # part of the node's name, on which the place of its data depends
     healthcheck:
-      test: ["CMD", "rabbitmq-diagnostics", "-q", "check_port_connectivity"]
+      # Also imports the policies when they are new. A broker that imports definitions at boot creates no default user.
+      test: >-
+        rabbitmq-diagnostics -q check_port_connectivity && { cmp -s /caramelo/policies.json /tmp/policies.json ||
+        { rabbitmqctl -q import_definitions /caramelo/policies.json && cp -f /caramelo/policies.json /tmp; }; }
       interval: 5s
       timeout: 60s # the command starts Erlang, which takes many seconds on a busy machine
       start_period: 5m

@@ -15,6 +15,8 @@ up_command() {
     CARAMELO_WITHOUT_TESTS=1 run compile_and_start_servers "$folder" -c "$configuration"
     step "Starting the services"
     export_servers "$folder"
+    curl -fsS --noproxy '*' -u guest:guest -H 'Content-Type: application/json' \
+        --data-binary "@$root/helm/caramelo/files/policies.json" "$ADMIN_URL/api/definitions"
     start_services "$folder" "$configuration"
     starting=''
     step "${green}Everything is ready$plain"

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """Generates helm/caramelo/files/definitions.json: the broker's topology, policies, and users with the least permissions.
 
-Its sources are the published contract with its routes.json (Shared/AsyncAPI), and helm/caramelo/files/services.yaml.
+policies.json has the policies alone, for brokers in which the services declare the topology.
+The sources are the published contract with its routes.json (Shared/AsyncAPI), and helm/caramelo/files/services.yaml.
 """
 
 import json
@@ -19,14 +20,18 @@ from services import SERVICES  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 FILE = ROOT / "helm" / "caramelo" / "files" / "definitions.json"
+POLICIES_FILE = FILE.with_name("policies.json")
 ASYNCAPI = ROOT / "Shared" / "AsyncAPI"
 NOTHING = "^$"
 # Services check that all queues exist. Since RabbitMQ 4.2.7 and 4.3.1 that needs a permission on each queue. `write` allows nothing else:
 # binding a queue also needs `read` on an exchange, and publishing goes through an exchange.
 SEEN = [f"{name}.*" for name in SERVICES]
 
-# Other users receive answers in queues with generated names (amq.gen-…), or in amq.rabbitmq.reply-to, which needs no permission.
-OWN_QUEUE = r"^amq\.gen-.*$"
+# Other users receive replies in amq.rabbitmq.reply-to, which needs no permission, or in queues that the broker (amq.gen-…) or
+# aio-pika (amq_…) names. The latter has no dot, so that it never matches a publisher's queue NAME.outcomes.
+# Never grant `write` on amq_…: a user could publish to an exchange of that name, and route from there past the topic permissions.
+REPLY_QUEUES = r"amq\.gen-.*|amq_[^.]*"
+OWN_QUEUE = f"^({REPLY_QUEUES})$"
 DELIVERY_LIMIT = 1_000_000
 
 
@@ -109,7 +114,7 @@ def definitions() -> dict:
     user("upstream", OWN_QUEUE, pattern(["bookings"]), OWN_QUEUE, {"bookings": routes.permission("upstream")})
     # For the commands `bookings` and `dead-letter`.
     user("operator", OWN_QUEUE, r"^(bookings|dead-letter\.operations|dead-letters|amq\.gen-.*)$",
-         r"^(booking_notifications|booking_outcomes|amq\.gen-.*)$",
+         f"^(booking_notifications|booking_outcomes|{REPLY_QUEUES})$",
          {"bookings": routes.permission("operator"), "dead-letters": ".*"})
     # For KEDA and Prometheus, which read the lengths of queues.
     user("monitor", NOTHING, NOTHING, NOTHING, tags=("monitoring",))
@@ -135,7 +140,7 @@ def policies(queues: dict) -> list:
 
     The length is limited only where a message may be refused or dropped: requests, which publishers send again, and queries,
     which are asked again, and dead letters, which services publish again until there is room.
-    A request whose publisher gave it an expiration becomes a dead letter instead of vanishing.
+    A command that expires becomes a dead letter. The strategy at-least-once needs reject-publish, even without a length limit.
     RabbitMQ 4 drops a message after 20 deliveries by default, so every policy has a limit that is never reached. It is a number,
     because 3.x refuses -1 in a policy or drops messages by it.
     """
@@ -145,13 +150,15 @@ def policies(queues: dict) -> list:
                 "definition": definition}
 
     requests = routes.publisher_command_queues()
+    commands = routes.command_queues()
     queries = routes.query_queues()
     others = [name for name, arguments in queues.items()
-              if arguments["x-queue-type"] == "quorum" and name not in requests + queries + ["dead-letters"]]
+              if arguments["x-queue-type"] == "quorum" and name not in commands + queries + ["dead-letters"]]
+    keep_expired = {"overflow": "reject-publish", "dead-letter-exchange": "dead-letters",
+                    "dead-letter-strategy": "at-least-once", "delivery-limit": DELIVERY_LIMIT}
     return [
-        policy("caramelo-door", requests, {
-            "max-length": 1_000_000, "max-length-bytes": 1 << 30, "overflow": "reject-publish", "dead-letter-exchange": "dead-letters",
-            "dead-letter-strategy": "at-least-once", "delivery-limit": DELIVERY_LIMIT}),
+        policy("caramelo-door", requests, {"max-length": 1_000_000, "max-length-bytes": 1 << 30, **keep_expired}),
+        policy("caramelo-commands", set(commands) - set(requests), keep_expired),
         policy("caramelo-queries", queries,
                {"max-length": 10_000, "max-length-bytes": 1 << 26, "overflow": "drop-head", "delivery-limit": DELIVERY_LIMIT}),
         policy("caramelo-letters", ["dead-letters"], {
@@ -160,12 +167,17 @@ def policies(queues: dict) -> list:
     ]
 
 
-def text() -> str:
-    """Writes the file with one line for each object."""
+def text(sections: dict) -> str:
+    """Writes a file with one line for each object."""
     parts = [f"  {json.dumps(name)}: [\n" + ",\n".join("    " + json.dumps(item) for item in items) + "\n  ]"
-             for name, items in definitions().items()]
+             for name, items in sections.items()]
     return "{\n" + ",\n".join(parts) + "\n}\n"
 
 
+def files() -> output.Files:
+    sections = definitions()
+    return {FILE: text(sections), POLICIES_FILE: text({name: sections[name] for name in ("vhosts", "policies")})}
+
+
 if __name__ == "__main__":
-    sys.exit(output.main(__doc__, lambda: {FILE: text()}))
+    sys.exit(output.main(__doc__, files))

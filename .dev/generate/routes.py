@@ -48,6 +48,12 @@ def query_queues() -> list[str]:
     return sorted({queue for route in ROUTES if route.kind == "query" for queue in route.queues})
 
 
+def command_queues() -> list[str]:
+    """The queues in which commands from other programs wait. Operations on dead letters expire like queries."""
+    commands = [route for route in ROUTES if route.kind == "command" and route.senders]
+    return sorted({queue for route in commands for queue in route.queues} - set(query_queues()))
+
+
 def publisher_command_queues() -> list[str]:
     """The queues that publishers fill with commands."""
     commands = [route for route in ROUTES if route.kind == "command" and "publisher" in route.senders]

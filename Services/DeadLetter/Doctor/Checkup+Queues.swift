@@ -107,11 +107,16 @@ extension Checkup {
 
     private static let lengthKeys: Set<String> = ["max-length", "max-length-bytes", "overflow"]
 
-    /// Whether a policy key is harmless for a queue. Senders retry refused requests, queries and dead letters, and
-    /// expired requests may become dead letters.
+    /// The queues in which commands from other programs wait without a time limit.
+    private static let commandQueues = Set(
+        RouteTable.all.filter { $0.kind == .command && !$0.senders.isEmpty }
+            .flatMap { $0.queues + [$0.named?.queue].compactMap(\.self) }.filter(Topology.isGuarded))
+
+    /// Whether a policy key is harmless for a queue. Senders retry refused commands, queries and dead letters, and
+    /// expired commands may become dead letters.
     private static func isHarmless(_ key: String, of policy: [String: String], on queue: String) -> Bool {
         switch queue {
-        case QueueName.requests, QueueName.groups, QueueName.aftersales:
+        case _ where commandQueues.contains(queue):
             lengthKeys.contains(key) && policy["overflow"] == "reject-publish"
                 || ["dead-letter-exchange", "dead-letter-strategy"].contains(key)
                     && policy["dead-letter-exchange"] == Exchange.deadLetters
@@ -165,7 +170,7 @@ extension Checkup {
         case .consumer where !isConsumed:
             let service = queue.name == QueueName.deadLetters ? "dead-letter" : queue.name.prefix { $0 != "." }
             add(
-                "queue \(queue.name)", "has no consumer; \(queue.number("messages") ?? 0) messages wait",
+                "queue \(queue.name)", "has no consumer; \(Self.backlog(of: queue)) wait",
                 fix: "start \(service), or see what its /readyz says")
         case .timer where isConsumed:
             add(
@@ -175,13 +180,17 @@ extension Checkup {
         }
     }
 
+    private static func backlog(of queue: BrokerState.Resource) -> String {
+        queue.number("messages").map { "\($0) messages" } ?? "an unknown number of messages"
+    }
+
     private mutating func checkLeftOver() {
         for queue in state.queues where Topology.looksLikeOurs(queue.name) && !Topology.isStore(queue.name) {
             guard !topology.queues.contains(where: { $0.name == queue.name }) else { continue }
             let hint = queue.name.hasPrefix("retry.") ? " (with FAST_RETRY=1, or without, others are)" : ""
             add(
                 "queue \(queue.name)",
-                "looks like ours, but nobody declares it\(hint); \(queue.number("messages") ?? 0) messages stand in it",
+                "looks like ours, but nobody declares it\(hint); \(Self.backlog(of: queue)) stand in it",
                 fix: "move what stands in it (shovel), and when nothing is left: "
                     + control("delete_queue '\(queue.name)'"))
         }

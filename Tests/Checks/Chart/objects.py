@@ -68,7 +68,7 @@ def check(report) -> None:
 
     renders = {case.stem: chart.render(case) for case in CASES}
     report.heading("it renders as before (after changes: ./dev generate, then review the differences)")
-    for path, text in {**manifests.rendered(), definitions.FILE: definitions.text()}.items():
+    for path, text in {**manifests.rendered(), **definitions.files()}.items():
         _same(report, path, text)
 
     overlays = kustomize.overlays()
