@@ -14,6 +14,7 @@ sys.dont_write_bytecode = True
 
 import output  # noqa: E402
 import routes  # noqa: E402
+from definitions import REPLY_QUEUES  # noqa: E402
 from services import ALL, DEFAULT, OPTIONAL  # noqa: E402
 
 ALERTS = "helm/caramelo/files/alerts.yaml"
@@ -28,12 +29,18 @@ def no_consumer_expression() -> str:
                  if channel["x-queue"]["arguments"]["x-queue-type"] != "stream"
                  and not channel["address"].endswith(".health")}
 
-    def unconsumed(services: list[str]) -> str:
+    def consumer_count(services: list[str]) -> str:
         queues = "|".join(queue.replace(".", r"\\.") for queue, service in consumers.items() if service in services)
-        return f'max by (vhost, queue) (rabbitmq_detailed_queue_consumers{{queue=~"{queues}"}}) == 0'
+        return f'max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{{queue=~"{queues}"}})'
 
-    lines = [unconsumed(DEFAULT)]
-    lines += [f'or ({unconsumed([name])} and on () up{{service="{name}"}})' for name in OPTIONAL]
+    lines = [f"{consumer_count(DEFAULT)} == 0"]
+    for name in OPTIONAL:
+        count, targets = consumer_count([name]), f'up{{service="{name}"}}'
+        lines += [f"or ({count} == 0 and on (namespace) {targets})",
+                  f"or ({count} == 0",
+                  f'unless on (namespace) up{{service=~"{"|".join(ALL)}"}}',
+                  f"and on () count(group by (namespace) ({targets}))",
+                  f"> sum({count} > bool 0))"]
     return ">-\n" + "".join(f"          {line}\n" for line in lines)
 
 
@@ -56,6 +63,7 @@ def places() -> list[tuple[str, str, str]]:
         ("helm/caramelo/values.schema.json", r'((?:^ {8}"[\w-]+": \{"\$ref": "#/\$defs/service"\},?\n)+)',
          ",\n".join(each('        "NAME": {"$ref": "#/$defs/service"}', ALL)) + "\n"),
         ("helm/publishers", r"^readonly SERVICES='(.*)'", " ".join(ALL)),
+        ("helm/publishers", r"^readonly REPLY_QUEUES='(.*)'", REPLY_QUEUES.replace("\\", "\\\\")),
         ("helm/publishers", r"^readonly ALLOWED_KEYS='(.*)'",
          routes.allowed_keys("publisher", "@").replace("\\", "\\\\")),
         ("k8s/dev/kustomization.yaml", r"((?:^ +- [\w-]+=amqp:.*\n)+)",

@@ -291,3 +291,16 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarameloBrokerBlocked",alertstate="firing",severity="critical"}', value: 1}
           - {labels: 'ALERTS{alertname="CarameloReconnects",alertstate="firing",service="notifier",severity="warning"}', value: 1}
+
+  - name: a listener refuses a single event
+    interval: 30s
+    input_series:
+      - {series: 'caramelo_publishes_refused_total{service="booking-intake",exchange="booking_notifications",routing_key="shop-7.confirmed"}', values: '_x20 1x100'}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarameloPublishesRefused",alertstate="firing",service="booking-intake",exchange="booking_notifications",routing_key="shop-7.confirmed",severity="warning"}', value: 1}
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 40m
+        exp_samples: []

@@ -21,6 +21,7 @@ METRIC = re.compile(r"\b((?:caramelo|messaging|db)_[a-z_]+?)(?:_bucket|_sum|_cou
 INSTRUMENT = re.compile(r'(Counter|Gauge|Timer|observe)\(\s*(?:label: )?"([a-z._]+)"')
 SUFFIX = {"Counter": "_total", "Gauge": "", "Timer": "_seconds", "observe": ""}
 DESCRIPTIONS = next((chart.ROOT / "Shared").rglob("MetricDescriptions.swift"))
+SELECTOR = re.compile(r"\b((?:caramelo|messaging|db|rabbitmq)_\w+|up\b)(\{.*?\})?")
 LABELS = {"messaging_destination_name", "db_system_name", "db_operation_name"}
 
 
@@ -35,12 +36,20 @@ def check(report) -> None:
         dashboard = json.loads(path.read_text(encoding="utf-8"))
         report.expect(dashboard["uid"] not in uids, f"{path.name} has a uid of its own")
         uids.add(dashboard["uid"])
+        variables = {variable["name"]: variable["query"] for variable in dashboard["templating"]["list"]}
+        for name, query in variables.items():
+            if found := re.fullmatch(r"label_values\((.*), \w+\)|query_result\((.*)\)", query):
+                queries[f"{path.stem}: variable {name}"] = found[1] or found[2]
         ids = [panel["id"] for panel in dashboard["panels"]]
         report.equal(len(ids), len(set(ids)), f"{path.name}: panels with ids of their own")
         for panel in dashboard["panels"]:
             report.expect(panel["title"] and panel["targets"], f"{path.name}: a title and queries", panel["id"])
             for target in panel["targets"]:
-                queries[f"{path.stem}: {panel['title']}"] = target["expr"].replace("$__rate_interval", "1m")
+                queries[f"{path.stem}: {panel['title']} {target['refId']}"] = target["expr"].replace("$__rate_interval", "1m")
+                for name, labels in SELECTOR.findall(target["expr"]):
+                    variable = "broker" if name.startswith("rabbitmq_") else "namespace"
+                    report.expect(name in LABELS or variable in variables and f'namespace="${variable}"' in labels,
+                                  f"{path.name}: {name} is limited to one namespace", target["expr"])
 
     report.heading("every queried metric exists")
     made = {
@@ -85,8 +94,31 @@ def check(report) -> None:
             {"record": "query:" + re.sub(r"[^a-z0-9]", "_", what.lower()), "expr": query}
             for what, query in queries.items()]}]}), encoding="utf-8")
         _promtool(report, "check", "rules", str(file))
+        file = pathlib.Path(folder) / "two-installations.test.yaml"
+        file.write_text(yaml.safe_dump(_beside_healthy_installation()), encoding="utf-8")
+        _promtool(report, "test", "rules", str(file))
     _promtool(report, "check", "rules", str(ALERTS))
-    _promtool(report, "test", "rules", str(HERE / "alerts.test.yaml"))
+    _promtool(report, "test", "rules", str(HERE / "alerts.test.yaml"), str(HERE / "namespaces.test.yaml"))
+
+
+def _beside_healthy_installation() -> dict:
+    """The tests of alerts.test.yaml in one namespace, with the series of its first test in another namespace."""
+
+    def moved(items: list, field: str, namespace: str) -> list:
+        return [{**item, field: re.sub(r"^(\w+)\{?(.*?)\}?$", rf'\1{{namespace="{namespace}",\2}}', item[field])} for item in items]
+
+    suite = yaml.safe_load((HERE / "alerts.test.yaml").read_text(encoding="utf-8"))
+    healthy, *tests = suite["tests"]
+    for test in tests:
+        test["input_series"] = moved(test["input_series"], "series", "live") + moved(healthy["input_series"], "series", "other")
+        for case in test.get("promql_expr_test", []):
+            # The other installation's counters are new, which raises alerts for 15 minutes.
+            case["expr"] += ' unless ALERTS{namespace="other"}'
+            case["exp_samples"] = moved(case["exp_samples"], "labels", "live")
+        for case in test.get("alert_rule_test", []):
+            for alert in case["exp_alerts"]:
+                alert["exp_labels"]["namespace"] = "live"
+    return {**suite, "rule_files": [str(ALERTS)], "tests": tests}
 
 
 def _promtool(report, *arguments: str) -> None:

@@ -1,19 +1,29 @@
 # Prometheus rules, for the chart's PrometheusRule and docker-compose.yml. `rabbitmq_…` is the broker's own
 # (rabbitmq_prometheus; the detailed ones from /metrics/detailed with the families queue_coarse_metrics and
 # queue_consumer_count), the rest the services'. Of a cluster, the node that leads a queue knows it best: hence max.
+# Every rule keeps the label `namespace`, so that installations can share a Prometheus. The label may be missing, and the
+# broker's namespace may differ from that of the services.
 groups:
   - name: caramelo.outcomes
     rules:
       # The share of bookings whose outcome took longer than 5 s; the objective is 1 % at most. Prometheus 2 stores the
       # bucket as 5, Prometheus 3 as 5.0.
       - record: caramelo:slow_outcomes:ratio5m
-        expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[5m])) / sum(rate(caramelo_booking_duration_seconds_count[5m]))
+        expr: >-
+          1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[5m]))
+          / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[5m]))
       - record: caramelo:slow_outcomes:ratio30m
-        expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[30m])) / sum(rate(caramelo_booking_duration_seconds_count[30m]))
+        expr: >-
+          1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[30m]))
+          / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[30m]))
       - record: caramelo:slow_outcomes:ratio1h
-        expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[1h])) / sum(rate(caramelo_booking_duration_seconds_count[1h]))
+        expr: >-
+          1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[1h]))
+          / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[1h]))
       - record: caramelo:slow_outcomes:ratio6h
-        expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[6h])) / sum(rate(caramelo_booking_duration_seconds_count[6h]))
+        expr: >-
+          1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[6h]))
+          / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[6h]))
       - alert: CarameloOutcomesSlow
         # At this rate a month's budget is gone in two days.
         expr: caramelo:slow_outcomes:ratio5m > 14.4 * 0.01 and caramelo:slow_outcomes:ratio1h > 14.4 * 0.01
@@ -32,7 +42,7 @@ groups:
           description: The objective is 99 % within 5 s; at this rate its monthly budget is gone in five days.
           runbook_url: helm/README.md#caramelooutcomesslow
       - alert: CarameloBookingsStuck
-        expr: max(caramelo_stuck_bookings) > 0
+        expr: max by (namespace) (caramelo_stuck_bookings) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -42,7 +52,7 @@ groups:
 
       # Both metrics are times, and 0 if it has never happened. Whoever has evidence of a loss sets the first.
       - alert: CarameloDatabaseWentBack
-        expr: time() - max(caramelo_database_went_back_seconds > 0) < 6 * 3600
+        expr: time() - max by (namespace) (caramelo_database_went_back_seconds > 0) < 6 * 3600
         labels: {severity: critical}
         annotations:
           summary: PostgreSQL went back in time
@@ -50,7 +60,9 @@ groups:
           runbook_url: helm/README.md#caramelodatabasewentback
 
       - alert: CarameloDatabaseReplaced
-        expr: time() - max(caramelo_database_replaced_seconds > 0) < 3600 unless time() - max(caramelo_database_went_back_seconds > 0) < 3600
+        expr: >-
+          time() - max by (namespace) (caramelo_database_replaced_seconds > 0) < 3600
+          unless time() - max by (namespace) (caramelo_database_went_back_seconds > 0) < 3600
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -59,7 +71,7 @@ groups:
           runbook_url: helm/README.md#caramelodatabasereplaced
 
       - alert: CarameloCommandsWait
-        expr: max(caramelo_inbox_oldest_seconds) > 600
+        expr: max by (namespace) (caramelo_inbox_oldest_seconds) > 600
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -68,7 +80,7 @@ groups:
           runbook_url: helm/README.md#caramelocommandswait
 
       - alert: CarameloFiguresDiffer
-        expr: max(caramelo_missing_parts) > 0
+        expr: max by (namespace) (caramelo_missing_parts) > 0
         for: 30m
         labels: {severity: warning}
         annotations:
@@ -80,10 +92,15 @@ groups:
     rules:
       - alert: CarameloNoConsumer
         # ./dev generate writes this expression. The queue of an optional service exists even if the service is off,
-        # so it counts only while Prometheus has a target of that service.
+        # so it counts only while Prometheus has a target of that service in the same namespace. On a broker in another
+        # namespace it counts while more installations run the service than consume such a queue.
         expr: >-
-          max by (vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"booking-intake\\.requests|booking-intake\\.groups|booking-intake\\.lists|booking-intake\\.priced|booking-intake\\.records|booking-intake\\.changes|booking-intake\\.queries|booking-intake\\.aftersales|booking-intake\\.aftersales-queries|booking-intake\\.searches|booking-intake\\.mails|booking-intake\\.replays|pricing\\.accepted|pricing\\.quotes|candy-accounting\\.confirmed|candy-accounting\\.checkpoints|stats\\.settled|stats\\.checkpoints|stats\\.queries|stats\\.forecasts|notifier\\.settled|notifier\\.changed|notifier\\.resends|dead-letters|dead-letter\\.operations|dead-letter\\.replays"}) == 0
-          or (max by (vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 and on () up{service="assistant"})
+          max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"booking-intake\\.requests|booking-intake\\.groups|booking-intake\\.lists|booking-intake\\.priced|booking-intake\\.records|booking-intake\\.changes|booking-intake\\.queries|booking-intake\\.aftersales|booking-intake\\.aftersales-queries|booking-intake\\.searches|booking-intake\\.mails|booking-intake\\.replays|pricing\\.accepted|pricing\\.quotes|candy-accounting\\.confirmed|candy-accounting\\.checkpoints|stats\\.settled|stats\\.checkpoints|stats\\.queries|stats\\.forecasts|notifier\\.settled|notifier\\.changed|notifier\\.resends|dead-letters|dead-letter\\.operations|dead-letter\\.replays"}) == 0
+          or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 and on (namespace) up{service="assistant"})
+          or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0
+          unless on (namespace) up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"}
+          and on () count(group by (namespace) (up{service="assistant"}))
+          > sum(max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) > bool 0))
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -93,20 +110,28 @@ groups:
       - alert: CarameloPhantomConsumer
         # A consumer holds nothing and gets nothing, although messages wait.
         expr: >-
-          max by (vhost, queue) (rabbitmq_detailed_queue_messages_ready) > 0
-          and max by (vhost, queue) (rabbitmq_detailed_queue_messages_unacked) == 0
-          and max by (vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
+          max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready) > 0
+          and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) == 0
+          and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
         for: 3m
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.queue }} has a consumer that gets nothing, and {{ $value }} messages'
           description: The service has connected again after 10 s and ended itself after 25 s. That has not helped.
           runbook_url: helm/README.md#caramelophantomconsumer
-      - alert: CarameloNoProgress
+      - record: caramelo:consumed_messages:rate5m
         expr: >-
-          max by (vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0
-          and on (queue) sum by (queue) (label_replace(rate(messaging_client_consumed_messages_total[5m]),
-          "queue", "$1", "messaging_destination_name", "(.*)")) == 0
+          sum by (namespace, queue) (label_replace(rate(messaging_client_consumed_messages_total[5m]),
+          "queue", "$1", "messaging_destination_name", "(.*)"))
+      - alert: CarameloNoProgress
+        # A broker in another namespace can't be matched to its services. Their own count of messages is used then, and
+        # the broker's count only if no installation makes progress.
+        expr: >-
+          (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0
+          or on (namespace, queue) sum by (namespace, queue) (caramelo_in_flight) > 0)
+          and on (namespace, queue) caramelo:consumed_messages:rate5m == 0
+          or on (queue) (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0
+          and on (queue) sum by (queue) (caramelo:consumed_messages:rate5m) == 0)
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -115,8 +140,8 @@ groups:
           runbook_url: helm/README.md#caramelonoprogress
       - alert: CarameloBacklogGrows
         expr: >-
-          max by (vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|dead-letter\\.store.*"}) > 1000
-          and max by (vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
+          max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|dead-letter\\.store.*"}) > 1000
+          and max by (namespace, vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -124,7 +149,7 @@ groups:
           description: More messages arrive than the replicas of its service can handle.
           runbook_url: helm/README.md#caramelobackloggrows
       - alert: CarameloLongWait
-        expr: max by (queue) (caramelo_oldest_message_age_seconds) > 60
+        expr: max by (namespace, queue) (caramelo_oldest_message_age_seconds) > 60
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -134,7 +159,7 @@ groups:
       - alert: CarameloRetryQueueStuck
         # Messages whose delay is over and that could not be handed back: they are neither ready nor unacknowledged.
         expr: >-
-          max by (vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"retry\\..*"}
+          max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"retry\\..*"}
           - rabbitmq_detailed_queue_messages_ready - rabbitmq_detailed_queue_messages_unacked) > 0
         for: 10m
         labels: {severity: warning}
@@ -148,7 +173,7 @@ groups:
       - alert: CarameloDeadLetters
         # A counter that has just appeared has increased, too.
         expr: >-
-          sum by (queue, reason) (caramelo_dead_letters_total unless caramelo_dead_letters_total offset 15m
+          sum by (namespace, queue, reason) (caramelo_dead_letters_total unless caramelo_dead_letters_total offset 15m
           or increase(caramelo_dead_letters_total[15m])) > 0
         labels: {severity: warning}
         annotations:
@@ -158,17 +183,27 @@ groups:
       - alert: CarameloMailsDropped
         # A new replica may drop mails before its first scrape.
         expr: >-
-          sum(caramelo_dropped_mails_total unless caramelo_dropped_mails_total offset 15m
+          sum by (namespace) (caramelo_dropped_mails_total unless caramelo_dropped_mails_total offset 15m
           or increase(caramelo_dropped_mails_total[15m])) > 0
         labels: {severity: warning}
         annotations:
           summary: '{{ $value | humanize }} mails were dropped, because their addresses have had too many'
           description: Their bookings are not affected, but the passengers have not been told of them.
           runbook_url: helm/README.md#caramelomailsdropped
+      - alert: CarameloPublishesRefused
+        expr: >-
+          sum by (namespace, service, exchange, routing_key) (
+          caramelo_publishes_refused_total unless caramelo_publishes_refused_total offset 15m
+          or increase(caramelo_publishes_refused_total[15m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: 'RabbitMQ refuses messages from {{ $labels.service }} to exchange "{{ $labels.exchange }}" with key "{{ $labels.routing_key }}"'
+          description: A queue that is bound for this key is probably full. Its listener misses events until the queue has room.
+          runbook_url: helm/README.md#caramelopublishesrefused
       - alert: CarameloRetries
         expr: >-
-          sum by (queue) (rate(caramelo_retried_messages_total[10m]))
-          / on (queue) sum by (queue) (label_replace(rate(messaging_client_consumed_messages_total[10m]),
+          sum by (namespace, queue) (rate(caramelo_retried_messages_total[10m]))
+          / on (namespace, queue) sum by (namespace, queue) (label_replace(rate(messaging_client_consumed_messages_total[10m]),
           "queue", "$1", "messaging_destination_name", "(.*)")) > 0.05
         for: 10m
         labels: {severity: warning}
@@ -178,7 +213,7 @@ groups:
           runbook_url: helm/README.md#carameloretries
       - alert: CarameloQuarantineDies
         expr: >-
-          sum by (service) (caramelo_quarantine_ended_processes_total unless caramelo_quarantine_ended_processes_total offset 15m
+          sum by (namespace, service) (caramelo_quarantine_ended_processes_total unless caramelo_quarantine_ended_processes_total offset 15m
           or increase(caramelo_quarantine_ended_processes_total[15m])) > 0
         labels: {severity: warning}
         annotations:
@@ -186,7 +221,7 @@ groups:
           description: It is handled in a separate process, and after four starts it becomes a dead letter (killed_consumer).
           runbook_url: helm/README.md#carameloquarantinedies
       - alert: CarameloBackgroundWorkFails
-        expr: max by (service, work) (caramelo_background_failures) >= 3
+        expr: max by (namespace, service, work) (caramelo_background_failures) >= 3
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -198,8 +233,9 @@ groups:
     rules:
       - alert: CarameloBrokerBlocked
         expr: >-
-          max(rabbitmq_alarms_memory_used_watermark) > 0 or max(rabbitmq_alarms_free_disk_space_watermark) > 0
-          or max(caramelo_broker_blocked) > 0
+          max by (namespace) (rabbitmq_alarms_memory_used_watermark) > 0
+          or max by (namespace) (rabbitmq_alarms_free_disk_space_watermark) > 0
+          or max by (namespace) (caramelo_broker_blocked) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -207,7 +243,7 @@ groups:
           description: Its memory or disk alarm is on. Publishers wait; nothing is lost.
           runbook_url: helm/README.md#caramelobrokerblocked
       - alert: CarameloReconnects
-        expr: sum by (service) (increase(caramelo_reconnects_total[10m])) > 20
+        expr: sum by (namespace, service) (increase(caramelo_reconnects_total[10m])) > 20
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -224,7 +260,7 @@ groups:
           runbook_url: helm/README.md#caramelopoolexhausted
       - alert: CarameloServiceDown
         # ./dev generate writes this list. A service that is off has no targets, and so raises no alert.
-        expr: sum by (service) (up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"}) == 0
+        expr: sum by (namespace, service) (up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"}) == 0
         for: 2m
         labels: {severity: critical}
         annotations:
