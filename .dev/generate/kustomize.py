@@ -91,8 +91,9 @@ def _objects(*files: pathlib.Path, values: dict | None = None) -> list:
 def _forget_helm(node) -> None:
     if isinstance(node, dict):
         labels = node.get("labels")
-        if isinstance(labels, dict) and labels.pop("helm.sh/chart", None):
-            labels.pop("app.kubernetes.io/managed-by")
+        if isinstance(labels, dict):
+            labels.pop("helm.sh/chart", None)
+            labels.pop("app.kubernetes.io/managed-by", None)
         for value in node.values():
             _forget_helm(value)
     elif isinstance(node, list):

@@ -9,7 +9,8 @@ image:
 
 defaults:
   # One replica does the work; if its node is lost, the other takes over within half a minute.
-  autoscaling: {type: keda, min: 2, max: 10}
+  # More than 8 replicas need RabbitMQ 4.1.1 or later (docs/operating/servers.md).
+  autoscaling: {type: keda, min: 2, max: 8}
 services:
   dead-letter:
     autoscaling: {type: none}

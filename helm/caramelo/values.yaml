@@ -3,7 +3,7 @@
 # Unknown names are refused, so that a typo can't silently leave a default in place.
 
 # Don't set this. It tells a later chart which defaults `helm upgrade --reuse-values` has kept.
-defaultsRevision: 1
+defaultsRevision: 2
 
 image:
   # One image contains all services; Services/Dockerfile builds it.
@@ -18,7 +18,8 @@ imagePullSecrets: []
 
 # For every service that has no value of its own under `services`.
 defaults:
-  # Not used while autoscaling is on.
+  # Not used while autoscaling is on. More than 8 replicas, also by autoscaling, need RabbitMQ 4.1.1 or later: earlier
+  # versions can lose messages (docs/operating/servers.md).
   replicas: 2
   resources:
     requests: {cpu: 50m, memory: 64Mi}
@@ -34,7 +35,8 @@ defaults:
     type: none
     # At least 1: without a replica a service declares no queues and replies to no queries.
     min: 1
-    max: 10
+    # Raised to `min` if that is higher.
+    max: 8
     # keda: the target number of messages per replica. A bundle of up to 32 events counts as one.
     messagesPerReplica: 2000
     # hpa: per cent of the requested CPU.

@@ -15,7 +15,7 @@ spec:
   scaleTargetRef:
     name: caramelo-booking-intake
   minReplicaCount: 2
-  maxReplicaCount: 10
+  maxReplicaCount: 8
   fallback:
     failureThreshold: 4
     replicas: 2
@@ -60,15 +60,6 @@ spec:
       metadata:
         protocol: http
         excludeUnacknowledged: 'false'
-        queueName: booking-intake.changes
-        mode: QueueLength
-        value: '2000'
-    - type: rabbitmq
-      authenticationRef:
-        name: caramelo-management
-      metadata:
-        protocol: http
-        excludeUnacknowledged: 'false'
         queueName: booking-intake.records
         mode: QueueLength
         value: '2000'
@@ -79,15 +70,6 @@ spec:
         protocol: http
         excludeUnacknowledged: 'false'
         queueName: booking-intake.groups
-        mode: QueueLength
-        value: '2000'
-    - type: rabbitmq
-      authenticationRef:
-        name: caramelo-management
-      metadata:
-        protocol: http
-        excludeUnacknowledged: 'false'
-        queueName: booking-intake.aftersales
         mode: QueueLength
         value: '2000'
     - type: rabbitmq
@@ -115,7 +97,7 @@ spec:
   scaleTargetRef:
     name: caramelo-candy-accounting
   minReplicaCount: 2
-  maxReplicaCount: 10
+  maxReplicaCount: 8
   fallback:
     failureThreshold: 4
     replicas: 2
@@ -161,7 +143,7 @@ spec:
   scaleTargetRef:
     name: caramelo-notifier
   minReplicaCount: 2
-  maxReplicaCount: 10
+  maxReplicaCount: 8
   fallback:
     failureThreshold: 4
     replicas: 2
@@ -225,7 +207,7 @@ spec:
   scaleTargetRef:
     name: caramelo-pricing
   minReplicaCount: 2
-  maxReplicaCount: 10
+  maxReplicaCount: 8
   fallback:
     failureThreshold: 4
     replicas: 2
@@ -271,7 +253,7 @@ spec:
   scaleTargetRef:
     name: caramelo-stats
   minReplicaCount: 2
-  maxReplicaCount: 10
+  maxReplicaCount: 8
   fallback:
     failureThreshold: 4
     replicas: 2
@@ -387,13 +369,13 @@ spec:
     - name: caramelo.outcomes
       rules:
         - record: caramelo:slow_outcomes:ratio5m
-          expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[5m])) / sum(rate(caramelo_booking_duration_seconds_count[5m]))
+          expr: 1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[5m])) / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[5m]))
         - record: caramelo:slow_outcomes:ratio30m
-          expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[30m])) / sum(rate(caramelo_booking_duration_seconds_count[30m]))
+          expr: 1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[30m])) / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[30m]))
         - record: caramelo:slow_outcomes:ratio1h
-          expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[1h])) / sum(rate(caramelo_booking_duration_seconds_count[1h]))
+          expr: 1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[1h])) / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[1h]))
         - record: caramelo:slow_outcomes:ratio6h
-          expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[6h])) / sum(rate(caramelo_booking_duration_seconds_count[6h]))
+          expr: 1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[6h])) / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[6h]))
         - alert: CarameloOutcomesSlow
           expr: caramelo:slow_outcomes:ratio5m > 14.4 * 0.01 and caramelo:slow_outcomes:ratio1h > 14.4 * 0.01
           for: 2m
@@ -413,7 +395,7 @@ spec:
             description: The objective is 99 % within 5 s; at this rate its monthly budget is gone in five days.
             runbook_url: helm/README.md#caramelooutcomesslow
         - alert: CarameloBookingsStuck
-          expr: max(caramelo_stuck_bookings) > 0
+          expr: max by (namespace) (caramelo_stuck_bookings) > 0
           for: 15m
           labels:
             severity: warning
@@ -422,7 +404,7 @@ spec:
             description: booking-intake sends such bookings again, up to five times. That has not helped so far.
             runbook_url: helm/README.md#caramelobookingsstuck
         - alert: CarameloDatabaseWentBack
-          expr: time() - max(caramelo_database_went_back_seconds > 0) < 6 * 3600
+          expr: time() - max by (namespace) (caramelo_database_went_back_seconds > 0) < 6 * 3600
           labels:
             severity: critical
           annotations:
@@ -430,7 +412,7 @@ spec:
             description: Confirmed bookings, cancellations or erasures may be missing. Their commands must be repeated.
             runbook_url: helm/README.md#caramelodatabasewentback
         - alert: CarameloDatabaseReplaced
-          expr: time() - max(caramelo_database_replaced_seconds > 0) < 3600 unless time() - max(caramelo_database_went_back_seconds > 0) < 3600
+          expr: time() - max by (namespace) (caramelo_database_replaced_seconds > 0) < 3600 unless time() - max by (namespace) (caramelo_database_went_back_seconds > 0) < 3600
           for: 2m
           labels:
             severity: warning
@@ -439,7 +421,7 @@ spec:
             description: Nothing is missing if the standby was synchronous, or the database was moved while it was idle.
             runbook_url: helm/README.md#caramelodatabasereplaced
         - alert: CarameloCommandsWait
-          expr: max(caramelo_inbox_oldest_seconds) > 600
+          expr: max by (namespace) (caramelo_inbox_oldest_seconds) > 600
           for: 5m
           labels:
             severity: warning
@@ -448,7 +430,7 @@ spec:
             description: Its booking is pending, or its request may still be in a queue. Later commands about it wait, too.
             runbook_url: helm/README.md#caramelocommandswait
         - alert: CarameloFiguresDiffer
-          expr: max(caramelo_missing_parts) > 0
+          expr: max by (namespace) (caramelo_missing_parts) > 0
           for: 30m
           labels:
             severity: warning
@@ -459,7 +441,7 @@ spec:
     - name: caramelo.queues
       rules:
         - alert: CarameloNoConsumer
-          expr: max by (vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"booking-intake\\.requests|booking-intake\\.groups|booking-intake\\.lists|booking-intake\\.priced|booking-intake\\.records|booking-intake\\.changes|booking-intake\\.queries|booking-intake\\.aftersales|booking-intake\\.aftersales-queries|booking-intake\\.searches|booking-intake\\.mails|booking-intake\\.replays|pricing\\.accepted|pricing\\.quotes|candy-accounting\\.confirmed|candy-accounting\\.checkpoints|stats\\.settled|stats\\.checkpoints|stats\\.queries|stats\\.forecasts|notifier\\.settled|notifier\\.changed|notifier\\.resends|dead-letters|dead-letter\\.operations|dead-letter\\.replays"}) == 0 or (max by (vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 and on () up{service="assistant"})
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"booking-intake\\.requests|booking-intake\\.groups|booking-intake\\.lists|booking-intake\\.priced|booking-intake\\.records|booking-intake\\.changes|booking-intake\\.queries|booking-intake\\.aftersales|booking-intake\\.aftersales-queries|booking-intake\\.searches|booking-intake\\.mails|booking-intake\\.replays|pricing\\.accepted|pricing\\.quotes|candy-accounting\\.confirmed|candy-accounting\\.checkpoints|stats\\.settled|stats\\.checkpoints|stats\\.queries|stats\\.forecasts|notifier\\.settled|notifier\\.changed|notifier\\.resends|dead-letters|dead-letter\\.operations|dead-letter\\.replays"}) == 0 or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 and on (namespace) up{service="assistant"}) or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 unless on (namespace) up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"} and on () count(group by (namespace) (up{service="assistant"})) > sum(max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) > bool 0))
           for: 2m
           labels:
             severity: critical
@@ -468,7 +450,7 @@ spec:
             description: What arrives there waits; nothing is lost.
             runbook_url: helm/README.md#caramelonoconsumer
         - alert: CarameloPhantomConsumer
-          expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages_ready) > 0 and max by (vhost, queue) (rabbitmq_detailed_queue_messages_unacked) == 0 and max by (vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready) > 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) == 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
           for: 3m
           labels:
             severity: critical
@@ -476,8 +458,10 @@ spec:
             summary: '{{ $labels.queue }} has a consumer that gets nothing, and {{ $value }} messages'
             description: The service has connected again after 10 s and ended itself after 25 s. That has not helped.
             runbook_url: helm/README.md#caramelophantomconsumer
+        - record: caramelo:consumed_messages:rate5m
+          expr: sum by (namespace, queue) (label_replace(rate(messaging_client_consumed_messages_total[5m]), "queue", "$1", "messaging_destination_name", "(.*)"))
         - alert: CarameloNoProgress
-          expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0 and on (queue) sum by (queue) (label_replace(rate(messaging_client_consumed_messages_total[5m]), "queue", "$1", "messaging_destination_name", "(.*)")) == 0
+          expr: (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0 or on (namespace, queue) sum by (namespace, queue) (caramelo_in_flight) > 0) and on (namespace, queue) caramelo:consumed_messages:rate5m == 0 or on (queue) (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0 and on (queue) sum by (queue) (caramelo:consumed_messages:rate5m) == 0)
           for: 5m
           labels:
             severity: critical
@@ -486,7 +470,7 @@ spec:
             description: They wait for a server that is away, which /readyz names, or hang.
             runbook_url: helm/README.md#caramelonoprogress
         - alert: CarameloBacklogGrows
-          expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|dead-letter\\.store.*"}) > 1000 and max by (vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|dead-letter\\.store.*"}) > 1000 and max by (namespace, vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
           for: 10m
           labels:
             severity: warning
@@ -495,7 +479,7 @@ spec:
             description: More messages arrive than the replicas of its service can handle.
             runbook_url: helm/README.md#caramelobackloggrows
         - alert: CarameloLongWait
-          expr: max by (queue) (caramelo_oldest_message_age_seconds) > 60
+          expr: max by (namespace, queue) (caramelo_oldest_message_age_seconds) > 60
           for: 5m
           labels:
             severity: warning
@@ -504,7 +488,7 @@ spec:
             description: Measured from its publishing, by the publisher's clock; for a message that is tried again, from its return.
             runbook_url: helm/README.md#caramelolongwait
         - alert: CarameloRetryQueueStuck
-          expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"retry\\..*"} - rabbitmq_detailed_queue_messages_ready - rabbitmq_detailed_queue_messages_unacked) > 0
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"retry\\..*"} - rabbitmq_detailed_queue_messages_ready - rabbitmq_detailed_queue_messages_unacked) > 0
           for: 10m
           labels:
             severity: warning
@@ -515,7 +499,7 @@ spec:
     - name: caramelo.failures
       rules:
         - alert: CarameloDeadLetters
-          expr: sum by (queue, reason) (caramelo_dead_letters_total unless caramelo_dead_letters_total offset 15m or increase(caramelo_dead_letters_total[15m])) > 0
+          expr: sum by (namespace, queue, reason) (caramelo_dead_letters_total unless caramelo_dead_letters_total offset 15m or increase(caramelo_dead_letters_total[15m])) > 0
           labels:
             severity: warning
           annotations:
@@ -523,15 +507,23 @@ spec:
             description: Each is kept whole, and has no effect until it is replayed.
             runbook_url: helm/README.md#caramelodeadletters
         - alert: CarameloMailsDropped
-          expr: sum(caramelo_dropped_mails_total unless caramelo_dropped_mails_total offset 15m or increase(caramelo_dropped_mails_total[15m])) > 0
+          expr: sum by (namespace) (caramelo_dropped_mails_total unless caramelo_dropped_mails_total offset 15m or increase(caramelo_dropped_mails_total[15m])) > 0
           labels:
             severity: warning
           annotations:
             summary: '{{ $value | humanize }} mails were dropped, because their addresses have had too many'
             description: Their bookings are not affected, but the passengers have not been told of them.
             runbook_url: helm/README.md#caramelomailsdropped
+        - alert: CarameloPublishesRefused
+          expr: sum by (namespace, service, exchange, routing_key) ( caramelo_publishes_refused_total unless caramelo_publishes_refused_total offset 15m or increase(caramelo_publishes_refused_total[15m])) > 0
+          labels:
+            severity: warning
+          annotations:
+            summary: RabbitMQ refuses messages from {{ $labels.service }} to exchange "{{ $labels.exchange }}" with key "{{ $labels.routing_key }}"
+            description: A queue that is bound for this key is probably full. Its listener misses events until the queue has room.
+            runbook_url: helm/README.md#caramelopublishesrefused
         - alert: CarameloRetries
-          expr: sum by (queue) (rate(caramelo_retried_messages_total[10m])) / on (queue) sum by (queue) (label_replace(rate(messaging_client_consumed_messages_total[10m]), "queue", "$1", "messaging_destination_name", "(.*)")) > 0.05
+          expr: sum by (namespace, queue) (rate(caramelo_retried_messages_total[10m])) / on (namespace, queue) sum by (namespace, queue) (label_replace(rate(messaging_client_consumed_messages_total[10m]), "queue", "$1", "messaging_destination_name", "(.*)")) > 0.05
           for: 10m
           labels:
             severity: warning
@@ -540,7 +532,7 @@ spec:
             description: After five tries, about 13 minutes, they become dead letters.
             runbook_url: helm/README.md#carameloretries
         - alert: CarameloQuarantineDies
-          expr: sum by (service) (caramelo_quarantine_ended_processes_total unless caramelo_quarantine_ended_processes_total offset 15m or increase(caramelo_quarantine_ended_processes_total[15m])) > 0
+          expr: sum by (namespace, service) (caramelo_quarantine_ended_processes_total unless caramelo_quarantine_ended_processes_total offset 15m or increase(caramelo_quarantine_ended_processes_total[15m])) > 0
           labels:
             severity: warning
           annotations:
@@ -548,7 +540,7 @@ spec:
             description: It is handled in a separate process, and after four starts it becomes a dead letter (killed_consumer).
             runbook_url: helm/README.md#carameloquarantinedies
         - alert: CarameloBackgroundWorkFails
-          expr: max by (service, work) (caramelo_background_failures) >= 3
+          expr: max by (namespace, service, work) (caramelo_background_failures) >= 3
           for: 1m
           labels:
             severity: warning
@@ -559,7 +551,7 @@ spec:
     - name: caramelo.connections
       rules:
         - alert: CarameloBrokerBlocked
-          expr: max(rabbitmq_alarms_memory_used_watermark) > 0 or max(rabbitmq_alarms_free_disk_space_watermark) > 0 or max(caramelo_broker_blocked) > 0
+          expr: max by (namespace) (rabbitmq_alarms_memory_used_watermark) > 0 or max by (namespace) (rabbitmq_alarms_free_disk_space_watermark) > 0 or max by (namespace) (caramelo_broker_blocked) > 0
           for: 1m
           labels:
             severity: critical
@@ -568,7 +560,7 @@ spec:
             description: Its memory or disk alarm is on. Publishers wait; nothing is lost.
             runbook_url: helm/README.md#caramelobrokerblocked
         - alert: CarameloReconnects
-          expr: sum by (service) (increase(caramelo_reconnects_total[10m])) > 20
+          expr: sum by (namespace, service) (increase(caramelo_reconnects_total[10m])) > 20
           for: 5m
           labels:
             severity: warning
@@ -586,7 +578,7 @@ spec:
             description: All connections of its pool have been in use for five minutes.
             runbook_url: helm/README.md#caramelopoolexhausted
         - alert: CarameloServiceDown
-          expr: sum by (service) (up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"}) == 0
+          expr: sum by (namespace, service) (up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"}) == 0
           for: 2m
           labels:
             severity: critical
@@ -632,7 +624,19 @@ data:
         }
       ],
       "templating": {
-        "list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus", "current": {}}]
+        "list": [
+          {"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus", "current": {}},
+          {
+            "name": "namespace",
+            "label": "Namespace",
+            "type": "query",
+            "datasource": {"type": "prometheus", "uid": "${datasource}"},
+            "query": "label_values(up{service=\"booking-intake\"}, namespace)",
+            "refresh": 2,
+            "sort": 1,
+            "current": {}
+          }
+        ]
       },
       "panels": [
         {
@@ -647,7 +651,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_booking_duration_seconds_count[24h]))",
+              "expr": "sum(increase(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -665,7 +669,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_booking_duration_seconds_bucket{le=~\"5|5[.]0\"}[24h])) / sum(increase(caramelo_booking_duration_seconds_count[24h]))",
+              "expr": "sum(increase(caramelo_booking_duration_seconds_bucket{le=~\"5|5[.]0\",namespace=\"$namespace\"}[24h])) / sum(increase(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -683,7 +687,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max(caramelo_stuck_bookings)",
+              "expr": "max(caramelo_stuck_bookings{namespace=\"$namespace\"})",
               "legendFormat": ""
             }
           ],
@@ -701,7 +705,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_dead_letters_total[24h])) or vector(0)",
+              "expr": "sum(increase(caramelo_dead_letters_total{namespace=\"$namespace\"}[24h])) or vector(0)",
               "legendFormat": ""
             }
           ],
@@ -719,7 +723,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(rate(caramelo_booking_duration_seconds_count[$__rate_interval]))",
+              "expr": "sum(rate(caramelo_booking_duration_seconds_count{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "outcomes"
             }
           ],
@@ -740,19 +744,19 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "histogram_quantile(0.5, sum by (le) (rate(caramelo_booking_duration_seconds_bucket[$__rate_interval])))",
+              "expr": "histogram_quantile(0.5, sum by (le) (rate(caramelo_booking_duration_seconds_bucket{namespace=\"$namespace\"}[$__rate_interval])))",
               "legendFormat": "p50"
             },
             {
               "refId": "B",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "histogram_quantile(0.95, sum by (le) (rate(caramelo_booking_duration_seconds_bucket[$__rate_interval])))",
+              "expr": "histogram_quantile(0.95, sum by (le) (rate(caramelo_booking_duration_seconds_bucket{namespace=\"$namespace\"}[$__rate_interval])))",
               "legendFormat": "p95"
             },
             {
               "refId": "C",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "histogram_quantile(0.99, sum by (le) (rate(caramelo_booking_duration_seconds_bucket[$__rate_interval])))",
+              "expr": "histogram_quantile(0.99, sum by (le) (rate(caramelo_booking_duration_seconds_bucket{namespace=\"$namespace\"}[$__rate_interval])))",
               "legendFormat": "p99"
             }
           ],
@@ -773,13 +777,13 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(rate(messaging_client_consumed_messages_total{messaging_destination_name=\"booking-intake.requests\"}[$__rate_interval]))",
+              "expr": "sum(rate(messaging_client_consumed_messages_total{messaging_destination_name=\"booking-intake.requests\",namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "handled"
             },
             {
               "refId": "B",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(rate(messaging_client_consumed_messages_total{messaging_destination_name=\"booking-intake.records\"}[$__rate_interval]))",
+              "expr": "sum(rate(messaging_client_consumed_messages_total{messaging_destination_name=\"booking-intake.records\",namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "records of other systems"
             }
           ],
@@ -800,7 +804,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (messaging_destination_name) (rate(messaging_client_consumed_messages_total{messaging_destination_name=~\"notifier.settled|stats.settled|candy-accounting.confirmed\"}[$__rate_interval]))",
+              "expr": "sum by (messaging_destination_name) (rate(messaging_client_consumed_messages_total{messaging_destination_name=~\"notifier.settled|stats.settled|candy-accounting.confirmed\",namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{messaging_destination_name}}"
             }
           ],
@@ -821,7 +825,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (messaging_destination_name) (rate(messaging_client_consumed_messages_total{messaging_destination_name=~\".*queries|.*quotes\"}[$__rate_interval]))",
+              "expr": "sum by (messaging_destination_name) (rate(messaging_client_consumed_messages_total{messaging_destination_name=~\".*queries|.*quotes\",namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{messaging_destination_name}}"
             }
           ],
@@ -842,7 +846,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "(sum(increase(caramelo_takings_cents_total[24h])) - (sum(increase(caramelo_refunds_cents_total[24h])) or vector(0))) / 100",
+              "expr": "(sum(increase(caramelo_takings_cents_total{namespace=\"$namespace\"}[24h])) - (sum(increase(caramelo_refunds_cents_total{namespace=\"$namespace\"}[24h])) or vector(0))) / 100",
               "legendFormat": ""
             }
           ],
@@ -860,7 +864,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_confirmed_bookings_total[24h]))",
+              "expr": "sum(increase(caramelo_confirmed_bookings_total{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -878,7 +882,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_rejected_bookings_total[24h]))",
+              "expr": "sum(increase(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -896,7 +900,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_candies_total[24h]))",
+              "expr": "sum(increase(caramelo_candies_total{namespace=\"$namespace\"}[24h]))",
               "legendFormat": ""
             }
           ],
@@ -914,7 +918,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (destination) (rate(caramelo_takings_cents_total[$__rate_interval])) * 60 / 100",
+              "expr": "sum by (destination) (rate(caramelo_takings_cents_total{namespace=\"$namespace\"}[$__rate_interval])) * 60 / 100",
               "legendFormat": "{{destination}}"
             }
           ],
@@ -935,7 +939,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (destination) (rate(caramelo_confirmed_bookings_total[$__rate_interval]))",
+              "expr": "sum by (destination) (rate(caramelo_confirmed_bookings_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{destination}}"
             }
           ],
@@ -956,13 +960,13 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (reason) (rate(caramelo_rejected_bookings_total[$__rate_interval]))",
+              "expr": "sum by (reason) (rate(caramelo_rejected_bookings_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{reason}}"
             },
             {
               "refId": "B",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(rate(caramelo_cancelled_bookings_total[$__rate_interval]))",
+              "expr": "sum(rate(caramelo_cancelled_bookings_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "cancelled"
             }
           ],
@@ -983,7 +987,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(rate(caramelo_candies_total[$__rate_interval])) * 60",
+              "expr": "sum(rate(caramelo_candies_total{namespace=\"$namespace\"}[$__rate_interval])) * 60",
               "legendFormat": "candies"
             }
           ],
@@ -1004,7 +1008,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(rate(caramelo_candies_cost_cents_total[$__rate_interval])) * 60 / 100",
+              "expr": "sum(rate(caramelo_candies_cost_cents_total{namespace=\"$namespace\"}[$__rate_interval])) * 60 / 100",
               "legendFormat": "cost"
             }
           ],
@@ -1025,13 +1029,13 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(increase(caramelo_confirmed_bookings_total[24h]))",
+              "expr": "sum(increase(caramelo_confirmed_bookings_total{namespace=\"$namespace\"}[24h]))",
               "legendFormat": "confirmed in 24 h"
             },
             {
               "refId": "B",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max by (bound) (caramelo_expected_bookings)",
+              "expr": "max by (bound) (caramelo_expected_bookings{namespace=\"$namespace\"})",
               "legendFormat": "today: {{bound}}"
             }
           ],
@@ -1080,7 +1084,41 @@ data:
         }
       ],
       "templating": {
-        "list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus", "current": {}}]
+        "list": [
+          {"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus", "current": {}},
+          {
+            "name": "namespace",
+            "label": "Namespace",
+            "type": "query",
+            "datasource": {"type": "prometheus", "uid": "${datasource}"},
+            "query": "label_values(up{service=\"booking-intake\"}, namespace)",
+            "refresh": 2,
+            "sort": 1,
+            "current": {}
+          },
+          {
+            "name": "broker",
+            "label": "Broker namespace",
+            "type": "query",
+            "datasource": {"type": "prometheus", "uid": "${datasource}"},
+            "query": "query_result(group by (namespace) (rabbitmq_detailed_queue_consumers{queue=\"booking-intake.requests\",namespace=\"$namespace\"} or on () (rabbitmq_detailed_queue_consumers{queue=\"booking-intake.requests\"} unless on (namespace) up{service=\"booking-intake\"})))",
+            "regex": "/namespace=\"([^\"]+)\"/",
+            "description": "The namespace of the services if it has a broker. Otherwise the namespaces that have only a broker.",
+            "refresh": 2,
+            "sort": 1,
+            "current": {}
+          },
+          {
+            "name": "vhost",
+            "label": "Virtual host",
+            "type": "query",
+            "datasource": {"type": "prometheus", "uid": "${datasource}"},
+            "query": "label_values(rabbitmq_detailed_queue_consumers{queue=\"booking-intake.requests\",namespace=\"$broker\"}, vhost)",
+            "refresh": 2,
+            "sort": 1,
+            "current": {}
+          }
+        ]
       },
       "panels": [
         {
@@ -1095,7 +1133,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (messaging_destination_name) (rate(messaging_client_consumed_messages_total[$__rate_interval]))",
+              "expr": "sum by (messaging_destination_name) (rate(messaging_client_consumed_messages_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{messaging_destination_name}}"
             }
           ],
@@ -1119,7 +1157,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max by (queue) (rabbitmq_detailed_queue_messages_ready{queue!~\"retry\\\\..*|.*\\\\.quarantine|dead-letter\\\\.store.*\"})",
+              "expr": "max by (queue) (rabbitmq_detailed_queue_messages_ready{queue!~\"retry\\\\..*|.*\\\\.quarantine|dead-letter\\\\.store.*\",namespace=\"$broker\",vhost=\"$vhost\"})",
               "legendFormat": "{{queue}}"
             }
           ],
@@ -1140,7 +1178,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "histogram_quantile(0.99, sum by (le, messaging_destination_name) (rate(messaging_process_duration_seconds_bucket[$__rate_interval])))",
+              "expr": "histogram_quantile(0.99, sum by (le, messaging_destination_name) (rate(messaging_process_duration_seconds_bucket{namespace=\"$namespace\"}[$__rate_interval])))",
               "legendFormat": "{{messaging_destination_name}}"
             }
           ],
@@ -1161,7 +1199,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (messaging_destination_name) (rate(messaging_process_duration_seconds_sum[$__rate_interval])) / sum by (messaging_destination_name) (rate(messaging_process_duration_seconds_count[$__rate_interval]))",
+              "expr": "sum by (messaging_destination_name) (rate(messaging_process_duration_seconds_sum{namespace=\"$namespace\"}[$__rate_interval])) / sum by (messaging_destination_name) (rate(messaging_process_duration_seconds_count{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{messaging_destination_name}}"
             }
           ],
@@ -1185,7 +1223,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (queue) (caramelo_in_flight)",
+              "expr": "sum by (queue) (caramelo_in_flight{namespace=\"$namespace\"})",
               "legendFormat": "{{queue}}"
             }
           ],
@@ -1209,7 +1247,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max by (queue) (rabbitmq_detailed_queue_messages_unacked) > 0",
+              "expr": "max by (queue) (rabbitmq_detailed_queue_messages_unacked{namespace=\"$broker\",vhost=\"$vhost\"}) > 0",
               "legendFormat": "{{queue}}"
             }
           ],
@@ -1233,7 +1271,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max by (queue) (rabbitmq_detailed_queue_consumers{queue!~\"retry\\\\..*|.*\\\\.quarantine|dead-letter\\\\.store.*\"})",
+              "expr": "max by (queue) (rabbitmq_detailed_queue_consumers{queue!~\"retry\\\\..*|.*\\\\.quarantine|dead-letter\\\\.store.*\",namespace=\"$broker\",vhost=\"$vhost\"})",
               "legendFormat": "{{queue}}"
             }
           ],
@@ -1254,7 +1292,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (service) (rate(messaging_client_sent_messages_total[$__rate_interval]))",
+              "expr": "sum by (service) (rate(messaging_client_sent_messages_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{service}}"
             }
           ],
@@ -1278,7 +1316,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (service) (up{service=~\"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant\"})",
+              "expr": "sum by (service) (up{service=~\"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant\",namespace=\"$namespace\"})",
               "legendFormat": "{{service}}"
             }
           ],
@@ -1299,7 +1337,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max by (queue) (caramelo_oldest_message_age_seconds)",
+              "expr": "max by (queue) (caramelo_oldest_message_age_seconds{namespace=\"$namespace\"})",
               "legendFormat": "{{queue}}"
             }
           ],
@@ -1320,7 +1358,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "histogram_quantile(0.99, sum by (le, service) (rate(messaging_client_operation_duration_seconds_bucket[$__rate_interval])))",
+              "expr": "histogram_quantile(0.99, sum by (le, service) (rate(messaging_client_operation_duration_seconds_bucket{namespace=\"$namespace\"}[$__rate_interval])))",
               "legendFormat": "{{service}}"
             }
           ],
@@ -1341,7 +1379,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (db_system_name, db_operation_name) (rate(db_client_operation_duration_seconds_count[$__rate_interval]))",
+              "expr": "sum by (db_system_name, db_operation_name) (rate(db_client_operation_duration_seconds_count{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{db_system_name}} {{db_operation_name}}"
             }
           ],
@@ -1362,7 +1400,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "histogram_quantile(0.99, sum by (le, db_system_name, db_operation_name) (rate(db_client_operation_duration_seconds_bucket[$__rate_interval])))",
+              "expr": "histogram_quantile(0.99, sum by (le, db_system_name, db_operation_name) (rate(db_client_operation_duration_seconds_bucket{namespace=\"$namespace\"}[$__rate_interval])))",
               "legendFormat": "{{db_system_name}} {{db_operation_name}}"
             }
           ],
@@ -1383,13 +1421,13 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (state) (caramelo_database_connections)",
+              "expr": "sum by (state) (caramelo_database_connections{namespace=\"$namespace\"})",
               "legendFormat": "{{state}}"
             },
             {
               "refId": "B",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum(db_client_connection_pending_requests)",
+              "expr": "sum(db_client_connection_pending_requests{namespace=\"$namespace\"})",
               "legendFormat": "waited for"
             }
           ],
@@ -1438,7 +1476,41 @@ data:
         }
       ],
       "templating": {
-        "list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus", "current": {}}]
+        "list": [
+          {"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus", "current": {}},
+          {
+            "name": "namespace",
+            "label": "Namespace",
+            "type": "query",
+            "datasource": {"type": "prometheus", "uid": "${datasource}"},
+            "query": "label_values(up{service=\"booking-intake\"}, namespace)",
+            "refresh": 2,
+            "sort": 1,
+            "current": {}
+          },
+          {
+            "name": "broker",
+            "label": "Broker namespace",
+            "type": "query",
+            "datasource": {"type": "prometheus", "uid": "${datasource}"},
+            "query": "query_result(group by (namespace) (rabbitmq_detailed_queue_consumers{queue=\"booking-intake.requests\",namespace=\"$namespace\"} or on () (rabbitmq_detailed_queue_consumers{queue=\"booking-intake.requests\"} unless on (namespace) up{service=\"booking-intake\"})))",
+            "regex": "/namespace=\"([^\"]+)\"/",
+            "description": "The namespace of the services if it has a broker. Otherwise the namespaces that have only a broker.",
+            "refresh": 2,
+            "sort": 1,
+            "current": {}
+          },
+          {
+            "name": "vhost",
+            "label": "Virtual host",
+            "type": "query",
+            "datasource": {"type": "prometheus", "uid": "${datasource}"},
+            "query": "label_values(rabbitmq_detailed_queue_consumers{queue=\"booking-intake.requests\",namespace=\"$broker\"}, vhost)",
+            "refresh": 2,
+            "sort": 1,
+            "current": {}
+          }
+        ]
       },
       "panels": [
         {
@@ -1453,13 +1525,13 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (queue) (rate(caramelo_retried_messages_total[$__rate_interval]))",
+              "expr": "sum by (queue) (rate(caramelo_retried_messages_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{queue}}"
             },
             {
               "refId": "B",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (queue) (rate(caramelo_put_off_messages_total[$__rate_interval]))",
+              "expr": "sum by (queue) (rate(caramelo_put_off_messages_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{queue}}, for days"
             }
           ],
@@ -1483,7 +1555,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max by (queue) (rabbitmq_detailed_queue_messages{queue=~\"retry\\\\..*\"})",
+              "expr": "max by (queue) (rabbitmq_detailed_queue_messages{queue=~\"retry\\\\..*\",namespace=\"$broker\",vhost=\"$vhost\"})",
               "legendFormat": "{{queue}}"
             }
           ],
@@ -1507,7 +1579,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (queue, reason) (increase(caramelo_dead_letters_total[15m]))",
+              "expr": "sum by (queue, reason) (increase(caramelo_dead_letters_total{namespace=\"$namespace\"}[15m]))",
               "legendFormat": "{{queue}}: {{reason}}"
             }
           ],
@@ -1528,7 +1600,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (queue, reason) (rate(caramelo_dead_lettered_messages_total[$__rate_interval]))",
+              "expr": "sum by (queue, reason) (rate(caramelo_dead_lettered_messages_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{queue}}: {{reason}}"
             }
           ],
@@ -1552,7 +1624,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (queue) (increase(caramelo_quarantined_messages_total[15m]))",
+              "expr": "sum by (queue) (increase(caramelo_quarantined_messages_total{namespace=\"$namespace\"}[15m]))",
               "legendFormat": "{{queue}}"
             }
           ],
@@ -1576,7 +1648,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (service) (increase(caramelo_quarantine_ended_processes_total[15m]))",
+              "expr": "sum by (service) (increase(caramelo_quarantine_ended_processes_total{namespace=\"$namespace\"}[15m]))",
               "legendFormat": "{{service}}"
             }
           ],
@@ -1600,7 +1672,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (service, connection) (increase(caramelo_reconnects_total[15m]))",
+              "expr": "sum by (service, connection) (increase(caramelo_reconnects_total{namespace=\"$namespace\"}[15m]))",
               "legendFormat": "{{service}} {{connection}}"
             }
           ],
@@ -1621,7 +1693,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (service, why) (rate(caramelo_dropped_replies_total[$__rate_interval]))",
+              "expr": "sum by (service, why) (rate(caramelo_dropped_replies_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{service}}: {{why}}"
             }
           ],
@@ -1645,13 +1717,13 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max(rabbitmq_alarms_memory_used_watermark)",
+              "expr": "max(rabbitmq_alarms_memory_used_watermark{namespace=\"$broker\"})",
               "legendFormat": "memory"
             },
             {
               "refId": "B",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "max(rabbitmq_alarms_free_disk_space_watermark)",
+              "expr": "max(rabbitmq_alarms_free_disk_space_watermark{namespace=\"$broker\"})",
               "legendFormat": "disk"
             }
           ],
@@ -1662,7 +1734,7 @@ data:
         },
         {
           "id": 10,
-          "gridPos": {"x": 0, "y": 24, "w": 12, "h": 8},
+          "gridPos": {"x": 0, "y": 24, "w": 8, "h": 8},
           "type": "timeseries",
           "title": "Tried again, by how often it has failed",
           "description": "The fifth is the last.",
@@ -1672,7 +1744,7 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (attempt) (rate(caramelo_retried_messages_total[$__rate_interval]))",
+              "expr": "sum by (attempt) (rate(caramelo_retried_messages_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{attempt}}"
             }
           ],
@@ -1683,7 +1755,7 @@ data:
         },
         {
           "id": 11,
-          "gridPos": {"x": 12, "y": 24, "w": 12, "h": 8},
+          "gridPos": {"x": 8, "y": 24, "w": 8, "h": 8},
           "type": "timeseries",
           "title": "Spans dropped a second",
           "description": "Tracing only: the collector is away, too slow (full), or refuses them. Bookings don't wait for it.",
@@ -1693,8 +1765,29 @@ data:
             {
               "refId": "A",
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
-              "expr": "sum by (service, why) (rate(caramelo_dropped_spans_total[$__rate_interval]))",
+              "expr": "sum by (service, why) (rate(caramelo_dropped_spans_total{namespace=\"$namespace\"}[$__rate_interval]))",
               "legendFormat": "{{service}}: {{why}}"
+            }
+          ],
+          "options": {
+            "legend": {"displayMode": "table", "placement": "bottom", "calcs": ["lastNotNull", "max"]},
+            "tooltip": {"mode": "multi", "sort": "desc"}
+          }
+        },
+        {
+          "id": 12,
+          "gridPos": {"x": 16, "y": 24, "w": 8, "h": 8},
+          "type": "timeseries",
+          "title": "Refused publishes in 15 min",
+          "description": "The broker refused these messages, usually because a listener's queue is full.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "fieldConfig": {"defaults": {"unit": "short", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "sum by (exchange, routing_key) (increase(caramelo_publishes_refused_total{namespace=\"$namespace\"}[15m]))",
+              "legendFormat": "{{exchange}}: {{routing_key}}"
             }
           ],
           "options": {

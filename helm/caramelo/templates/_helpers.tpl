@@ -13,10 +13,23 @@ app.kubernetes.io/component: {{ . }}
 {{- end }}
 {{- end }}
 
-{{/* Labels of an object, likewise. */}}
+{{/* A version as a valid label value. Flux appends +DIGEST to the chart's version. */}}
+{{- define "caramelo.versionLabel" -}}
+{{ regexReplaceAll "[^A-Za-z0-9.-]" . "_" | trunc 63 | trimAll "._-" | quote }}
+{{- end }}
+
+{{/* Labels of an object; the argument is that of caramelo.selector. */}}
 {{- define "caramelo.labels" -}}
-helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
-app.kubernetes.io/version: {{ .root.Chart.AppVersion | quote }}
+helm.sh/chart: {{ include "caramelo.versionLabel" (print .root.Chart.Name "-" .root.Chart.Version) }}
+{{ include "caramelo.servicePodLabels" . }}
+{{- end }}
+
+{{/* A changed label restarts a pod. So services lack the chart's version, and bundled servers also Caramelo's. */}}
+{{- define "caramelo.servicePodLabels" -}}
+app.kubernetes.io/version: {{ include "caramelo.versionLabel" .root.Chart.AppVersion }}
+{{ include "caramelo.serverPodLabels" . }}
+{{- end }}
+{{- define "caramelo.serverPodLabels" -}}
 app.kubernetes.io/managed-by: {{ .root.Release.Service }}
 app.kubernetes.io/part-of: caramelo
 {{ include "caramelo.selector" . }}

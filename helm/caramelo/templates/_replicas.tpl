@@ -38,3 +38,9 @@ none either. With server-side apply, which Helm 3 lacks, it also does once it ha
 {{- end }}
 {{- if or (dig "metadata" "annotations" "caramelo/replicas" "" .) (and $isApplied $hasOwner) }}true{{ end }}
 {{- end }}
+
+{{/* The highest number of replicas that a service's settings allow; nothing if they leave it open. */}}
+{{- define "caramelo.maxReplicas" -}}
+{{- if eq .autoscaling.type "none" }}{{ .replicas }}
+{{- else if .autoscaling.max }}{{ max .autoscaling.min .autoscaling.max }}{{ end }}
+{{- end }}

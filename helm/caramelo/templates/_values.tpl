@@ -28,6 +28,7 @@ removed with null. .Values.renewed gets the paths of the values whose default ha
 {{/*
 Moves a map of values from old defaults to new ones: (list VALUES OLD NEW KEEP PATH RENEWED). It adds what is new. It replaces what
 still has its old default, unless KEEP is set. The servers' values are always kept, since their volumes depend on them.
+So are the autoscaler's bounds, since a user's choice can't be told from an equal default.
 */}}
 {{- define "caramelo.renew" -}}
 {{- $values := index . 0 }}{{ $old := index . 1 }}{{ $keep := index . 3 }}{{ $path := index . 4 }}{{ $renewed := index . 5 }}
@@ -37,7 +38,7 @@ still has its old default, unless KEEP is set. The servers' values are always ke
   {{- if not (hasKey $values $name) }}
     {{- if not (hasKey $old $name) }}{{ $_ := set $values $name (deepCopy $new) }}{{ end }}
   {{- else if and (kindIs "map" $value) (kindIs "map" $new) }}
-    {{- $kept := or $keep (has $here (list "rabbitmq" "postgresql" "redis")) }}
+    {{- $kept := or $keep (has $here (list "rabbitmq" "postgresql" "redis" "defaults.autoscaling")) }}
     {{- include "caramelo.renew" (list $value (get $old $name | default dict) $new $kept (print $here ".") $renewed) }}
   {{- else if and (not $keep) (hasKey $old $name) (eq (toJson $value) (toJson (get $old $name))) (ne (toJson $value) (toJson $new)) }}
     {{- $_ := set $values $name (deepCopy $new) }}

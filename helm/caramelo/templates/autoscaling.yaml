@@ -16,7 +16,7 @@ metadata:
 spec:
   scaleTargetRef: {name: {{ $full }}}
   minReplicaCount: {{ $service.autoscaling.min }}
-  maxReplicaCount: {{ $service.autoscaling.max }}
+  maxReplicaCount: {{ include "caramelo.maxReplicas" $service }}
   # While the broker can't be asked: as many as there are, and `min` at least. `behavior` needs KEDA 2.17.
   fallback:
     failureThreshold: 4
@@ -48,7 +48,7 @@ metadata:
 spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: {{ $full }}}
   minReplicas: {{ $service.autoscaling.min }}
-  maxReplicas: {{ $service.autoscaling.max }}
+  maxReplicas: {{ include "caramelo.maxReplicas" $service }}
   behavior: {{- include "caramelo.scaling" $ | nindent 4 }}
   metrics:
     - type: Resource

@@ -52,8 +52,12 @@ spec:
     matchLabels: {{- include "caramelo.selector" $label | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "caramelo.labels" $label | nindent 8 }}
-      annotations: {kubectl.kubernetes.io/default-container: {{ $server }}}
+      labels: {{- include "caramelo.serverPodLabels" $label | nindent 8 }}
+      annotations:
+        kubectl.kubernetes.io/default-container: {{ $server }}
+        {{- if eq $server "rabbitmq" }}
+        caramelo/policies: {{ $.Files.Get "files/policies.json" | sha256sum | trunc 16 | quote }}
+        {{- end }}
     spec:
       serviceAccountName: {{ $full }}-{{ $server }}
       automountServiceAccountToken: false
@@ -111,6 +115,8 @@ spec:
           env:
             {{- if eq $server "rabbitmq" }}
             - {name: POD_IPS, valueFrom: {fieldRef: {fieldPath: status.podIPs}}}
+            # By default the threads of rabbitmqctl spin while they wait, which makes it slow on a busy node.
+            - {name: RABBITMQ_CTL_ERL_ARGS, value: "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none"}
             - {name: RABBITMQ_DEFAULT_USER, value: caramelo}
             {{- include "caramelo.secretEnv" (list "RABBITMQ_DEFAULT_PASS" $secret "rabbitmq-password") | nindent 12 }}
             # By itself the broker would count on the memory of the whole node, and be killed before it raises an alarm.
@@ -135,9 +141,16 @@ spec:
             {{- end }}
           {{- $check := dict "rabbitmq" "tcpSocket: {port: amqp}" "postgresql" "exec: {command: [pg_isready, -q, -U, bookings, -h, 127.0.0.1]}" "redis" "exec: {command: [redis-cli, -e, ping]}" }}
           startupProbe:
+            {{- if eq $server "rabbitmq" }}
+            # Imports the policies once the broker listens. A broker that imports definitions at boot creates no default user.
+            exec:
+              command: [bash, -c, ': </dev/tcp/127.0.0.1/{{ $ports.amqp }} && rabbitmqctl -q import_definitions /caramelo/policies.json']
+            timeoutSeconds: 120
+            {{- else }}
             {{ get $check $server }}
-            periodSeconds: 2
             timeoutSeconds: 5
+            {{- end }}
+            periodSeconds: 2
             failureThreshold: 150
           livenessProbe:
             {{ get $check $server }}
@@ -154,6 +167,7 @@ spec:
             - {name: data, mountPath: {{ get $mount $server }}}
             {{- if eq $server "rabbitmq" }}
             - {name: scratch, mountPath: /var/log/rabbitmq, subPath: log}
+            - {name: check, mountPath: /caramelo, readOnly: true}
             {{- else if eq $server "postgresql" }}
             - {name: scratch, mountPath: /var/run/postgresql, subPath: run}
             {{- end }}
@@ -184,4 +198,6 @@ metadata:
 data:
   check-volume.sh: |
     {{- .Files.Get "files/check-volume.sh" | trim | nindent 4 }}
+  policies.json: |
+    {{- .Files.Get "files/policies.json" | trim | nindent 4 }}
 {{- end }}

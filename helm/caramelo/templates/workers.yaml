@@ -30,7 +30,7 @@ spec:
     matchLabels: {{- include "caramelo.selector" $label | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "caramelo.labels" $label | nindent 8 }}
+      labels: {{- include "caramelo.servicePodLabels" $label | nindent 8 }}
       {{- if or $service.podAnnotations $tunnel }}
       annotations:
         {{- if $tunnel }}

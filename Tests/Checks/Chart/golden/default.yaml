@@ -84,8 +84,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
-        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -164,8 +162,8 @@ spec:
                 - bookings
                 - -h
                 - 127.0.0.1
-            periodSeconds: 2
             timeoutSeconds: 5
+            periodSeconds: 2
             failureThreshold: 150
           livenessProbe:
             exec:
@@ -302,8 +300,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
-        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -311,6 +307,7 @@ spec:
         app.kubernetes.io/component: rabbitmq
       annotations:
         kubectl.kubernetes.io/default-container: rabbitmq
+        caramelo/policies: 31ef4b1e729feebb
     spec:
       serviceAccountName: caramelo-rabbitmq
       automountServiceAccountToken: false
@@ -377,6 +374,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIPs
+            - name: RABBITMQ_CTL_ERL_ARGS
+              value: +S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none
             - name: RABBITMQ_DEFAULT_USER
               value: caramelo
             - name: RABBITMQ_DEFAULT_PASS
@@ -398,10 +397,13 @@ spec:
             - name: metrics
               containerPort: 15692
           startupProbe:
-            tcpSocket:
-              port: amqp
+            exec:
+              command:
+                - bash
+                - -c
+                - ': </dev/tcp/127.0.0.1/5672 && rabbitmqctl -q import_definitions /caramelo/policies.json'
+            timeoutSeconds: 120
             periodSeconds: 2
-            timeoutSeconds: 5
             failureThreshold: 150
           livenessProbe:
             tcpSocket:
@@ -432,6 +434,9 @@ spec:
             - name: scratch
               mountPath: /var/log/rabbitmq
               subPath: log
+            - name: check
+              mountPath: /caramelo
+              readOnly: true
             - name: scratch
               mountPath: /tmp
               subPath: tmp
@@ -520,8 +525,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
-        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -599,8 +602,8 @@ spec:
                 - redis-cli
                 - -e
                 - ping
-            periodSeconds: 2
             timeoutSeconds: 5
+            periodSeconds: 2
             failureThreshold: 150
           livenessProbe:
             exec:
@@ -724,6 +727,19 @@ data:
         exit 1
     fi
     exec "$@"
+  policies.json: |
+    {
+      "vhosts": [
+        {"name": "/"}
+      ],
+      "policies": [
+        {"vhost": "/", "name": "caramelo-door", "pattern": "^(booking-intake\\.aftersales|booking-intake\\.groups|booking-intake\\.requests)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 1000000, "max-length-bytes": 1073741824, "overflow": "reject-publish", "dead-letter-exchange": "dead-letters", "dead-letter-strategy": "at-least-once", "delivery-limit": 1000000}},
+        {"vhost": "/", "name": "caramelo-commands", "pattern": "^(booking-intake\\.changes|booking-intake\\.mails|booking-intake\\.records)$", "apply-to": "queues", "priority": 0, "definition": {"overflow": "reject-publish", "dead-letter-exchange": "dead-letters", "dead-letter-strategy": "at-least-once", "delivery-limit": 1000000}},
+        {"vhost": "/", "name": "caramelo-queries", "pattern": "^(assistant\\.questions|booking-intake\\.aftersales-queries|booking-intake\\.health|booking-intake\\.lists|booking-intake\\.queries|booking-intake\\.searches|dead-letter\\.health|dead-letter\\.operations|notifier\\.health|pricing\\.quotes|stats\\.forecasts|stats\\.health|stats\\.queries)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 10000, "max-length-bytes": 67108864, "overflow": "drop-head", "delivery-limit": 1000000}},
+        {"vhost": "/", "name": "caramelo-letters", "pattern": "^(dead-letters)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 1000000, "max-length-bytes": 1073741824, "overflow": "reject-publish", "delivery-limit": 1000000}},
+        {"vhost": "/", "name": "caramelo-work", "pattern": "^(booking-intake\\.aftersales\\.quarantine|booking-intake\\.changes\\.quarantine|booking-intake\\.groups\\.quarantine|booking-intake\\.mails\\.quarantine|booking-intake\\.priced|booking-intake\\.priced\\.quarantine|booking-intake\\.records\\.quarantine|booking-intake\\.replays|booking-intake\\.replays\\.quarantine|booking-intake\\.requests\\.quarantine|candy-accounting\\.checkpoints|candy-accounting\\.checkpoints\\.quarantine|candy-accounting\\.confirmed|candy-accounting\\.confirmed\\.quarantine|dead-letter\\.replays|notifier\\.changed|notifier\\.changed\\.quarantine|notifier\\.resends|notifier\\.resends\\.quarantine|notifier\\.settled|notifier\\.settled\\.quarantine|pricing\\.accepted|pricing\\.accepted\\.quarantine|retry\\.10min|retry\\.1s|retry\\.2min|retry\\.30s|retry\\.5s|stats\\.checkpoints|stats\\.checkpoints\\.quarantine|stats\\.settled|stats\\.settled\\.quarantine)$", "apply-to": "queues", "priority": 0, "definition": {"delivery-limit": 1000000}}
+      ]
+    }
 ---
 apiVersion: batch/v1
 kind: CronJob
@@ -1343,7 +1359,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -1528,7 +1543,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -1706,7 +1720,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -1884,7 +1897,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -2062,7 +2074,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -2240,7 +2251,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo

@@ -103,15 +103,6 @@ spec:
       metadata:
         protocol: http
         excludeUnacknowledged: 'false'
-        queueName: booking-intake.changes
-        mode: QueueLength
-        value: '500'
-    - type: rabbitmq
-      authenticationRef:
-        name: caramelo-management
-      metadata:
-        protocol: http
-        excludeUnacknowledged: 'false'
         queueName: booking-intake.records
         mode: QueueLength
         value: '500'
@@ -122,15 +113,6 @@ spec:
         protocol: http
         excludeUnacknowledged: 'false'
         queueName: booking-intake.groups
-        mode: QueueLength
-        value: '500'
-    - type: rabbitmq
-      authenticationRef:
-        name: caramelo-management
-      metadata:
-        protocol: http
-        excludeUnacknowledged: 'false'
-        queueName: booking-intake.aftersales
         mode: QueueLength
         value: '500'
     - type: rabbitmq
@@ -409,8 +391,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
-        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -491,8 +471,8 @@ spec:
                 - bookings
                 - -h
                 - 127.0.0.1
-            periodSeconds: 2
             timeoutSeconds: 5
+            periodSeconds: 2
             failureThreshold: 150
           livenessProbe:
             exec:
@@ -630,8 +610,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
-        app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -639,6 +617,7 @@ spec:
         app.kubernetes.io/component: rabbitmq
       annotations:
         kubectl.kubernetes.io/default-container: rabbitmq
+        caramelo/policies: 31ef4b1e729feebb
     spec:
       serviceAccountName: caramelo-rabbitmq
       automountServiceAccountToken: false
@@ -707,6 +686,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIPs
+            - name: RABBITMQ_CTL_ERL_ARGS
+              value: +S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none
             - name: RABBITMQ_DEFAULT_USER
               value: caramelo
             - name: RABBITMQ_DEFAULT_PASS
@@ -728,10 +709,13 @@ spec:
             - name: metrics
               containerPort: 15692
           startupProbe:
-            tcpSocket:
-              port: amqp
+            exec:
+              command:
+                - bash
+                - -c
+                - ': </dev/tcp/127.0.0.1/5672 && rabbitmqctl -q import_definitions /caramelo/policies.json'
+            timeoutSeconds: 120
             periodSeconds: 2
-            timeoutSeconds: 5
             failureThreshold: 150
           livenessProbe:
             tcpSocket:
@@ -762,6 +746,9 @@ spec:
             - name: scratch
               mountPath: /var/log/rabbitmq
               subPath: log
+            - name: check
+              mountPath: /caramelo
+              readOnly: true
             - name: scratch
               mountPath: /tmp
               subPath: tmp
@@ -852,6 +839,19 @@ data:
         exit 1
     fi
     exec "$@"
+  policies.json: |
+    {
+      "vhosts": [
+        {"name": "/"}
+      ],
+      "policies": [
+        {"vhost": "/", "name": "caramelo-door", "pattern": "^(booking-intake\\.aftersales|booking-intake\\.groups|booking-intake\\.requests)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 1000000, "max-length-bytes": 1073741824, "overflow": "reject-publish", "dead-letter-exchange": "dead-letters", "dead-letter-strategy": "at-least-once", "delivery-limit": 1000000}},
+        {"vhost": "/", "name": "caramelo-commands", "pattern": "^(booking-intake\\.changes|booking-intake\\.mails|booking-intake\\.records)$", "apply-to": "queues", "priority": 0, "definition": {"overflow": "reject-publish", "dead-letter-exchange": "dead-letters", "dead-letter-strategy": "at-least-once", "delivery-limit": 1000000}},
+        {"vhost": "/", "name": "caramelo-queries", "pattern": "^(assistant\\.questions|booking-intake\\.aftersales-queries|booking-intake\\.health|booking-intake\\.lists|booking-intake\\.queries|booking-intake\\.searches|dead-letter\\.health|dead-letter\\.operations|notifier\\.health|pricing\\.quotes|stats\\.forecasts|stats\\.health|stats\\.queries)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 10000, "max-length-bytes": 67108864, "overflow": "drop-head", "delivery-limit": 1000000}},
+        {"vhost": "/", "name": "caramelo-letters", "pattern": "^(dead-letters)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 1000000, "max-length-bytes": 1073741824, "overflow": "reject-publish", "delivery-limit": 1000000}},
+        {"vhost": "/", "name": "caramelo-work", "pattern": "^(booking-intake\\.aftersales\\.quarantine|booking-intake\\.changes\\.quarantine|booking-intake\\.groups\\.quarantine|booking-intake\\.mails\\.quarantine|booking-intake\\.priced|booking-intake\\.priced\\.quarantine|booking-intake\\.records\\.quarantine|booking-intake\\.replays|booking-intake\\.replays\\.quarantine|booking-intake\\.requests\\.quarantine|candy-accounting\\.checkpoints|candy-accounting\\.checkpoints\\.quarantine|candy-accounting\\.confirmed|candy-accounting\\.confirmed\\.quarantine|dead-letter\\.replays|notifier\\.changed|notifier\\.changed\\.quarantine|notifier\\.resends|notifier\\.resends\\.quarantine|notifier\\.settled|notifier\\.settled\\.quarantine|pricing\\.accepted|pricing\\.accepted\\.quarantine|retry\\.10min|retry\\.1s|retry\\.2min|retry\\.30s|retry\\.5s|stats\\.checkpoints|stats\\.checkpoints\\.quarantine|stats\\.settled|stats\\.settled\\.quarantine)$", "apply-to": "queues", "priority": 0, "definition": {"delivery-limit": 1000000}}
+      ]
+    }
 ---
 apiVersion: batch/v1
 kind: CronJob
@@ -1013,13 +1013,13 @@ spec:
     - name: caramelo.outcomes
       rules:
         - record: caramelo:slow_outcomes:ratio5m
-          expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[5m])) / sum(rate(caramelo_booking_duration_seconds_count[5m]))
+          expr: 1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[5m])) / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[5m]))
         - record: caramelo:slow_outcomes:ratio30m
-          expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[30m])) / sum(rate(caramelo_booking_duration_seconds_count[30m]))
+          expr: 1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[30m])) / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[30m]))
         - record: caramelo:slow_outcomes:ratio1h
-          expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[1h])) / sum(rate(caramelo_booking_duration_seconds_count[1h]))
+          expr: 1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[1h])) / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[1h]))
         - record: caramelo:slow_outcomes:ratio6h
-          expr: 1 - sum(rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[6h])) / sum(rate(caramelo_booking_duration_seconds_count[6h]))
+          expr: 1 - sum by (namespace) (rate(caramelo_booking_duration_seconds_bucket{le=~"5|5[.]0"}[6h])) / sum by (namespace) (rate(caramelo_booking_duration_seconds_count[6h]))
         - alert: CarameloOutcomesSlow
           expr: caramelo:slow_outcomes:ratio5m > 14.4 * 0.01 and caramelo:slow_outcomes:ratio1h > 14.4 * 0.01
           for: 2m
@@ -1039,7 +1039,7 @@ spec:
             description: The objective is 99 % within 5 s; at this rate its monthly budget is gone in five days.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelooutcomesslow
         - alert: CarameloBookingsStuck
-          expr: max(caramelo_stuck_bookings) > 0
+          expr: max by (namespace) (caramelo_stuck_bookings) > 0
           for: 15m
           labels:
             severity: warning
@@ -1048,7 +1048,7 @@ spec:
             description: booking-intake sends such bookings again, up to five times. That has not helped so far.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelobookingsstuck
         - alert: CarameloDatabaseWentBack
-          expr: time() - max(caramelo_database_went_back_seconds > 0) < 6 * 3600
+          expr: time() - max by (namespace) (caramelo_database_went_back_seconds > 0) < 6 * 3600
           labels:
             severity: critical
           annotations:
@@ -1056,7 +1056,7 @@ spec:
             description: Confirmed bookings, cancellations or erasures may be missing. Their commands must be repeated.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelodatabasewentback
         - alert: CarameloDatabaseReplaced
-          expr: time() - max(caramelo_database_replaced_seconds > 0) < 3600 unless time() - max(caramelo_database_went_back_seconds > 0) < 3600
+          expr: time() - max by (namespace) (caramelo_database_replaced_seconds > 0) < 3600 unless time() - max by (namespace) (caramelo_database_went_back_seconds > 0) < 3600
           for: 2m
           labels:
             severity: warning
@@ -1065,7 +1065,7 @@ spec:
             description: Nothing is missing if the standby was synchronous, or the database was moved while it was idle.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelodatabasereplaced
         - alert: CarameloCommandsWait
-          expr: max(caramelo_inbox_oldest_seconds) > 600
+          expr: max by (namespace) (caramelo_inbox_oldest_seconds) > 600
           for: 5m
           labels:
             severity: warning
@@ -1074,7 +1074,7 @@ spec:
             description: Its booking is pending, or its request may still be in a queue. Later commands about it wait, too.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelocommandswait
         - alert: CarameloFiguresDiffer
-          expr: max(caramelo_missing_parts) > 0
+          expr: max by (namespace) (caramelo_missing_parts) > 0
           for: 30m
           labels:
             severity: warning
@@ -1085,7 +1085,7 @@ spec:
     - name: caramelo.queues
       rules:
         - alert: CarameloNoConsumer
-          expr: max by (vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"booking-intake\\.requests|booking-intake\\.groups|booking-intake\\.lists|booking-intake\\.priced|booking-intake\\.records|booking-intake\\.changes|booking-intake\\.queries|booking-intake\\.aftersales|booking-intake\\.aftersales-queries|booking-intake\\.searches|booking-intake\\.mails|booking-intake\\.replays|pricing\\.accepted|pricing\\.quotes|candy-accounting\\.confirmed|candy-accounting\\.checkpoints|stats\\.settled|stats\\.checkpoints|stats\\.queries|stats\\.forecasts|notifier\\.settled|notifier\\.changed|notifier\\.resends|dead-letters|dead-letter\\.operations|dead-letter\\.replays"}) == 0 or (max by (vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 and on () up{service="assistant"})
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"booking-intake\\.requests|booking-intake\\.groups|booking-intake\\.lists|booking-intake\\.priced|booking-intake\\.records|booking-intake\\.changes|booking-intake\\.queries|booking-intake\\.aftersales|booking-intake\\.aftersales-queries|booking-intake\\.searches|booking-intake\\.mails|booking-intake\\.replays|pricing\\.accepted|pricing\\.quotes|candy-accounting\\.confirmed|candy-accounting\\.checkpoints|stats\\.settled|stats\\.checkpoints|stats\\.queries|stats\\.forecasts|notifier\\.settled|notifier\\.changed|notifier\\.resends|dead-letters|dead-letter\\.operations|dead-letter\\.replays"}) == 0 or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 and on (namespace) up{service="assistant"}) or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 unless on (namespace) up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"} and on () count(group by (namespace) (up{service="assistant"})) > sum(max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) > bool 0))
           for: 2m
           labels:
             severity: critical
@@ -1094,7 +1094,7 @@ spec:
             description: What arrives there waits; nothing is lost.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelonoconsumer
         - alert: CarameloPhantomConsumer
-          expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages_ready) > 0 and max by (vhost, queue) (rabbitmq_detailed_queue_messages_unacked) == 0 and max by (vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready) > 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) == 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
           for: 3m
           labels:
             severity: critical
@@ -1102,8 +1102,10 @@ spec:
             summary: '{{ $labels.queue }} has a consumer that gets nothing, and {{ $value }} messages'
             description: The service has connected again after 10 s and ended itself after 25 s. That has not helped.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelophantomconsumer
+        - record: caramelo:consumed_messages:rate5m
+          expr: sum by (namespace, queue) (label_replace(rate(messaging_client_consumed_messages_total[5m]), "queue", "$1", "messaging_destination_name", "(.*)"))
         - alert: CarameloNoProgress
-          expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0 and on (queue) sum by (queue) (label_replace(rate(messaging_client_consumed_messages_total[5m]), "queue", "$1", "messaging_destination_name", "(.*)")) == 0
+          expr: (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0 or on (namespace, queue) sum by (namespace, queue) (caramelo_in_flight) > 0) and on (namespace, queue) caramelo:consumed_messages:rate5m == 0 or on (queue) (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0 and on (queue) sum by (queue) (caramelo:consumed_messages:rate5m) == 0)
           for: 5m
           labels:
             severity: critical
@@ -1112,7 +1114,7 @@ spec:
             description: They wait for a server that is away, which /readyz names, or hang.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelonoprogress
         - alert: CarameloBacklogGrows
-          expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|dead-letter\\.store.*"}) > 1000 and max by (vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue!~"retry\\..*|dead-letter\\.store.*"}) > 1000 and max by (namespace, vhost, queue) (deriv(rabbitmq_detailed_queue_messages_ready[10m])) > 0
           for: 10m
           labels:
             severity: warning
@@ -1121,7 +1123,7 @@ spec:
             description: More messages arrive than the replicas of its service can handle.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelobackloggrows
         - alert: CarameloLongWait
-          expr: max by (queue) (caramelo_oldest_message_age_seconds) > 60
+          expr: max by (namespace, queue) (caramelo_oldest_message_age_seconds) > 60
           for: 5m
           labels:
             severity: warning
@@ -1130,7 +1132,7 @@ spec:
             description: Measured from its publishing, by the publisher's clock; for a message that is tried again, from its return.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelolongwait
         - alert: CarameloRetryQueueStuck
-          expr: max by (vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"retry\\..*"} - rabbitmq_detailed_queue_messages_ready - rabbitmq_detailed_queue_messages_unacked) > 0
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"retry\\..*"} - rabbitmq_detailed_queue_messages_ready - rabbitmq_detailed_queue_messages_unacked) > 0
           for: 10m
           labels:
             severity: warning
@@ -1141,7 +1143,7 @@ spec:
     - name: caramelo.failures
       rules:
         - alert: CarameloDeadLetters
-          expr: sum by (queue, reason) (caramelo_dead_letters_total unless caramelo_dead_letters_total offset 15m or increase(caramelo_dead_letters_total[15m])) > 0
+          expr: sum by (namespace, queue, reason) (caramelo_dead_letters_total unless caramelo_dead_letters_total offset 15m or increase(caramelo_dead_letters_total[15m])) > 0
           labels:
             severity: warning
           annotations:
@@ -1149,15 +1151,23 @@ spec:
             description: Each is kept whole, and has no effect until it is replayed.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelodeadletters
         - alert: CarameloMailsDropped
-          expr: sum(caramelo_dropped_mails_total unless caramelo_dropped_mails_total offset 15m or increase(caramelo_dropped_mails_total[15m])) > 0
+          expr: sum by (namespace) (caramelo_dropped_mails_total unless caramelo_dropped_mails_total offset 15m or increase(caramelo_dropped_mails_total[15m])) > 0
           labels:
             severity: warning
           annotations:
             summary: '{{ $value | humanize }} mails were dropped, because their addresses have had too many'
             description: Their bookings are not affected, but the passengers have not been told of them.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelomailsdropped
+        - alert: CarameloPublishesRefused
+          expr: sum by (namespace, service, exchange, routing_key) ( caramelo_publishes_refused_total unless caramelo_publishes_refused_total offset 15m or increase(caramelo_publishes_refused_total[15m])) > 0
+          labels:
+            severity: warning
+          annotations:
+            summary: RabbitMQ refuses messages from {{ $labels.service }} to exchange "{{ $labels.exchange }}" with key "{{ $labels.routing_key }}"
+            description: A queue that is bound for this key is probably full. Its listener misses events until the queue has room.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#caramelopublishesrefused
         - alert: CarameloRetries
-          expr: sum by (queue) (rate(caramelo_retried_messages_total[10m])) / on (queue) sum by (queue) (label_replace(rate(messaging_client_consumed_messages_total[10m]), "queue", "$1", "messaging_destination_name", "(.*)")) > 0.05
+          expr: sum by (namespace, queue) (rate(caramelo_retried_messages_total[10m])) / on (namespace, queue) sum by (namespace, queue) (label_replace(rate(messaging_client_consumed_messages_total[10m]), "queue", "$1", "messaging_destination_name", "(.*)")) > 0.05
           for: 10m
           labels:
             severity: warning
@@ -1166,7 +1176,7 @@ spec:
             description: After five tries, about 13 minutes, they become dead letters.
             runbook_url: https://git.example.com/caramelo/helm/README.md#carameloretries
         - alert: CarameloQuarantineDies
-          expr: sum by (service) (caramelo_quarantine_ended_processes_total unless caramelo_quarantine_ended_processes_total offset 15m or increase(caramelo_quarantine_ended_processes_total[15m])) > 0
+          expr: sum by (namespace, service) (caramelo_quarantine_ended_processes_total unless caramelo_quarantine_ended_processes_total offset 15m or increase(caramelo_quarantine_ended_processes_total[15m])) > 0
           labels:
             severity: warning
           annotations:
@@ -1174,7 +1184,7 @@ spec:
             description: It is handled in a separate process, and after four starts it becomes a dead letter (killed_consumer).
             runbook_url: https://git.example.com/caramelo/helm/README.md#carameloquarantinedies
         - alert: CarameloBackgroundWorkFails
-          expr: max by (service, work) (caramelo_background_failures) >= 3
+          expr: max by (namespace, service, work) (caramelo_background_failures) >= 3
           for: 1m
           labels:
             severity: warning
@@ -1185,7 +1195,7 @@ spec:
     - name: caramelo.connections
       rules:
         - alert: CarameloBrokerBlocked
-          expr: max(rabbitmq_alarms_memory_used_watermark) > 0 or max(rabbitmq_alarms_free_disk_space_watermark) > 0 or max(caramelo_broker_blocked) > 0
+          expr: max by (namespace) (rabbitmq_alarms_memory_used_watermark) > 0 or max by (namespace) (rabbitmq_alarms_free_disk_space_watermark) > 0 or max by (namespace) (caramelo_broker_blocked) > 0
           for: 1m
           labels:
             severity: critical
@@ -1194,7 +1204,7 @@ spec:
             description: Its memory or disk alarm is on. Publishers wait; nothing is lost.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelobrokerblocked
         - alert: CarameloReconnects
-          expr: sum by (service) (increase(caramelo_reconnects_total[10m])) > 20
+          expr: sum by (namespace, service) (increase(caramelo_reconnects_total[10m])) > 20
           for: 5m
           labels:
             severity: warning
@@ -1212,7 +1222,7 @@ spec:
             description: All connections of its pool have been in use for five minutes.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelopoolexhausted
         - alert: CarameloServiceDown
-          expr: sum by (service) (up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"}) == 0
+          expr: sum by (namespace, service) (up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"}) == 0
           for: 2m
           labels:
             severity: critical
@@ -2051,7 +2061,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -2279,7 +2288,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -2493,7 +2501,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -2713,7 +2720,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -2941,7 +2947,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -3167,7 +3172,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
@@ -3386,7 +3390,6 @@ spec:
   template:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.4.0
         app.kubernetes.io/version: 0.4.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
