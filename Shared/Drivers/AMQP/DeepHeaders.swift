@@ -6,8 +6,10 @@ import Glibc
 /// librabbitmq calls this one, because the dynamic linker prefers the program's own symbols. From 0.14 on, librabbitmq
 /// closes the connection if headers are nested deeper than 100, and the broker would redeliver that message for ever,
 /// together with others. Earlier versions exhaust the thread's stack.
+///
+/// The function is public because a release build exports no other symbols. Don't call it.
 @_cdecl("amqp_decode_table")
-func decodeTable(
+public func decodeTable(
     _ encoded: amqp_bytes_t, _ pool: UnsafeMutablePointer<amqp_pool_t>, _ output: UnsafeMutablePointer<amqp_table_t>,
     _ offset: UnsafeMutablePointer<Int>
 ) -> Int32 {
