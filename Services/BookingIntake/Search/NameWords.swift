@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloPostgres
 @_spi(_Unicode) import Swift
 
-/// The words that a name must have, in any order, letter case and accents.
+/// The words, or beginnings of words, that a name must have, in any order, letter case and accents.
 ///
 /// PostgreSQL can't fold accents without an extension, and its letter case depends on the locale. So it only picks
 /// candidates, by patterns in ASCII. ``match(_:)`` decides.
@@ -15,11 +15,12 @@ struct NameWords: Sendable {
         if words.isEmpty { return nil }
     }
 
-    /// Whether the name has all of the words. `O'Brien` has `o`, `brien` and `obrien`.
+    /// Whether each word begins a word of the name. `O'Brien` has `o`, `brien` and `obrien`.
     func match(_ name: String) -> Bool {
         let name = Self.folded(name)
         let joined = name.split(whereSeparator: \.isWhitespace).map { Self.words(of: String($0)).joined() }
-        return words.isSubset(of: Self.words(of: name) + joined)
+        let parts = Self.words(of: name) + joined
+        return words.allSatisfy { word in parts.contains { $0.utf8.starts(with: word.utf8) } }
     }
 
     /// A condition that each matching booking meets, and few others do. The longest words are likely the rarest.

@@ -9,6 +9,7 @@ struct Find: AsyncParsableCommand {
         abstract: "Find bookings by number, id, e-mail address or words of a name; the latest first.",
         discussion: """
             Order, case and accents of a name's words don't matter, and a line from a mail may be pasted as it is. \
+            The beginning of a word is enough. \
             Names are searched backwards from the latest booking, for 10 s; then it says how far it has looked.
 
             Examples:
@@ -39,7 +40,10 @@ struct Find: AsyncParsableCommand {
         } while goesOn(after: query.after)
         guard count == 0 else { return }
         let limit = query.after == nil && after == nil ? "" : " in the part that was searched"
-        if !broker.json { Output.error.line("No booking matches \"\(query.text.printable)\"\(limit).") }
+        if !broker.json {
+            Output.error.line("No booking matches \"\(query.text.printable)\"\(limit).")
+            Output.error.line("Try fewer words of the name, or only their beginnings. Ids are case-sensitive.")
+        }
         throw ExitCode(2)
     }
 

@@ -1,6 +1,6 @@
 /// The query `query.find`: bookings by what a passenger knows, the latest first, in pages.
 public struct FindQuery: TableMessage {
-    /// A booking's number, `request_id` or `group_id`, an e-mail address, or words of a name.
+    /// A booking's number, `request_id` or `group_id`, an e-mail address, or words of a name or their beginnings.
     public var text = ""
     /// ``FoundBookings/next`` of the page before; nil for the first page.
     public var after: String?

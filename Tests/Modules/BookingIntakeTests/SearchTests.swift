@@ -7,16 +7,17 @@ import Testing
 
 @Suite("The search for bookings", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct SearchTests {
-    @Test("finds whole words of a name in any order, letter case and accents")
+    @Test("finds words of a name, or their beginnings, in any order, letter case and accents")
     func names() async throws {
         let names = [
             "Marta Ñáñez Ruiz", "MARIANA NANEZ", "Ana Mari\u{301}a O'Brien", "Łukasz Ruiz-Pérez", "Иван Петров",
             "Nguyễn Thị", "김 민수", "Anabel (100%)",
         ]
         let searches = [
-            "nanez": [1, 0], " RUIZ   marta ": [0], "ñañez mariana": [1], "ana": [2], "maría": [2], "obrien": [2],
+            "nanez": [1, 0], " RUIZ   marta ": [0], "ñañez mariana": [1], "ana": [7, 2], "maría": [2, 1], "obrien": [2],
             "o’brien": [2], "perez lukasz": [3], "ruiz": [3, 0], "ПЕТРОВ": [4], "nguyen thi": [5], "민수": [6],
-            "100": [7], "mar": [], "marta perez": [], "%": [], ".*": [], " ": [], "(ana": [2],
+            "100": [7], "mar": [2, 1, 0], "rui ÑAÑ": [0], "obri": [2], "пет": [4], "arta": [], "martas": [],
+            "marta perez": [], "%": [], ".*": [], " ": [], "(ana": [7, 2],
         ]
         try await Intake.with { intake in
             for (index, name) in names.enumerated() {

@@ -68,6 +68,13 @@ extension Pages {
             nothing(false, visit.say("No booking matches.", "Ninguna reserva coincide."), visit)
             searchHint(visit)
         }
+        if found.bookings.isEmpty {
+            tag("p", ["class": "quiet"]) {
+                visit.say(
+                    "Try fewer words of the name, or only their beginnings. Ids are case-sensitive.",
+                    "Pruebe con menos palabras del nombre, o solo con su comienzo. Los id distinguen mayúsculas.")
+            }
+        }
         if let next = found.next {
             tag("p", ["class": "note"]) {
                 // The cursor is a booking number, except within a large group: then it has 16 digits.

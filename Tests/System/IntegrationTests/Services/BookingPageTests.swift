@@ -69,6 +69,7 @@ struct BookingPageTests {
             #expect(try await page("/find?text=+RUIZ+eva").headers["location"] == "/booking?id=ruiz.2")
             #expect(try await page("/find?text=Ruiz").body.ranges(of: "/booking?id=ruiz.").count == 2)
             #expect(try await page("/find?text=%22%3E%3Cb%3Enadie").body.contains("&quot;&gt;&lt;b&gt;nadie"))
+            #expect(try await page("/find?text=Ruiz+nadie").body.contains("Try fewer words"))
             #expect(try await page("/find?text=Ruiz&after=soon").status == 400)
 
             let form: KeyValuePairs = ["id": "ruiz.1", "by": "ana", "action": "once"]

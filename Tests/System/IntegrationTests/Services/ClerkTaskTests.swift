@@ -22,7 +22,7 @@ struct ClerkTaskTests {
                 #expect(found.contains(/1 +Marta Ñáñez +Cali +AV1 +2099-12-31 21:00 UTC−5 +confirmed/), "\(found)")
             }
             #expect(try await system.command("find f.2 --json").contains(#""passenger_name":"Eva Ruiz""#))
-            try await system.command("find Nadie", status: 2)
+            #expect(try await system.command("find Nadie", status: 2).contains("Try fewer words"))
             try await system.command("find Marta --publisher shop-7", status: 64)
 
             try await system.command("change f.1 --email m@example.com")
