@@ -1,4 +1,7 @@
 extension FlightCancel {
+    /// An address with more bookings on one flight is taken for an agency's.
+    private static let maxFamilySize = 9
+
     /// What decides with whom a booking travels.
     package struct Traveller {
         fileprivate let group: String?
@@ -16,7 +19,7 @@ extension FlightCancel {
     /// Assigns the other flight's free seats in the order of the bookings.
     ///
     /// A party moves as a whole or not at all, and has its turn with its first booking. A group is a party, and so are
-    /// the bookings under an e-mail address that a child has. Parties with a booking in common are one.
+    /// up to nine bookings under an e-mail address that a child has. Parties with a booking in common are one.
     /// - Returns: both lists in the order of `bookings`.
     package static func share<Booking>(
         _ free: Int, among bookings: [Booking], as traveller: (Booking) -> Traveller
@@ -37,7 +40,9 @@ extension FlightCancel {
         var groups = Dictionary(grouping: travellers.indices) { travellers[$0].group }
         groups[nil] = nil
         let addresses = Dictionary(grouping: travellers.indices) { travellers[$0].email }
-        var families = addresses.filter { $0.key != nil && $0.value.contains { travellers[$0].isChild } }
+        var families = addresses.filter { address, members in
+            address != nil && members.count <= maxFamilySize && members.contains { travellers[$0].isChild }
+        }
         var hasParty = [Bool](repeating: false, count: travellers.count)
         var parties: [[Int]] = []
         for first in travellers.indices where !hasParty[first] {

@@ -51,6 +51,13 @@ import Testing
         #expect((0...3).map { moving($0, travellers) } == [[], [1], [0, 2], [0, 1, 2]])
     }
 
+    @Test("takes more than nine bookings under one address for an agency's")
+    func agency() {
+        let travellers = [child("agency@x")] + (1...9).map { _ in adult("agency@x") }
+        #expect(moving(8, travellers.dropLast()).isEmpty)
+        #expect(moving(8, travellers) == Array(0..<8))
+    }
+
     @Test("does not join adults by their address, nor anybody by a missing one")
     func strangers() {
         #expect(moving(1, [adult("agency@example.com"), adult("agency@example.com")]) == [0])

@@ -33,7 +33,7 @@ extension Judgement {
     private func parties(of passengers: [String: Oracle.Booking]) -> [[String]] {
         Dictionary(grouping: passengers) { $0.value.contents.email }.values.flatMap { family in
             let hasChild = family.contains { ($0.value.contents.age ?? .max) < before.rules.infantsBelow }
-            return hasChild ? [family.map(\.key)] : family.map { [$0.key] }
+            return hasChild && family.count <= 9 ? [family.map(\.key)] : family.map { [$0.key] }
         }
     }
 
