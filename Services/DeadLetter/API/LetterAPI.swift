@@ -25,7 +25,6 @@ struct LetterAPI: Sendable {
     var handlers: [Handler] {
         LetterOperation.allCases.map { operation in
             Handler(RouteTable.route(of: operation)) { received in
-                try Self.refuseDryRun(of: operation, received)
                 let id = Self.actionID(received.delivery.message)
                 var request = received.message
                 request.by = request.by.map(received.author(claiming:))

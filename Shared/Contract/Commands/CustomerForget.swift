@@ -3,7 +3,7 @@
 public struct CustomerForget: TableMessage {
     /// The person's address.
     public var email = ""
-    /// Whether to say only what would happen.
+    /// Whether to say only what would happen. It is also true if the message has `"dry_run": true`.
     public var preview: Bool?
 
     /// A command without fields.
@@ -21,11 +21,11 @@ public struct CustomerForget: TableMessage {
     /// Its fields.
     public static let fields = [
         MessageField("email", required: \Self.email, Rules.email),
-        MessageField("preview", \Self.preview, Rules.flag),
+        MessageField("preview", dryRun: \Self.preview),
     ]
 }
 
-/// From booking-intake to dead-letter: a person's data was erased. Asks which letters still contain the address.
+/// From booking-intake to dead-letter: a person's data was erased. Asks which letters are about that person.
 public struct CustomerForgotten: Codable, Sendable, Equatable {
     /// The person's address.
     public let email: String
@@ -37,6 +37,8 @@ public struct CustomerForgotten: Codable, Sendable, Equatable {
     public var upcoming: [String]?
     /// The request ids of the person's pending bookings, which stay.
     public var pending: [String]?
+    /// The request ids of the emptied bookings; only the latest if they don't all fit into the message.
+    package var emptied: [String]?
 
     /// A person whose data was erased.
     public init(email: String, bookings: Int) { self.init(email: email, bookings: bookings, ignored: []) }

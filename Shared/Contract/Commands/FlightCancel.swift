@@ -9,10 +9,6 @@ public struct FlightCancel: TableMessage {
     public var preview: Bool?
     /// Whether to cancel a flight that has left. Without it the command is refused with `flight_departed`.
     public var force: Bool?
-    /// Another name for ``preview``. It is read after that, so a true under either name wins.
-    private var dryRun: Bool? {
-        didSet { if dryRun == true { preview = true } }
-    }
 
     /// A command without fields.
     public init() {}
@@ -34,8 +30,7 @@ public struct FlightCancel: TableMessage {
     public static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
         MessageField("move_to", \Self.moveTo, Rules.flightID),
-        MessageField("preview", \Self.preview, Rules.flag),
-        MessageField("dry_run", \Self.dryRun, Rules.flag),
+        MessageField("preview", dryRun: \Self.preview),
         MessageField("force", \Self.force, Rules.flag),
     ]
 

@@ -1,6 +1,5 @@
 extension LetterOperation {
-    /// The fields that the operation uses. All operations read the same table, so a `dry_run` is valid where it has no
-    /// effect.
+    /// The fields that the operation uses. A command without `dry_run` among them refuses a ``DryRun``.
     func fieldNames(for question: LetterQuestion) -> [String] {
         let selection = ["ids", "queue", "reason", "service", "group", "since", "until", "contains", "status"]
         let author = ["by", "why"]

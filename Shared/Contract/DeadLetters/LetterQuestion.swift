@@ -93,7 +93,7 @@ public struct LetterQuestion: TableMessage {
         MessageField("pace", \.pace, .oneOf()),
         MessageField("rate", \.rate, .integer(1...100_000)),
         MessageField("most_failures", \.mostFailures, .integer(0...1_000_000)),
-        MessageField("dry_run", \.dryRun, Rules.flag),
+        MessageField("dry_run", dryRun: \.dryRun),
         MessageField("replay", \.replay, Rules.name),
     ]
 }

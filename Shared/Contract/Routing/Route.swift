@@ -55,7 +55,13 @@ package struct TypedRoute<Message: Sendable>: Sendable {
         route = Route(
             key: key, kind: kind, type: Message.self, queues: queues, senders: senders, named: named
         ) { body in
-            do throws(CommandError) { return problems(try read(body)) } catch { return error.reply.problems ?? [] }
+            do throws(CommandError) {
+                let message = try read(body)
+                _ = try kind.ignoredFields(in: body, readAs: message, key: key)
+                return problems(message)
+            } catch {
+                return error.reply.problems ?? []
+            }
         }
     }
 }

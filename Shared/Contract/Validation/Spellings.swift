@@ -17,7 +17,7 @@ struct Spellings {
         for member in object.members {
             let token = JSON.Value(bytes: object.bytes, token: member.name)
             let name = token.string ?? String(decoding: token.spelling, as: UTF8.self)
-            if fields.contains(name) { continue }
+            if fields.contains(name) || DryRun.isName(name) && fields.contains(where: DryRun.isName) { continue }
             if given.updateValue(JSON.Value(bytes: object.bytes, token: member.value), forKey: name) == nil {
                 others.append(name)
             }

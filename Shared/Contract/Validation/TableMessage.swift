@@ -77,6 +77,15 @@ public struct MessageField<Message>: Sendable {
         self.init(name, property, rule) { $0.optional(name, rule) }
     }
 
+    /// The ``DryRun`` field of a command that has a preview. It is read under both names, and written as `name`.
+    init(_ name: String, dryRun property: Property<Bool?>) {
+        self.name = name
+        self.property = property
+        read = { $1[keyPath: property] = DryRun.read(&$0) }
+        write = { if let flag = $0[keyPath: property] { try $1.write(flag, as: name) } }
+        compared = { $0[keyPath: property].map(Rules.flag.compared) }
+    }
+
     /// The days `from` and `to`, which come together.
     init(from: Property<Day?>, to: Property<Day?>) {
         name = "from"

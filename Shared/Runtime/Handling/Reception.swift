@@ -46,7 +46,7 @@ extension TypedRoute {
         // PHP encodes an array without keys as a list.
         let body = route.kind == .query && body.lazy.filter({ $0 > 0x20 }).elementsEqual("[]".utf8) ? emptyObject : body
         let message = try read(body)
-        return (message, UnknownFields.names(in: body, readAs: message, key: route.key), body)
+        return (message, try route.kind.ignoredFields(in: body, readAs: message, key: route.key), body)
     }
 }
 

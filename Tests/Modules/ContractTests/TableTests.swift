@@ -30,7 +30,7 @@ import Testing
     private func check<Message: FieldTable>(_ type: Message.Type, _ message: String) throws {
         let names = Message.fields.flatMap { $0.name == "from" ? ["from", "to"] : [$0.name] }
         let published = try #require(try read("schemas/\(message).json")["properties"]?.object?.names)
-        #expect(Set(names) == Set(published))
+        #expect(Set(names + (names.contains("preview") ? ["dry_run"] : [])) == Set(published))
         #expect(names.count == Mirror(reflecting: Message()).children.count)
         let examples = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path + "/examples")
             .filter { $0.hasPrefix(message + ".") && !$0.contains(".answer.") }

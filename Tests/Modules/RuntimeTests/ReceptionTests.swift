@@ -69,7 +69,7 @@ struct ReceptionTests {
              "requests": [{"requestId": "a", \(passenger)}, {"requestId": "b", \(passenger), "seat": 1}]}
             """
         #expect(try routes.bookingGroup.received(group).ignored == ["note", "requests[1].seat"])
-        let dryRun = #"{"status": "open", "dry_run": true}"#
+        let dryRun = #"{"status": "open", "dry_run": false}"#
         #expect(try RouteTable.route(of: .discard).received(dryRun).ignored == ["dry_run"])
         #expect(try RouteTable.route(of: .replay).received(dryRun).ignored.isEmpty)
     }

@@ -14,10 +14,10 @@ extension DeadLetterTests {
             let fields = #""status": "open", "by": "ana", "why": "a test""#
             for (operation, flag) in [
                 ("discard", #""dry_run": true"#), ("discard", #""preview": "yes""#), ("discard", #""dryRun": true"#),
-                ("replay", #""preview": true"#), ("undo", #""dry_run": true, "action": "a""#),
+                ("pause", #""preview": true, "replay": "r""#), ("undo", #""dry_run": true, "action": "a""#),
             ] {
                 let reply = try await system.ask("dead-letter.\(operation)", "{\(fields), \(flag)}")
-                #expect(reply.problems?.first?.problem.contains("nothing was done") == true, "\(operation) \(flag)")
+                #expect(reply.problems?.first.map { flag.hasPrefix("\"\($0.field)\"") } == true, "\(operation) \(flag)")
             }
             #expect(try await count(system) == 1)
             _ = try? await system.ask("dead-letter.discard", #"{\#(fields), "dry_run": false, "preview": null}"#)
