@@ -8,7 +8,7 @@ extension PostgresConnection {
         let command = received.message
         let name = command.destination
         let stored = try run(
-            "SELECT base_fare, tax, pet_tax FROM destinations WHERE destination = \(name) FOR UPDATE")
+            "SELECT base_fare, tax, pet_tax, revision FROM destinations WHERE destination = \(name) FOR UPDATE")
         let before = try stored.first.map { row throws(PostgresError) in
             SaleTerms(baseFare: try row.int("base_fare"), tax: try row.int("tax"), petTax: try row.int("pet_tax"))
         }
@@ -21,8 +21,11 @@ extension PostgresConnection {
                 revision = coalesce(excluded.revision, d.revision)
             WHERE excluded.revision IS NULL OR d.revision IS NULL OR excluded.revision > d.revision
             """)
-        guard written.affected > 0 else { return .reply(.superseded) }
         let after = SaleTerms(baseFare: command.baseFare, tax: command.tax, petTax: command.petTax)
+        guard written.affected > 0 else {
+            let revision = try stored.first?.optionalInt("revision")
+            return .superseded(received.delivery, isConflict: command.revision == revision && after != before)
+        }
         try audit(.destination(name), from: before, to: after, by: received.author)
         return .reply(.done)
     }

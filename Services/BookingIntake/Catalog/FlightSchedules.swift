@@ -6,8 +6,8 @@ extension PostgresConnection {
     /// `flight.schedule`: registers or changes a flight. Requests lock the flight too, so none gets a seat meanwhile.
     /// If the departure changes, each confirmed booking gets an event.
     ///
-    /// It refuses an outdated revision, a cancelled flight, an unknown destination, fewer seats than are taken, and
-    /// another destination while seats are taken.
+    /// It refuses an outdated revision, a cancelled flight, an unknown destination, fewer seats than are taken,
+    /// another destination while seats are taken, and a move that needs `force`.
     func schedule(_ received: Received<FlightSchedule>) throws(PostgresError) -> Execution {
         let command = received.message
         let id = StoredKey(command.flightID)
@@ -20,7 +20,8 @@ extension PostgresConnection {
             """
         ).first
         if let revision = command.revision, let last = try last?.optionalInt("revision"), revision <= last {
-            return .reply(.superseded)
+            let terms = try lockFlights([id])[id]?.terms
+            return .superseded(received.delivery, isConflict: revision == last && terms != command.terms)
         }
         let former = try last?.time("departs_ms") ?? command.departsAt
         let (affected, flights) =
@@ -36,11 +37,7 @@ extension PostgresConnection {
                 destination = excluded.destination, departs_at = excluded.departs_at, seats = excluded.seats,
                 revision = coalesce(excluded.revision, f.revision)
             """)
-        var after = SaleTerms()
-        after.destination = command.destination
-        after.departsAt = command.departsAt
-        after.seats = command.seats
-        try audit(.flight(command.flightID), from: stored?.terms, to: after, by: received.author)
+        try audit(.flight(command.flightID), from: stored?.terms, to: command.terms, by: received.author)
         var result = CommandResult(.done)
         result.changes = try reschedule(affected, from: former, to: command.departsAt, by: received.author)
         return .done(result)
@@ -60,7 +57,11 @@ extension PostgresConnection {
         if taken > 0, let destination = stored?.destination, destination != command.destination {
             return .failed(.seatsTaken, "seats to '\(destination)' are taken: \(taken)")
         }
-        return nil
+        guard let stored, taken > 0, command.force != true else { return nil }
+        let now = try run("SELECT (date_part('epoch', now()) * 1000)::bigint AS now_ms")[0].time("now_ms")
+        guard command.needsForce(from: stored.departsAt, now: now) else { return nil }
+        let move = stored.hasDeparted ? "has left: only force moves it" : "has not left: only force moves it back"
+        return .failed(.flightDeparted, "\(command.flightID) has passengers and \(move) by more than a day")
     }
 
     /// Adds an event with the new departure to the outbox, for each confirmed booking.
@@ -72,5 +73,15 @@ extension PostgresConnection {
         let confirmed = seated.filter { $0.status == .confirmed }
         return try addToOutbox(
             changes: confirmed.map { ($0.current, departure, before) }, reason: .flightRescheduled, by: author)
+    }
+}
+
+extension FlightSchedule {
+    fileprivate var terms: SaleTerms {
+        var terms = SaleTerms()
+        terms.destination = destination
+        terms.departsAt = departsAt
+        terms.seats = seats
+        return terms
     }
 }

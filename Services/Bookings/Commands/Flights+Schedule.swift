@@ -11,7 +11,7 @@ extension Flights {
             abstract: "Register a flight, or change some of its values.",
             discussion: """
                 A new flight needs --destination, --departs and --seats. An existing one keeps what is left out. With \
-                another departure its passengers get a mail.
+                another departure its passengers get a mail, unless that departure is in the past.
 
                 Examples:
                   bookings flight schedule AV9301-2040-12-01 --destination Cali \\
@@ -28,6 +28,8 @@ extension Flights {
         var seats: Int?
         @Option(help: "Apply the change only if this revision is greater than the stored one.")
         var revision: Int?
+        @Flag(help: "Move a flight with passengers by more than a day from the past to the future, or back.")
+        var force = false
         @OptionGroup var consent: Consent
         @OptionGroup var broker: Broker
 
@@ -45,11 +47,20 @@ extension Flights {
                 throw ValidationError(
                     "There is no flight \(id.printable). A new one needs --destination, --departs and --seats.")
             }
-            if let typedDeparture, typedDeparture < .now, typedDeparture != before?.departsAt {
-                try consent.require("Set it all the same?", despite: [Self.warning(typedDeparture, before)], broker)
-            }
-            let command = FlightSchedule(
+            var command = FlightSchedule(
                 flightID: id, destination: destination, departsAt: departure, seats: seats, revision: revision)
+            if force { command.force = true }
+            var warnings: [String] = []
+            if departure < .now, departure != before?.departsAt {
+                warnings.append("The departure is in the past: \(departure.local.inWords).")
+            }
+            if !force, let before, before.seatsTaken > 0, command.needsForce(from: before.departsAt, now: .now) {
+                // The answer to the question replaces --force. --yes does not, because scripts pass it routinely.
+                let isAsked = broker.canAsk && !consent.yes
+                if isAsked { command.force = true }
+                warnings.append(Self.warning(ofMoving: before) + (isAsked ? "" : " That needs --force."))
+            }
+            try consent.require("Set it all the same?", despite: warnings, broker)
             try await broker.carryOut(command, to: destination) { side in await report(command, before, side) }
         }
 
@@ -67,10 +78,10 @@ extension Flights {
             return try await broker.lookUp { await $0.reply(to: query) }
         }
 
-        private static func warning(_ departure: Timestamp, _ before: Flight?) -> String {
-            let taken = before?.seatsTaken ?? 0
-            let mails = taken > 0 ? " \(NumberFormat.passengers(taken)) would get a mail with it." : ""
-            return "The departure is in the past: \(departure.local.inWords).\(mails)"
+        private static func warning(ofMoving flight: Flight) -> String {
+            let passengers = NumberFormat.passengers(flight.seatsTaken)
+            if flight.departsAt > .now { return "\(passengers) would count as flown." }
+            return "The flight left at \(flight.departsAt.local). Its \(passengers) would be booked on the new date."
         }
 
         private func report(_ set: FlightSchedule, _ before: Flight?, _ side: SideQueries) async {
@@ -86,7 +97,9 @@ extension Flights {
                 before.seats == set.seats ? nil : "\(NumberFormat.count(before.seats)) seats",
             ]
             for value in former.compactMap(\.self) { output.line("    Before     \(value)") }
-            guard isMoved, before.seatsTaken > 0 else { return output.line("Nobody gets a mail.") }
+            guard isMoved, before.seatsTaken > 0, set.departsAt > .now else {
+                return output.line("Nobody gets a mail.")
+            }
             // Erased bookings have a seat, but no address.
             let unreachable = await side.passengers(of: id)?.count(where: { $0.email.isEmpty }) ?? 0
             let mailed = max(before.seatsTaken - unreachable, 0)

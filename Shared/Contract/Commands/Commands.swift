@@ -56,42 +56,6 @@ public struct DestinationSet: TableMessage {
     ]
 }
 
-/// The command `flight.schedule`: registers or changes a flight.
-public struct FlightSchedule: TableMessage {
-    /// 1 to 100 code points.
-    public var flightID = ""
-    /// In NFC, 1 to 100 code points as it was sent. Changing it while seats are taken is refused with `seats_taken`.
-    public var destination = ""
-    /// The departure.
-    public var departsAt = Timestamp(milliseconds: 0)
-    /// 0 to 1000000. Fewer seats than are taken are refused with `seats_below_taken`.
-    public var seats = 0
-    /// Orders the changes, from 0 to the largest Int64; nil if none was sent. A change is superseded unless its
-    /// revision is greater than the stored one.
-    public var revision: Int?
-
-    /// A message without fields.
-    public init() {}
-
-    /// A message to send.
-    public init(flightID: String, destination: String, departsAt: Timestamp, seats: Int, revision: Int? = nil) {
-        self.flightID = flightID
-        self.destination = destination
-        self.departsAt = departsAt
-        self.seats = seats
-        self.revision = revision
-    }
-
-    /// Its fields.
-    public static let fields = [
-        MessageField("flight_id", required: \Self.flightID, Rules.flightID),
-        MessageField("destination", required: \Self.destination, Rules.destination),
-        MessageField("departs_at", required: \Self.departsAt, Rules.time),
-        MessageField("seats", required: \Self.seats, Rules.seats),
-        MessageField("revision", \Self.revision, Rules.revision),
-    ]
-}
-
 /// The reply to a command, or to a query that failed. A refusal can be thrown.
 public struct CommandReply: Codable, Sendable, Equatable, Error {
     /// Why a command was not carried out. Later codes get no case: see ``CommandReply/rawCode``.
@@ -124,7 +88,7 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
 
     /// Whether the command has taken effect, or had nothing to change.
     public let ok: Bool
-    /// True when a revision was not greater than the stored one, so that nothing changed; else absent.
+    /// True when an equal or greater revision, or a later command, left nothing to change; else absent.
     public let superseded: Bool?
     /// Why it failed, as on the wire; absent when ok.
     public let rawCode: String?
@@ -140,7 +104,7 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     public private(set) var cancelled: Int?
     /// How many bookings `customer.forget` has erased.
     public private(set) var bookings: Int?
-    /// The dead letters that still contain the address that `customer.forget` has erased.
+    /// The dead letters that are about the bookings of `customer.forget`, or still contain its address.
     public private(set) var letters: [String]?
     /// The request ids of the bookings of `customer.forget` whose flights are still to come.
     public package(set) var upcoming: [String]?

@@ -36,6 +36,10 @@ struct EndedFlightTests {
         var oracle = start
         var left = Sample.flight(2)
         left.departs = "2020-01-01T00:00:00Z"
+        var unforced = oracle
+        #expect(unforced.judge([(.schedule(left), .done)]).count == 1)
+        #expect(oracle.judge([(.schedule(left), .refused("flight_departed"))]).isEmpty)
+        left.force = true
         #expect(oracle.judge([(.schedule(left), .done)]).isEmpty)
         for command in [end, .move("a", flight: "G")] {
             #expect(oracle.judge([(command, .done)]).count == 1)

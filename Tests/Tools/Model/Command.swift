@@ -160,13 +160,17 @@ package struct FlightChange: Sendable, Hashable {
     package var departs: String
     package var seats: Int
     package var revision: Int?
+    package var force: Bool
 
-    package init(_ flight: String, to destination: String, departs: String, seats: Int, revision: Int? = nil) {
+    package init(
+        _ flight: String, to destination: String, departs: String, seats: Int, revision: Int? = nil, force: Bool = false
+    ) {
         self.flight = flight
         self.destination = destination
         self.departs = departs
         self.seats = seats
         self.revision = revision
+        self.force = force
     }
 
     package var body: [UInt8] {
@@ -174,7 +178,7 @@ package struct FlightChange: Sendable, Hashable {
         return Array(
             """
             {"flight_id": \(Value.quoted(flight)), "destination": \(Value.quoted(destination)), \
-            "departs_at": \(Value.quoted(departs)), "seats": \(seats)\(revision)}
+            "departs_at": \(Value.quoted(departs)), "seats": \(seats)\(revision)\(force ? ", \"force\": true" : "")}
             """.utf8)
     }
 

@@ -50,7 +50,9 @@ extension Judgement {
     private mutating func judgeFare(_ sent: SentChain, _ trace: Trace) {
         let search = OrderSearch<KnownDestination?>(sent: sent, start: nil) { known, link in
             guard case .set(let change) = link.command else { return nil }
-            guard isNewer(change.revision, than: known?.revision) else { return .superseded }
+            guard isNewer(change.revision, than: known?.revision) else {
+                return link.outdated(isConflict: change.revision == known?.revision && change.fare != known?.fare)
+            }
             known = KnownDestination(fare: change.fare, revision: change.revision ?? known?.revision)
             return .done
         } isFinal: { known in
@@ -63,10 +65,13 @@ extension Judgement {
     private mutating func judgeSchedule(_ sent: SentChain, _ trace: Trace) {
         let search = OrderSearch<ScheduledFlight?>(sent: sent, start: nil) { flight, link in
             guard case .schedule(let change) = link.command else { return nil }
-            guard isNewer(change.revision, than: flight?.revision) else { return .superseded }
-            flight = ScheduledFlight(
+            let new = ScheduledFlight(
                 destination: change.destination, departs: Clock.milliseconds(change.departs) ?? 0, seats: change.seats,
                 revision: change.revision ?? flight?.revision)
+            guard isNewer(change.revision, than: flight?.revision) else {
+                return link.outdated(isConflict: change.revision == flight?.revision && new != flight)
+            }
+            flight = new
             return .done
         } isFinal: { flight in
             var flight = flight
@@ -111,6 +116,13 @@ extension Judgement {
             if case .request = link.command { continue }
             after.possibleDeadLetters.insert(link.command.body)
         }
+    }
+}
+
+extension Chain.Link {
+    /// The result of a revision that is not new. The stored revision with other values needs a reply or a dead letter.
+    fileprivate func outdated(isConflict: Bool) -> Reply {
+        isConflict && !wantsReply ? .refused("revision_reused") : .superseded
     }
 }
 

@@ -40,6 +40,13 @@ extension Judgement {
                 allowed.formUnion([.done, .refused("seats_below_taken")])
                 if places.count > 1 { allowed.insert(.refused("seats_taken")) }
             }
+            let departs = Clock.milliseconds(change.departs) ?? 0
+            if isLater, !change.force, let stored, (stored.departs <= phase.begins) != (departs <= phase.begins),
+                abs(departs - stored.departs) > 86_400_000, before.seatsTaken(on: flight) > 0
+            {
+                allowed.remove(.done)
+                allowed.insert(.refused("flight_departed"))
+            }
             // If several reasons apply, the contract doesn't say which one is given.
             if known.contains(nil) { allowed.insert(.refused("unknown_destination")) }
             check(issued, flight, allowed: allowed)
@@ -47,7 +54,6 @@ extension Judgement {
                 continue
             }
             if issued.reply == .superseded, !issued.isRepeated { continue }
-            let departs = Clock.milliseconds(change.departs) ?? 0
             states.append(
                 ScheduledFlight(
                     destination: change.destination, departs: departs, seats: change.seats,

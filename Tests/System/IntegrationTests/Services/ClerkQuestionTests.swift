@@ -36,6 +36,12 @@ struct ClerkQuestionTests {
                 #expect(try await !system.onTerminal(line, typing: "n\n").contains("[y/N]"))
             }
             #expect(try await system.command(past).contains("Warning: The departure is in the past"))
+
+            let future = "flight schedule AV1 --departs 2099-01-01T09:00"
+            #expect(try await system.command(future, status: 1).contains("--force"))
+            try await system.onTerminal(future + " --yes", typing: "y\n", status: 1)
+            #expect(try await system.command(future + " --force").contains("1 January 2099"))
+            #expect(try await system.command(past + " --force").contains("Nobody gets a mail"))
         }
     }
 

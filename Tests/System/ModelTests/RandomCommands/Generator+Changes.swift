@@ -66,7 +66,7 @@ extension Generator {
                 .schedule(
                     FlightChange(
                         flight, to: destination, departs: departs, seats: seats,
-                        revision: revision.map { max(0, $0) + index })))
+                        revision: revision.map { max(0, $0) + index }, force: true)))
         }
     }
 

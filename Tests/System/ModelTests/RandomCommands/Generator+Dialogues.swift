@@ -69,9 +69,10 @@ extension Generator {
         func schedule(_ flight: String, departs: String = Self.future, seats: Int, _ revision: Int) -> Command {
             .schedule(FlightChange(flight, to: place, departs: departs, seats: seats, revision: revision))
         }
+        let left = FlightChange(flight, to: place, departs: "2020-01-01T00:00:00Z", seats: 1, revision: 2, force: true)
         return .dialogue([
             schedule(flight, seats: 1, 1), schedule(other, seats: 1, 1), .request(request),
-            schedule(flight, departs: "2020-01-01T00:00:00Z", seats: 1, 2), .move(request.id, flight: other),
+            schedule(flight, departs: left.departs, seats: 1, 2), .schedule(left), .move(request.id, flight: other),
             .end(flight: flight, moveTo: other), schedule(other, seats: 0, 2),
             .end(flight: flight, moveTo: other, force: true), .comment(request.id, text: "No salió."),
         ])
