@@ -35,8 +35,11 @@ struct EarlierChanges {
 
 extension LockedBookings {
     /// `booking.change`: corrects the name, address or flight of a confirmed booking. It moves the seat.
+    /// - Parameter superseded: the fields that later changes have set since an earlier copy was refused.
     /// - Returns: `nil` if no such request is stored.
-    mutating func decide(_ command: Received<BookingChange>, after earlier: EarlierChanges) -> Decision? {
+    mutating func decide(
+        _ command: Received<BookingChange>, after earlier: EarlierChanges, superseded: [RepeatableCommands.Field]
+    ) -> Decision? {
         guard let booking = self[command.message.requestID], let keys = earlier.keys[command.delivery.id] else {
             return nil
         }
@@ -46,11 +49,12 @@ extension LockedBookings {
         let ignored = command.ignored(for: booking.current)
         if keys.areStored { return .ends(.reply(.repeated.ignoring(ignored))) }
         var revisions = earlier.revisions[booking.number]
-        let (change, outdated) = revisions?.admit(command.message) ?? (command.message, [])
+        let remaining = command.message.without(superseded)
+        let (change, outdated) = revisions?.admit(remaining) ?? (remaining, [])
         if let obstacle = obstacle(to: change.actions(on: booking), on: booking, by: command.publisher) {
             return .ends(obstacle)
         }
-        if change.isEmpty { return .ends(.reply(.superseded.ignoring(ignored))) }
+        if change.givenFields.isEmpty { return .ends(.reply(.superseded.ignoring(ignored))) }
         var before = BookingChanged.Before()
         if let name = change.passengerName, name != booking.passengerName {
             before.passengerName = booking.passengerName
@@ -72,7 +76,7 @@ extension LockedBookings {
         return .amends(
             Amendment(
                 command: command, booking: booking, change: change, revisions: revisions, keys: keys, before: before,
-                reply: .done.ignoring(ignored + outdated)))
+                reply: .done.ignoring(ignored + outdated + superseded.map(\.rawValue))))
     }
 
     /// Takes a seat on another flight, and frees the one on the current flight.
@@ -88,8 +92,6 @@ extension LockedBookings {
 }
 
 extension BookingChange {
-    fileprivate var isEmpty: Bool { passengerName == nil && email == nil && flightID == nil }
-
     fileprivate func movesFlight(of booking: StoredBooking) -> Bool {
         flightID != nil && flightID.map(StoredKey.init) != booking.flightID.map(StoredKey.init)
     }

@@ -9,6 +9,8 @@ struct Acceptances: Sendable {
     var bookings: [String: StoredBooking] = [:]
     /// The ids of the deliveries that created a booking.
     var creators: Set<Int> = []
+    /// The ids of the deliveries whose request id belongs to another request.
+    var conflicts: Set<Int> = []
 }
 
 extension BookingStore {
@@ -35,6 +37,12 @@ extension BookingStore {
                     where: "request_id = ANY(\(duplicates)::text[]) ORDER BY number FOR UPDATE")
                 for booking in stored { acceptances.bookings[booking.requestID] = booking }
             }
+            for entry in entries where !acceptances.creators.contains(entry.delivery.id) {
+                guard let booking = acceptances.bookings[entry.message.requestID],
+                    try !connection.isDuplicate(entry.message, from: entry.sender, of: booking)
+                else { continue }
+                acceptances.conflicts.insert(entry.delivery.id)
+            }
             let travellers = new.filter { $0.flightID != nil }.sorted { $0.number < $1.number }
             for booking in try connection.seat(travellers.map { [$0] }) {
                 acceptances.bookings[booking.requestID] = booking
@@ -57,7 +65,7 @@ extension BookingStore {
         entries.compactMap { entry in
             guard let address = ReplyAddress(entry.delivery),
                 let booking = acceptances.bookings[entry.message.requestID],
-                booking.status == .pending, booking.matches(entry.message)
+                booking.status == .pending, !acceptances.conflicts.contains(entry.delivery.id)
             else { return nil }
             return (booking.number, address)
         }

@@ -56,8 +56,8 @@ extension BookingStore {
             InputColumn("publisher", "text", .texts(bookings.map(\.publisher))),
             InputColumn("group_id", "text", .texts(bookings.map(\.groupID))),
             InputColumn("has_askers", "boolean", .bools(bookings.map(\.hasReplyAddress))),
+            InputColumn("expires_ms", "bigint", .times(contents.map(\.expiresAt))),
         ]
-        let input = stored + [InputColumn("expires_at", "bigint", .times(contents.map(\.expiresAt)))]
         return """
             INSERT INTO bookings AS b (\(stored.names), base_fare, tax, pet_tax,
                 accepted_at, status, reason, settled_at, reads_spellings, accepted_epoch, settled_epoch)
@@ -66,11 +66,11 @@ extension BookingStore {
                 now(), CASE WHEN v.reason IS NULL THEN 'pending' ELSE 'rejected' END, v.reason,
                 CASE WHEN v.reason IS NOT NULL THEN now() END, true,
                 \(PostgresStatement.epoch), CASE WHEN v.reason IS NOT NULL THEN \(PostgresStatement.epoch) END
-            FROM \(isSingle ? input.firstRow : input.allRows)
+            FROM \(isSingle ? stored.firstRow : stored.allRows)
             LEFT JOIN destinations d ON d.destination = r.destination
             CROSS JOIN LATERAL (SELECT CASE
                 WHEN r.problems IS NOT NULL THEN 'invalid_request'
-                WHEN r.expires_at <= extract(epoch FROM now()) * 1000 THEN 'expired'
+                WHEN r.expires_ms <= extract(epoch FROM now()) * 1000 THEN 'expired'
                 WHEN d.destination IS NULL THEN 'unknown_destination' END AS reason) v
             WHERE r.request_id IS NOT NULL
             ORDER BY r.request_id COLLATE "C"

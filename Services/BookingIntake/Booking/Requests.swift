@@ -18,17 +18,18 @@ struct Requests: Sendable {
             guard let booking = acceptances.bookings[entry.message.requestID] else {
                 return .tryLater("the request was neither stored nor found")
             }
-            return verdict(on: entry, booking, isNew: acceptances.creators.contains(entry.delivery.id))
+            return verdict(on: entry, booking, acceptances)
         }
     }
 
-    private func verdict(on entry: Entry, _ booking: StoredBooking, isNew: Bool) -> Verdict {
+    private func verdict(on entry: Entry, _ booking: StoredBooking, _ acceptances: Acceptances) -> Verdict {
         let delivery = entry.delivery
-        guard booking.matches(entry.message) else {
+        if acceptances.conflicts.contains(delivery.id) {
             logger.warning(
                 "request_id used again for another request", metadata: ["request_id": "\(booking.requestID)"])
             return .answer(delivery, .failed(.requestIDReused, "another request has used this request_id before"))
         }
+        let isNew = acceptances.creators.contains(delivery.id)
         if isNew {
             counters.stored(booking)
             logger.debug(

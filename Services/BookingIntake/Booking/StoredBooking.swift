@@ -10,6 +10,8 @@ final class StoredBooking: Sendable {
     let number: Int
     let requestID: String
     let contentHash: Int
+    /// The deadline that is part of ``contentHash``. Nil also if a release up to 0.4 has stored the booking.
+    let expiresAt: Timestamp?
     /// False if a release up to 0.3 has stored it. These hashed it without its fields in other spellings.
     let readsSpellings: Bool
     let status: Status
@@ -62,7 +64,7 @@ final class StoredBooking: Sendable {
     /// What ``init(_:)`` reads, from the table `bookings` with the alias `b`. The double of `date_part` is exact
     /// enough for milliseconds, and cheaper than the numeric of `extract`.
     static let columns: PostgresStatement = """
-        b.number, b.request_id, b.content_hash, b.status,
+        b.number, b.request_id, b.content_hash, b.expires_ms, b.status,
         (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,
         (date_part('epoch', b.settled_at) * 1000)::bigint AS settled_ms,
         (date_part('epoch', b.cancelled_at) * 1000)::bigint AS cancelled_ms,
@@ -80,6 +82,7 @@ final class StoredBooking: Sendable {
         number = try row.int("number")
         requestID = try row.string("request_id")
         contentHash = try row.int("content_hash")
+        expiresAt = try row.optionalTime("expires_ms")
         readsSpellings = try row.optionalBool("reads_spellings") ?? false
         // The table's check constraint allows the same four values.
         status = Status(rawValue: try row.string("status")) ?? .pending
@@ -132,6 +135,7 @@ final class StoredBooking: Sendable {
         let contents = request.contents
         requestID = request.requestID
         contentHash = request.contentHash
+        expiresAt = contents.expiresAt
         readsSpellings = true
         problems = StoredProblems.json(request.problems)
         publisher = new.publisher
@@ -177,17 +181,4 @@ final class StoredBooking: Sendable {
 
     /// Whether `customer.forget` has emptied it. Otherwise only an invalid request is stored without a name.
     var isErased: Bool { erasedAt != nil || passengerName == nil && problems == nil }
-
-    /// Whether the request has the contents with which this booking was requested.
-    func matches(_ request: ReceivedRequest) -> Bool {
-        contentHash == request.contentHash || !readsSpellings && contentHash == request.literalHash
-            || publisher == nil && contentHash == request.formerHash || matchesErased(request)
-    }
-
-    /// Whether the record has the contents with which this booking was recorded.
-    func matches(_ record: BookingRecord) -> Bool {
-        if matchesErased(record) { return true }
-        if readsSpellings { return record.problems.isEmpty && contentHash == record.contentHash }
-        return contentHash == record.contentHash || contentHash == record.literalHash
-    }
 }

@@ -61,7 +61,7 @@ extension Delivery {
 
     /// What a command's key is the hash of: its id and contents, without U+0000, which PostgreSQL refuses. The inbox
     /// gives a random id to a command without one.
-    fileprivate func identity(with contents: [UInt8]) -> String {
+    func identity(with contents: [UInt8]) -> String {
         let bytes = Array((message.messageID ?? "").utf8) + [UInt8(ascii: " ")] + contents
         return String(decoding: bytes.filter { $0 != 0 }, as: UTF8.self)
     }

@@ -71,14 +71,12 @@ extension BookingStore {
     private func compareWithStored(_ command: Groups.Entry) async throws -> GroupBooking {
         let group = command.message
         return try await inTransaction { connection throws(PostgresError) in
-            let same = try connection.run(
-                """
-                SELECT 1 FROM groups WHERE group_id = \(group.groupID) AND (content_hash = \(group.contentHash)
-                    OR reads_spellings IS NULL AND content_hash = \(group.literalHash))
-                """)
-            if same.first == nil, try !connection.matchesErased(group) { return .otherContents }
             // The lock keeps the last booking from being settled before the reply address is stored.
             let bookings = try connection.lockMembers(of: group.groupID)
+            guard bookings.map(\.requestID) == group.requests.map(\.requestID) else { return .otherContents }
+            for (request, booking) in zip(group.requests, bookings) {
+                if try !connection.isDuplicate(request, from: command.sender, of: booking) { return .otherContents }
+            }
             if bookings.hasPending { try connection.storeReplyAddresses(ofGroups: [command]) }
             return .stored(bookings, isNew: false)
         }

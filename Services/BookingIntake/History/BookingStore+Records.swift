@@ -3,11 +3,11 @@ import CarameloPostgres
 
 extension BookingStore {
     /// Stores the records that are new and valid, and registers their customers.
-    /// - Returns: the bookings of all these request ids as they are stored now, and the ids of the new ones.
+    /// - Returns: for each record its booking, or nil if it is invalid or its id is reused; and the new request ids.
     func record(
         _ records: [(record: BookingRecord, publisher: String)]
-    ) async throws -> (stored: [String: StoredBooking], new: Set<String>) {
-        if records.isEmpty { return ([:], []) }
+    ) async throws -> (stored: [StoredBooking?], new: Set<String>) {
+        if records.isEmpty { return ([], []) }
         let valid = records.filter { $0.record.problems.isEmpty }
         let first = Dictionary(
             valid.map { ($0.record.request.requestID, $0) }, uniquingKeysWith: { first, _ in first })
@@ -26,7 +26,12 @@ extension BookingStore {
                 try connection.run("UPDATE bookings SET first_booking = true WHERE number = ANY(\(firsts)::bigint[])")
             }
             let stored = try connection.bookings(where: "request_id = ANY(\(requestIDs)::text[])")
-            return (Dictionary(uniqueKeysWithValues: stored.map { ($0.requestID, $0) }), new)
+            let byID = Dictionary(uniqueKeysWithValues: stored.map { ($0.requestID, $0) })
+            let bookings = try records.map { entry throws(PostgresError) -> StoredBooking? in
+                guard let booking = byID[entry.record.request.requestID] else { return nil }
+                return try connection.isDuplicate(entry.record, from: entry.publisher, of: booking) ? booking : nil
+            }
+            return (bookings, new)
         }
     }
 
@@ -36,6 +41,7 @@ extension BookingStore {
         let stored = [
             InputColumn("request_id", "text", .texts(requests.map(\.requestID))),
             InputColumn("content_hash", "bigint", .ints(records.map(\.contentHash))),
+            InputColumn("expires_ms", "bigint", .times(requests.map(\.expiresAt))),
             InputColumn("passenger_name", "text", .texts(requests.map(\.passengerName))),
             InputColumn("passenger_age", "smallint", .ints(requests.map(\.passengerAge))),
             InputColumn("email", "text", .texts(requests.map(\.email))),

@@ -10,12 +10,10 @@ struct Records: Sendable {
         let (stored, created) = try await store.record(batch.map { (record: $0.message, publisher: $0.sender) })
         // Among duplicates in this batch, only the first counts as new.
         var new = created
-        return batch.map { record in
+        return zip(batch, stored).map { record, booking in
             let delivery = record.delivery
-            let booking = stored[record.message.request.requestID]
-            guard let booking, booking.matches(record.message) else {
+            guard let booking else {
                 if !record.message.problems.isEmpty { return .answer(delivery, .invalid(record.message.problems)) }
-                if booking == nil { return .tryLater("the record was neither stored nor found") }
                 return .answer(delivery, .failed(.requestIDReused, "another booking has used this request_id before"))
             }
             let isNew = new.remove(booking.requestID) != nil

@@ -16,6 +16,7 @@ enum Decision {
 /// one, in their order, and then stored together. That takes a few statements for the round instead of for each.
 struct InboxRound {
     private let earlier: EarlierChanges
+    private let repeatable: RepeatableCommands
     private var cancellations: [Cancellation] = []
     private var amendments: [Amendment] = []
 
@@ -40,18 +41,23 @@ struct InboxRound {
     ) throws(PostgresError) {
         let changes = steps.compactMap { if case .change(let change) = $0.command { change } else { nil } }
         earlier = try EarlierChanges(than: changes, locked, on: connection)
+        repeatable = try RepeatableCommands(steps.map(\.command), on: connection)
     }
 
-    /// - Returns: `nil` if the command is left to ``store(_:on:)``.
+    /// - Returns: `nil` if the command is left to ``store(after:_:on:)``.
     mutating func execute(
         _ step: InboxTransaction.Step, _ locked: inout LockedBookings, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> Execution? {
         let unknown = Execution.waits(.request(until: step.entry.storedAt))
+        let superseded = repeatable.supersededFields(of: step.entry.number)
         switch step.command {
         case .cancel(let command): return keep(locked.decide(command) ?? .ends(unknown))
         case .cancelGroup(let command): return keep(locked.decide(command) ?? .ends(unknown))
-        case .change(let command): return keep(locked.decide(command, after: earlier) ?? .ends(unknown))
-        case .comment(let command): return try connection.comment(command, locked)?.ignoring(command.ignored) ?? unknown
+        case .change(let command):
+            return keep(locked.decide(command, after: earlier, superseded: superseded) ?? .ends(unknown))
+        case .comment(let command):
+            let execution = try connection.comment(command, locked, isSuperseded: !superseded.isEmpty)
+            return execution?.ignoring(command.ignored) ?? unknown
         case .setDestination(let command): return try connection.set(command).ignoring(command.ignored)
         case .schedule(let command): return try connection.schedule(command).ignoring(command.ignored)
         case .cancelFlight(let command): return try connection.cancelFlight(command).ignoring(command.ignored)
@@ -61,13 +67,18 @@ struct InboxRound {
     }
 
     /// Stores the cancellations and changes, and their seats.
+    /// - Parameter executions: the results of the round's other commands.
     /// - Returns: their executions by number.
     func store(
-        _ locked: inout LockedBookings, on connection: isolated PostgresConnection
+        after executions: [Int: Execution], _ locked: inout LockedBookings, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> [Int: Execution] {
         var results = try connection.store(cancellations, &locked)
         results.merge(try connection.store(amendments, &locked)) { $1 }
         try locked.flights.store(on: connection)
+        for amendment in amendments {
+            try repeatable.supersede(amendment.change.givenFields, by: amendment.command.delivery.id, on: connection)
+        }
+        try repeatable.store(executions, locked, on: connection)
         return results.mapValues(Execution.done)
     }
 

@@ -43,7 +43,7 @@ struct InboxTransaction: Sendable {
         var waiting = try connection.firstInInbox(about: Set(related), except: numbers)
         var executions: [Int: Execution] = [:]
         for steps in InboxRound.split(steps, locked) {
-            var round = try InboxRound(steps, locked, on: connection)
+            var round = try InboxRound(error == nil ? steps : [], locked, on: connection)
             for step in steps {
                 let number = step.entry.number
                 let predecessor = locked.subjects(relatedTo: step.command.subject).compactMap { waiting[$0] }.min()
@@ -61,7 +61,7 @@ struct InboxTransaction: Sendable {
                     waiting[subject] = min(number, waiting[subject] ?? .max)
                 }
             }
-            executions.merge(try round.store(&locked, on: connection)) { $1 }
+            executions.merge(try round.store(after: executions, &locked, on: connection)) { $1 }
         }
         try connection.storeInInbox(steps.compactMap { step in executions[step.entry.number].map { (step, $0) } })
         return executions

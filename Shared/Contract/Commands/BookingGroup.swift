@@ -44,17 +44,12 @@ public struct BookingGroup: Sendable, Equatable {
         return try fields.result(BookingGroup(groupID: groupID, requests: requests))
     }
 
-    /// A stable hash of the requests. It tells a duplicate from a different group with the same id.
-    public var contentHash: Int { hash(of: \.contentHash) }
-
-    /// The hash by the rules of 0.2 and 0.3, which read neither other spellings nor typed values.
-    package var literalHash: Int { hash(of: \.literalHash) }
-
-    private func hash(of contents: (ReceivedRequest) -> Int) -> Int {
+    /// A stable hash of the requests. Releases up to 0.4 recognise a duplicate group by this hash.
+    public var contentHash: Int {
         var hash = ContentHash()
         for request in requests {
             hash.add(request.requestID)
-            hash.add(String(contents(request)))
+            hash.add(String(request.contentHash))
         }
         return hash.value
     }

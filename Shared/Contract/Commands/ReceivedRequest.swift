@@ -14,6 +14,8 @@ public struct ReceivedRequest: Sendable, Equatable {
     package let literalHash: Int
     /// The names that are no field.
     let ignored: [String]
+    /// The fields as they were sent; nil if all are valid.
+    private let source: Fields?
 
     /// The request; nil if it is invalid.
     public var valid: BookingRequest? { problems.isEmpty ? contents.request : nil }
@@ -35,6 +37,14 @@ public struct ReceivedRequest: Sendable, Equatable {
         contents = BookingContents(request: request, invalid: fields.problems.map(\.field))
         problems = fields.problems
         ignored = fields.unknown
+        source = fields.problems.isEmpty ? nil : fields
+    }
+
+    /// The ``contentHash`` that the request would have with another `expires_at`.
+    package func contentHash(expiringAt deadline: Timestamp?) -> Int {
+        var request = contents.request
+        request.expiresAt = deadline
+        return request.hash(invalid: contents.invalid.filter { $0 != "expires_at" }, in: source)
     }
 
     /// The hash of a request whose blank name counts as valid; nil if its name is not blank.

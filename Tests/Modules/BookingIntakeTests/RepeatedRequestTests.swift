@@ -60,6 +60,76 @@ struct RepeatedRequestTests {
         }
     }
 
+    @Test("is a duplicate with any deadline, also after a change", arguments: [false, true])
+    func deadlines(isStoredBy04: Bool) async throws {
+        let first = #", "expires_at": "2100-01-01T00:00:00Z""#
+        func messages(_ more: String) -> [SampleMessage] {
+            let all = [
+                SampleMessage("booking.request", request("x", more)), SampleMessage("booking.group", group(more)),
+                SampleMessage("booking.record", request("r", Self.amounts + more)),
+                SampleMessage("booking.request", request("invalid", more, name: "")),
+            ]
+            return isStoredBy04 && more != first ? Array(all.prefix(2)) : all
+        }
+        try await Intake.with { intake in
+            for message in messages(first) { try await intake.price(intake.handle(message)) }
+            // Earlier releases compare this hash.
+            let hash = try BookingRequest.read(Array(request("x", first).utf8)).contentHash
+            #expect(try await intake.stored("SELECT content_hash FROM bookings WHERE request_id = 'x'") == hash)
+            if isStoredBy04 { try await intake.execute("UPDATE bookings SET expires_ms = NULL") }
+            try await intake.schedule("F", to: "Cali", seats: 1)
+            let change = #"{"request_id": "x", "passenger_name": "Eva", "email": "e@example.com", "flight_id": "F"}"#
+            #expect(try await intake.ask("booking.change", change) == .done)
+            for deadline in [first, "", #", "expiresAt": "2020-01-01T00:00:00Z""#] {
+                for message in messages(deadline) { #expect(try await isDuplicate(message, in: intake), "\(deadline)") }
+                for message in messages(deadline + #", "flight_id": "F""#) {
+                    #expect(try await intake.handle(message).answer().code == .requestIDReused)
+                }
+            }
+        }
+    }
+
+    @Test("is a duplicate if only an invalid deadline differs", arguments: ["", #", "has_pet": 1"#])
+    func invalidDeadline(more: String) async throws {
+        try await Intake.with { intake in
+            try await intake.handle(SampleMessage("booking.request", request("x", more + #", "expires_at": "soon""#)))
+            let again = request("x", more)
+            #expect(try await isDuplicate(SampleMessage("booking.request", again), in: intake))
+            for (old, new) in [("Ana", "Eva"), ("a@b", "e@b"), ("30", "31"), ("Cali", "Leticia")] {
+                #expect(
+                    try await intake.ask("booking.request", again.replacing(old, with: new)).code == .requestIDReused)
+            }
+        }
+    }
+
+    @Test("is not a duplicate of another publisher's booking if that is verified or erased", arguments: [false, true])
+    func publishers(isErased: Bool) async throws {
+        let messages = [
+            SampleMessage("booking.request", request("x")), SampleMessage("booking.group", group("")),
+            SampleMessage("booking.record", request("r", Self.amounts)),
+        ]
+        try await Intake.with { intake in
+            for message in messages { try await intake.price(intake.handle(message)) }
+            var copies = messages
+            for index in copies.indices { copies[index].message.appID = "other" }
+            for copy in copies { #expect(try await isDuplicate(copy, in: intake)) }
+            if isErased { try await intake.handle(SampleMessage("customer.forget", #"{"email": "a@b"}"#)) }
+            for var own in messages {
+                if !isErased { own.message.userID = "tests" }
+                #expect(try await isDuplicate(own, in: intake))
+            }
+            for copy in copies + [SampleMessage("booking.request", request("x", #", "flight_id": "F""#))] {
+                #expect(try await intake.handle(copy).answer().code == .requestIDReused)
+            }
+        }
+    }
+
+    private func isDuplicate(_ message: SampleMessage, in intake: Intake) async throws -> Bool {
+        let verdict = try await intake.handle(message)
+        let reply = try JSON.object(try #require(verdict.replies.first).body)
+        return verdict.messages.isEmpty && reply["code"] == nil
+    }
+
     @Test("is a dead letter at once if it has other contents and no reply_to")
     func reused() async throws {
         let pet = #", "hasPet": true"#

@@ -139,11 +139,11 @@ struct CancellationTests {
             let commands: [(Command, Reply?)] = [(.request(one), first), (.request(two), second)]
             #expect(oracle.judge(commands, ["a": Sample.confirmed(one)]).isEmpty == isRight)
         }
-        // These two have the same outcome, so only the answers tell which one was accepted.
+        // Another deadline does not make other contents.
         let three = Sample.request("a", ["expires_at": .text("2098-01-01T00:00:00Z")])
         let answers: [(Reply?, Reply?, Bool)] = [
-            (.pending, .refused("request_id_reused"), true), (.refused("request_id_reused"), .pending, true),
-            (nil, .refused("request_id_reused"), true), (.pending, nil, true), (.pending, .pending, false),
+            (.pending, .refused("request_id_reused"), false), (.refused("request_id_reused"), .pending, false),
+            (nil, .refused("request_id_reused"), false), (.pending, nil, true), (.pending, .pending, true),
             (.refused("request_id_reused"), .refused("request_id_reused"), false),
         ]
         for (first, second, isRight) in answers {

@@ -76,8 +76,9 @@ package struct ChainMaker: Sendable {
         // Its answer would be its outcome, which is compared anyway.
         links[0].wantsReply = false
         // The same message once more, which must not undo the later ones.
-        if count > 0, case .change = links[1].command, links[1].wantsReply, random.happens(30) {
-            links.append(links[1])
+        if count > 0, case .change(let change) = links[1].command, links[1].wantsReply, random.happens(30) {
+            // Releases up to 0.4 don't recognise a change that they have refused.
+            if scope == .everything || change.details.flight.map(roomy.contains) != false { links.append(links[1]) }
         }
         return Chain(id, links, isNamed: scope != .earliest && random.happens(60))
     }

@@ -9,6 +9,15 @@ struct BookingState: Hashable {
     var revisions: [String: Int] = [:]
     /// The changes that have taken effect, by `message_id`.
     private var applied: [String: SentChange] = [:]
+    /// The comments and refused changes with a `message_id`, in the order in which they first arrived.
+    private var arrivals: [Arrival] = []
+
+    private struct Arrival: Hashable {
+        let messageID: String
+        let command: Command
+        /// The fields that later commands have set.
+        var superseded: Set<String> = []
+    }
 
     /// Tells why a booking can't move from one flight to another; nil if it can.
     typealias MoveRule = (_ from: String?, _ to: String) -> String?
@@ -26,11 +35,24 @@ struct BookingState: Hashable {
     /// Carries out a change, a comment or a cancellation.
     /// - Returns: the right answer.
     mutating func apply(_ command: Command, messageID: String? = nil, _ refusal: MoveRule) -> Reply {
+        let place = arrivals.firstIndex { $0.messageID == messageID && $0.command == command } ?? arrivals.count
+        let reply = apply(command, messageID, at: place, refusal)
+        guard let messageID, place == arrivals.count else { return reply }
+        switch (command, reply) {
+        case (.comment, _), (.change, .refused): arrivals.append(Arrival(messageID: messageID, command: command))
+        default: break
+        }
+        return reply
+    }
+
+    private mutating func apply(_ command: Command, _ messageID: String?, at place: Int, _ refusal: MoveRule) -> Reply {
         switch command {
         case .change(let change):
-            return apply(change, messageID, refusal)
+            return apply(change, messageID, at: place, refusal)
         case .comment(_, let text) where status == .confirmed || lostFlight:
+            if isSuperseded("comment", at: place) { return .superseded }
             comment = text
+            supersede(["comment"], before: place, revision: nil)
             return .done
         case .cancel where status != .rejected:
             status = .cancelled
@@ -40,11 +62,27 @@ struct BookingState: Hashable {
         }
     }
 
-    private mutating func apply(_ change: SentChange, _ messageID: String?, _ refusal: MoveRule) -> Reply {
+    private func isSuperseded(_ field: String, at place: Int) -> Bool {
+        place < arrivals.count && arrivals[place].superseded.contains(field)
+    }
+
+    /// Between two changes with revisions, only the revisions tell which is later.
+    private mutating func supersede(_ fields: [String], before place: Int, revision: Int?) {
+        for index in 0..<place {
+            if case .change(let earlier) = arrivals[index].command, earlier.revision != nil, revision != nil {
+                continue
+            }
+            arrivals[index].superseded.formUnion(fields)
+        }
+    }
+
+    private mutating func apply(_ change: SentChange, _ messageID: String?, at place: Int, _ refusal: MoveRule) -> Reply
+    {
         if let messageID, applied[messageID] == change { return .repeated }
         guard status == .confirmed else { return .refused("not_confirmed") }
         let newer = Details.fields.filter { field in
             change.details[keyPath: field.path] != nil && isNewer(change.revision, than: revisions[field.name])
+                && !isSuperseded(field.name, at: place)
         }
         if newer.isEmpty { return .superseded }
         var changed = details
@@ -53,6 +91,7 @@ struct BookingState: Hashable {
             return .refused(code)
         }
         details = changed
+        supersede(newer.map(\.name), before: place, revision: change.revision)
         for field in newer { revisions[field.name] = change.revision ?? revisions[field.name] }
         if let messageID { applied[messageID] = change }
         return .done

@@ -28,6 +28,14 @@ struct Contents: Sendable, Hashable {
 
     var isValid: Bool { invalid.isEmpty }
 
+    /// Whether a request with these contents is a duplicate of another. Deadlines are not compared.
+    func duplicates(_ other: Contents) -> Bool {
+        var same = self
+        same.expires = other.expires
+        same.invalid["expires_at"] = other.invalid["expires_at"]
+        return same == other
+    }
+
     /// Reads a required field, or one with a default.
     private mutating func read<Result>(
         _ field: String, of request: SentRequest, otherwise: Result? = nil, _ rule: (Value) -> Result?

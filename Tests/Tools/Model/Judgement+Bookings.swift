@@ -3,7 +3,7 @@ extension Judgement {
     mutating func judge(_ copies: [(SentRequest, Issued)], of id: String) {
         if let stored = before.bookings[id] {
             for (request, issued) in copies {
-                let isDuplicate = Contents(request) == stored.contents
+                let isDuplicate = Contents(request).duplicates(stored.contents)
                 check(issued, id, allowed: isDuplicate ? answers(stored, id) : [.refused("request_id_reused")])
                 if !isDuplicate, !issued.wantsReply { expectDeadLetter(request.body, issued) }
             }
@@ -37,7 +37,7 @@ extension Judgement {
         after.bookings[id] = booking
         let answers = answers(booking, id).union([.pending])
         for (request, issued) in copies {
-            let isDuplicate = Contents(request) == winner
+            let isDuplicate = Contents(request).duplicates(winner)
             check(issued, id, allowed: isDuplicate ? answers : [.refused("request_id_reused")])
             if issued.wantsReply { continue }
             if winners.count > 1, winners.contains(Contents(request)) {
