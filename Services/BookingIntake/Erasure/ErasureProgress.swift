@@ -29,6 +29,22 @@ struct ErasureProgress: Codable {
     var bookings = 0
     var upcoming = List()
     var pending = List()
+    /// The request ids of the latest emptied bookings. Like ``isFinished`` it is absent in the rows of 0.4.
+    private(set) var emptied: [String]?
+    var isFinished: Bool?
+
+    /// The room for ``emptied`` in a message with both other lists and the ignored fields.
+    private static let maxEmptiedBytes = 21_000
+
+    /// Counts emptied bookings. The latest are the most likely to have dead letters, so their ids are kept.
+    mutating func add(emptied ids: [String]) {
+        bookings += ids.count
+        var kept = ((emptied ?? []) + ids)[...]
+        // In JSON each id has two quotes and a comma.
+        var size = kept.reduce(0) { $0 + $1.utf8.count + 3 }
+        while size > Self.maxEmptiedBytes { size -= kept.removeFirst().utf8.count + 3 }
+        emptied = Array(kept)
+    }
 }
 
 extension PostgresConnection {
@@ -39,8 +55,8 @@ extension PostgresConnection {
     }
 
     /// The row of a preview ends with its last copy. That of an erasure stays for a sender who has missed the reply.
-    func store(_ progress: ErasureProgress, of received: Received<CustomerForget>, isDone: Bool) throws(PostgresError) {
-        if isDone, received.isPreview, try !hasCopy(ofCommand: received.delivery.id) {
+    func store(_ progress: ErasureProgress, of received: Received<CustomerForget>) throws(PostgresError) {
+        if progress.isFinished == true, received.isPreview, try !hasCopy(ofCommand: received.delivery.id) {
             try run("DELETE FROM erasures WHERE command = \(received.key)")
             return
         }
@@ -49,6 +65,7 @@ extension PostgresConnection {
             """
             INSERT INTO erasures (command, progress) VALUES (\(received.key), \(json))
             ON CONFLICT (command) DO UPDATE SET progress = excluded.progress, at = now()
+            WHERE erasures.progress <> excluded.progress
             """)
     }
 

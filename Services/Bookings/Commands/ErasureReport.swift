@@ -27,8 +27,8 @@ struct ErasureReport: Decodable, Sendable {
             for id in pending { output.line("  bookings status \(id.printable)") }
             noteCut(of: "pending")
         }
-        if let letters = reply.letters, !letters.isEmpty {
-            output.line("Dead letters that keep the address:")
+        if let letters = reply.letters, !letters.isEmpty || cut.contains("letters") {
+            output.line("Dead letters about these bookings, or with the address:")
             for id in letters { output.line("  dead-letter show \(id.printable)") }
             noteCut(of: "letters")
             output.line("To delete one: dead-letter discard ID --purge --why erasure")
@@ -66,6 +66,6 @@ struct ErasureReport: Decodable, Sendable {
     }
 
     private func noteCut(of list: String) {
-        if cut.contains(list) { Output.standard.line("  … and more") }
+        if cut.contains(list) { Output.standard.line("  … (this list is incomplete)") }
     }
 }

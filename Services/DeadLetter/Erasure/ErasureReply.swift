@@ -17,7 +17,8 @@ struct ErasureReply: Encodable {
         reply.upcoming = person.upcoming.map { Array($0.prefix(Self.maxBookings)) }
         reply.pending = person.pending.map { Array($0.prefix(Self.maxBookings)) }
         self.reply = reply.ignoring(person.ignored ?? [])
-        if letters.count > Self.maxLetters { cut.append("letters") }
+        let lacksBookings = person.emptied.map { $0.count < person.bookings } ?? false
+        if letters.count > Self.maxLetters || lacksBookings { cut.append("letters") }
         if reply.upcoming != person.upcoming { cut.append("upcoming") }
         if reply.pending != person.pending { cut.append("pending") }
     }

@@ -3,7 +3,7 @@ import CarameloContract
 import CarameloRuntime
 import Synchronization
 
-/// Completes `customer.forget`: replies with the letters that still contain the address.
+/// Completes `customer.forget`: replies with the letters that contain the address or are about an emptied booking.
 ///
 /// A search reads the whole store. So it runs in the background with a connection of its own, and other operations
 /// don't wait for it. If the process ends meanwhile there is no reply, and the sender asks again.
@@ -40,7 +40,8 @@ final class ErasureSearch: Sendable {
     func run(_ broker: some StoreBroker) async {
         for await _ in arrivals.stream {
             while let askers = takeNext() {
-                let letters = try? await letters(with: AddressMatcher(askers[0].message.email))
+                let person = askers[0].message
+                let letters = try? await letters(about: PersonMatcher(person.email, bookings: person.emptied ?? []))
                 if Task.isCancelled { return }
                 let verdicts = askers.map { asker -> (Delivery, Verdict) in
                     guard let letters else { return (asker.delivery, Self.reply(Self.unavailable, to: asker)) }
@@ -51,12 +52,15 @@ final class ErasureSearch: Sendable {
         }
     }
 
-    /// All that wait for the same address. A sender repeats its command until it has a reply.
+    /// All that wait for the same search. A sender repeats its command until it has a reply.
     private func takeNext() -> [Received<CustomerForgotten>]? {
         waiting.withLock { waiting in
-            guard let email = waiting.first?.message.email else { return nil }
-            let askers = waiting.filter { $0.message.email.utf8.elementsEqual(email.utf8) }
-            waiting.removeAll { $0.message.email.utf8.elementsEqual(email.utf8) }
+            guard let first = waiting.first?.message else { return nil }
+            func isSame(_ other: Received<CustomerForgotten>) -> Bool {
+                other.message.email.utf8.elementsEqual(first.email.utf8) && other.message.emptied == first.emptied
+            }
+            let askers = waiting.filter(isSame)
+            waiting.removeAll(where: isSame)
             return askers
         }
     }
@@ -65,8 +69,8 @@ final class ErasureSearch: Sendable {
         .done(replies: Reply.to(received.delivery, body, asked: RoutingKey.customerForget))
     }
 
-    /// The letters that contain an address, the oldest first. It stops when it has more than a reply takes.
-    private func letters(with address: AddressMatcher) async throws -> [LetterID] {
+    /// The letters about a person, the oldest first. It stops when it has more than a reply takes.
+    private func letters(about person: PersonMatcher) async throws -> [LetterID] {
         try await patiently { try await api.catchUp() }
         var found: [LetterID] = []
         var next: Int? = 0
@@ -78,8 +82,8 @@ final class ErasureSearch: Sendable {
             }
             for letter in letters {
                 let hasIt =
-                    letter.texts.contains { address.occurs(in: Array($0.utf8)) }
-                    || letter.records.compactMap { messages[$0] }.contains { address.occurs(in: $0) }
+                    letter.texts.contains { person.occurs(in: Array($0.utf8)) }
+                    || letter.records.compactMap { messages[$0] }.contains { person.occurs(in: $0) }
                 if hasIt { found.append(letter.id) }
                 await Task.yield()
             }

@@ -57,6 +57,25 @@ struct ErasureTests {
         }
     }
 
+    @Test("a copy of a finished erasure changes nothing")
+    func finished() async throws {
+        try await Intake.with { intake in
+            let pending = request("ana@example.com")
+            let accepted = try await intake.handle(pending.message)
+            let command = SampleMessage("customer.forget", #"{"email": "ana@example.com"}"#)
+            try await intake.handle(command)
+            try await intake.price(accepted)
+            try await intake.book(request("ana@example.com"))
+            let sent = try await intake.handle(command).messages
+            #expect(
+                try sent.bodies(RoutingKey.customerForgotten, as: CustomerForgotten.self).first?.pending == [pending.id]
+            )
+            #expect(try await intake.stored("SELECT count(email) FROM bookings") == 2)
+            #expect(try await intake.stored("SELECT count(*) FROM customers WHERE bookings = 2") == 1)
+            #expect(try await intake.forget("ana@example.com").bookings == 2)
+        }
+    }
+
     @Test("a former address goes alone, and the passenger's unpublished changes stay")
     func formerAddress() async throws {
         try await Intake.with { intake in
@@ -155,6 +174,38 @@ struct ErasureTests {
             #expect(try await intake.tables(containing: "juan@") == 0)
             #expect(try await intake.stored("SELECT count(passenger_name) FROM bookings") == 1)
         }
+    }
+
+    @Test("no hash of a comment or a refused name is left, or stored later")
+    func repeatableCommands() async throws {
+        try await Intake.with { intake in
+            let request = SampleRequest()
+            try await intake.book(request)
+            let commands = [
+                request.command("booking.comment", #""text": "Fine.""#),
+                request.command("booking.change", #""passenger_name": "Eva", "flight_id": "none""#),
+            ]
+            _ = try await intake.handle(commands)
+            #expect(try await intake.stored("SELECT count(DISTINCT command) FROM repeatable_commands") == 2)
+            #expect(try await intake.forget(request.email).emptied == [request.id])
+            #expect(try await intake.handle(commands).map { try $0.answer() } == [.erased, .erased])
+            #expect(try await intake.stored("SELECT count(*) FROM repeatable_commands") == 0)
+        }
+    }
+
+    @Test("the longest lists fit into the message to dead-letter, with the latest bookings")
+    func longestLists() {
+        let ids = (1000..<2000).map { String(repeating: "x", count: 60) + "\($0)" }
+        var progress = ErasureProgress()
+        progress.add(emptied: ids)
+        progress.pending.add(ids)
+        let escaped = String(repeating: "\u{1}", count: 254)
+        var person = CustomerForgotten(email: escaped, bookings: 1_000, ignored: (10..<40).map { "\($0)" + escaped })
+        (person.upcoming, person.pending, person.emptied) = (
+            progress.pending.ids, progress.pending.ids, progress.emptied
+        )
+        #expect(progress.bookings == 1_000 && progress.emptied?.last == ids.last)
+        #expect(JSON.encode(person).count <= Contract.maximumBodySize)
     }
 
     @Test("a change that waits with the address is named, and stays")

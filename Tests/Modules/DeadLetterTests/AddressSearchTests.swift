@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Erasure in dead letters")
 struct AddressSearchTests {
-    private let ana = AddressMatcher("Ana@example.com")
+    private let ana = PersonMatcher("Ana@example.com")
     private static let json = #"{"passenger_name": "Ana", "email": "ana@example.com"}"#
 
     @Test(
@@ -60,8 +60,23 @@ struct AddressSearchTests {
         let bodies = [
             Array(text.utf8), text.unicodeScalars.map { UInt8($0.value) }, Array(#"\u00d1and\u00fa@example.com"#.utf8),
         ]
-        for body in bodies { #expect(AddressMatcher("ñandú@example.com").occurs(in: body)) }
+        for body in bodies { #expect(PersonMatcher("ñandú@example.com").occurs(in: body)) }
         #expect(!ana.occurs(in: "mañana@example.com".unicodeScalars.map { UInt8($0.value) }))
+    }
+
+    @Test("finds an emptied booking by its whole id, in a packed body or a message id")
+    func bookings() async throws {
+        let person = PersonMatcher("an.address.that.is.longer.than.the.body@example.com", bookings: ["r.1", "30"])
+        let texts = [#"{"requestId": "r.1"}"#: true, #"{"request_id": "r.10", "passenger_age": 30}"#: false]
+        for (text, isHers) in texts {
+            let packed = try await python("base64.b64encode(gzip.compress(text))", text)
+            #expect(person.occurs(in: Array(text.utf8)) == isHers && person.occurs(in: packed) == isHers)
+        }
+        for (id, isHers) in ["r.1.confirmed": true, "r.1.changed.2": true, "r.1.2.confirmed": false] {
+            var message = AMQPMessage(body: [])
+            message.messageID = id
+            #expect(person.occurs(in: message) == isHers, "\(id)")
+        }
     }
 
     @Test("looks into properties and nested headers")
@@ -117,6 +132,9 @@ struct AddressSearchTests {
         person.pending = ["r-1"]
         let short = try JSON.object(JSON.encode(ErasureReply(person, letters: [])))
         #expect(short["cut"] == nil && short["pending"]?.array?.count == 1 && short["upcoming"]?.array?.count == 0)
+        person.emptied = ["r-2"]
+        let partial = try JSON.object(JSON.encode(ErasureReply(person, letters: [])))
+        #expect(partial["cut"]?.array?.compactMap(\.string) == ["letters"])
     }
 
     @Test(

@@ -99,13 +99,14 @@ struct WholeErasureTests {
         }
     }
 
-    /// - Returns: the ids of those that have her address.
+    /// - Returns: the ids of those that have her address, or are about one of her bookings.
     private func plantLetters(_ system: TestSystem) async throws -> [String] {
         let text = #"{"email": "\#(address)"}"#
         let gzip = try await run("/bin/sh", ["-c", #"printf %s "$0" | gzip | base64 -w0"#, text]).output
         let texts = [
             "plain": text, "case": text.uppercased(), "escape": text.replacing("+", with: #"\u002B"#), "base64": gzip,
             "edited": text, "discarded": text, "header": "{}", "error": "{}",
+            "comment": #"{"request_id": "mistyped", "text": "Mi maleta."}"#,
             "other": text.replacing("ana+", with: "juliana+"),
         ]
         var bodies = texts.mapValues { Array($0.utf8) }

@@ -1,22 +1,29 @@
 import CarameloAMQP
 import CarameloContract
 
-/// Finds an e-mail address in any letter case, encoding and packaging. It must stand there whole:
-/// `juliana@example.com` does not contain `ana@example.com`.
-struct AddressMatcher: Sendable {
+/// Finds a person's e-mail address or bookings in any encoding and packaging. The address may have any letter case, and
+/// must be complete: `juliana@example.com` does not contain `ana@example.com`.
+struct PersonMatcher: Sendable {
     private let address: [UInt8]
+    private let bookings: BookingMentions
+    /// No shorter text can match.
+    private let minLength: Int
 
     /// The most layers of packaging and escapes.
     private static let maxDepth = 10
     /// The most bytes that are searched for one text, in all its layers. It limits what a compression bomb costs.
     private static let maxBytes = 32 << 20
 
-    init(_ email: String) { address = Array(email.lowercased().utf8) }
+    init(_ email: String, bookings requestIDs: [String] = []) {
+        address = Array(email.lowercased().utf8)
+        bookings = BookingMentions(of: requestIDs)
+        minLength = requestIDs.map { "requestid=\($0)".utf8.count }.reduce(address.count, min)
+    }
 
-    /// Whether it is in the body, a property or a header.
+    /// Whether the body, a property or a header matches.
     func occurs(in message: AMQPMessage) -> Bool {
         occurs(in: message.body) || message.properties.values.contains { occurs(in: Array($0.utf8)) }
-            || occurs(inHeader: .table(message.headers))
+            || occurs(inHeader: .table(message.headers)) || bookings.occur(inMessageID: message.messageID)
     }
 
     func occurs(in bytes: [UInt8]) -> Bool {
@@ -35,19 +42,20 @@ struct AddressMatcher: Sendable {
     }
 
     private func occurs(in bytes: [UInt8], depth: Int, _ budget: inout Int) -> Bool {
-        guard bytes.count >= address.count, budget > 0 else { return false }
+        guard bytes.count >= minLength, budget > 0 else { return false }
         budget -= bytes.count
         if bytes.contains(UInt8(ascii: "@")), isWritten(in: bytes) { return true }
+        if bookings.occur(inBody: bytes) { return true }
         guard depth < Self.maxDepth else { return false }
         for decoding in Decoding.allCases {
-            for contents in decoding.contents(of: bytes, atLeast: address.count) {
+            for contents in decoding.contents(of: bytes, atLeast: minLength) {
                 if occurs(in: contents, depth: depth + 1, &budget) { return true }
             }
         }
         return false
     }
 
-    /// Whether it is in a text in UTF-8, as it stands.
+    /// Whether the address is in a text in UTF-8, as it stands.
     private func isWritten(in bytes: [UInt8]) -> Bool {
         let text = Array(String(decoding: bytes, as: UTF8.self).lowercased().utf8)
         var start = 0
