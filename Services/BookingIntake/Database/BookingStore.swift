@@ -59,7 +59,12 @@ struct BookingStore: Sendable {
         do {
             return try await body()
         } catch let error as PostgresError where error.needsEpoch {
-            try await beginEpoch()
+            do {
+                try await beginEpoch()
+            } catch let error as PostgresError {
+                // Without an epoch no message can be handled, so the failure must not use up a message's attempts.
+                throw DependencyUnavailable("PostgreSQL", error)
+            }
             return try await body()
         }
     }

@@ -10,29 +10,45 @@ extension BookingStore {
         Embedded.v4_records_sql, Embedded.v5_publishers_sql, Embedded.v6_announcements_sql,
         Embedded.v7_latest_sql, Embedded.v8_aftersales_sql, Embedded.v9_forgetting_sql, Embedded.v10_inbox_sql,
         Embedded.v11_spellings_sql, Embedded.v12_stories_sql, Embedded.v13_erasures_sql, Embedded.v14_epochs_sql,
+        Embedded.v15_operations_sql, Embedded.v16_duplicates_sql,
     ]
 
     /// Brings the database to the newest version, and begins an epoch if one is due.
     /// Several replicas may start at once.
     func migrate() async throws {
+        while try await migrateOneStep() {}
+        try await beat()
+    }
+
+    /// A migration that waits for a backup's lock blocks all bookings, so it times out soon and is retried. But
+    /// PostgreSQL cancels an autovacuum that holds the lock only after `deadlock_timeout`, so it waits a little longer.
+    private static let limitLockWaits: PostgresStatement = """
+        SELECT set_config('lock_timeout', (setting::bigint + 1000)::text, true) FROM pg_settings
+        WHERE name = 'deadlock_timeout'
+        """
+
+    /// Applies all migrations to a new database, or the next one to a database in use. Holding the locks of several
+    /// migrations would block the running replicas for longer, and could deadlock with them.
+    /// - Returns: whether migrations remain.
+    private func migrateOneStep() async throws -> Bool {
         try await inTransaction { connection throws(PostgresError) in
             // One replica at a time. The number is arbitrary.
             try connection.run("SELECT pg_advisory_xact_lock(7236180941)")
-            // A migration that waits for a backup's lock blocks all bookings. So it times out soon, and is retried.
+            try connection.run(Self.limitLockWaits)
             try connection.execute(
                 script: """
-                    SET LOCAL lock_timeout = '1s';
                     CREATE TABLE IF NOT EXISTS schema_versions (
                         version int PRIMARY KEY, applied_at timestamptz NOT NULL DEFAULT now())
                     """)
             let rows = try connection.run("SELECT coalesce(max(version), 0) AS version FROM schema_versions")
             let version = try rows[0].int("version")
-            for (index, script) in Self.migrations.enumerated() where index >= version {
+            let target = version == 0 ? Self.migrations.count : version + 1
+            for (index, script) in Self.migrations.enumerated() where (version..<target).contains(index) {
                 try connection.execute(script: script)
                 try connection.run("INSERT INTO schema_versions (version) VALUES (\(index + 1))")
             }
             for index in BackgroundIndex.all where version == 0 { try connection.run(index.creation) }
+            return target < Self.migrations.count
         }
-        try await beat()
     }
 }

@@ -57,6 +57,18 @@ struct MigrationTests {
         ])
     func harmless(script: String) async throws { #expect(try await problems(after: script) == []) }
 
+    @Test("Every table has a primary key, which logical replication needs")
+    func primaryKeys() async throws {
+        try await withSchema { database in
+            for script in BookingStore.migrations { try await database.execute(script: script) }
+            let schema = try await Schema(of: database)
+            let keyless = Set(schema.columns.values.map(\.table)).filter { table in
+                !schema.rules[table, default: []].contains { $0.hasPrefix("PRIMARY KEY") }
+            }
+            #expect(keyless.isEmpty)
+        }
+    }
+
     @Test("A backup delays a migration, and no booking")
     func backup() async throws {
         try await withSchema { backup in
