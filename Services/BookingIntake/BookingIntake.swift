@@ -56,6 +56,7 @@ struct BookingIntake: AsyncParsableCommand {
                     async let indexing: Void = BackgroundIndex.buildAll(url: url, files: files, logger: logger)
                     async let executing: Void = handlers.executor.run(broker)
                     async let watching: Void = InboxWatch(inbox: handlers.inbox).run(broker)
+                    async let offering: Void = RefusedEvents(store: store).run(broker.offer)
                     await sweeper.run(broker)
                     await beating
                     await deleting
@@ -64,6 +65,7 @@ struct BookingIntake: AsyncParsableCommand {
                     await indexing
                     await executing
                     await watching
+                    await offering
                 },
                 finish: { _ in await handlers.executor.finish() })
         }

@@ -31,6 +31,7 @@ struct Handlers: Sendable {
             Handler(batches: \.bookingGroup, isDefault: true, Groups(store: store, counters: counters).handle),
             Handler(batches: \.bookingRecord, isDefault: true, Records(store: store).handle),
             Handler(\.figuresReplay, isDefault: true, rebuilds.handle),
+            Handler(batches: \.eventRefused, RefusedEvents(store: store).handle),
         ] + Queries(store: store, clock: clock).handlers + Mails(store: store).handlers
     }
 
@@ -39,6 +40,7 @@ struct Handlers: Sendable {
         let prices = Prices(store: store, counters: counters, logger: store.logger)
         let others = [
             QueueName.records, QueueName.aftersalesQueries, QueueName.intakeQueries, QueueName.lists, QueueName.mails,
+            QueueName.refusedEvents,
         ]
         return [
             Subscription(

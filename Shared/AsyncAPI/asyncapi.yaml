@@ -30,6 +30,9 @@ info:
     JSON within a JSON text, an envelope of MassTransit, CloudEvents or NestJS, a task of Celery, a Buffer of Node.js, and
     a text or binary value of AMQP 1.0. So are kombu's typed values. The query `[]` is `{}`.
 
+    **Dry runs.** `preview` and `dry_run` are one field. A command or request that sets it to true never takes effect. If
+    the command has no preview, it is refused with `invalid_request`, has no outcome, and uses up no id.
+
     **Order.** Commands about one booking that were published on one channel take effect in that order, and so do those
     that set one flight or one destination. A command about a booking whose request still waits, or is pending, waits for
     its outcome. A cancellation without a publisher's name in its key and a change or comment may pass each other, and a
@@ -46,11 +49,11 @@ info:
     | `unknown_flight` | the flight is not scheduled | `booking.change`, `flight.cancel` |
     | `flight_cancelled` | the flight was cancelled | `booking.change`, `flight.schedule`, `flight.cancel` (for `move_to`) |
     | `wrong_destination` | the other flight goes elsewhere | `booking.change`, `flight.cancel` |
-    | `flight_departed` | the booking's flight, the flight to cancel, or the other flight has departed | `booking.change`, `flight.cancel`; `booking.cancel` and `booking.group_cancel` with a publisher's name |
+    | `flight_departed` | the booking's flight, the flight to cancel, or the other flight has departed; or a new departure needs `force` | `booking.change`, `flight.cancel`, `flight.schedule`; `booking.cancel` and `booking.group_cancel` with a publisher's name |
     | `flight_full` | the other flight has no free seat | `booking.change` |
     | `seats_below_taken` | more seats are taken than the flight would have | `flight.schedule` |
     | `seats_taken` | the flight would go to another destination, while seats are taken | `flight.schedule` |
-    | `request_id_reused` | the id is known, with other contents; or it is twice in a group | `booking.request`, `booking.group`, `booking.record` |
+    | `request_id_reused` | the id is known with other contents, or as another publisher's verified or erased booking; or it is twice in a group | `booking.request`, `booking.group`, `booking.record` |
     | `erased` | `customer.forget` has emptied the booking, which takes no name, address or comment again, and gets no mail | `booking.change`, `booking.comment`, `booking.resend` |
     | `not_understood` | no query answers the question; `suggestions` has some that can be answered | `query.ask` |
     | `unavailable` | the publisher has no statistics of its own; or there are too many questions, or a service that they need is unavailable | `query.report.*`, `query.ask` |
@@ -128,6 +131,7 @@ channels:
   customerForgotten: {$ref: 'channels.yaml#/customerForgotten'}
   mailRequested: {$ref: 'channels.yaml#/mailRequested'}
   mailReported: {$ref: 'channels.yaml#/mailReported'}
+  eventRefused: {$ref: 'channels.yaml#/eventRefused'}
   figuresSettled: {$ref: 'channels.yaml#/figuresSettled'}
   figuresCheckpoint: {$ref: 'channels.yaml#/figuresCheckpoint'}
   figuresReplay: {$ref: 'channels.yaml#/figuresReplay'}
@@ -165,6 +169,7 @@ channels:
   bookingIntakeAftersalesQueriesQueue: {$ref: 'queues.yaml#/bookingIntakeAftersalesQueriesQueue'}
   bookingIntakeSearchesQueue: {$ref: 'queues.yaml#/bookingIntakeSearchesQueue'}
   bookingIntakeMailsQueue: {$ref: 'queues.yaml#/bookingIntakeMailsQueue'}
+  bookingIntakeRefusedQueue: {$ref: 'queues.yaml#/bookingIntakeRefusedQueue'}
   bookingIntakeReplaysQueue: {$ref: 'queues.yaml#/bookingIntakeReplaysQueue'}
   pricingBookingsQueue: {$ref: 'queues.yaml#/pricingBookingsQueue'}
   pricingQuotesQueue: {$ref: 'queues.yaml#/pricingQuotesQueue'}
@@ -198,7 +203,8 @@ operations:
       Stored once by its `request_id`, priced, then confirmed or rejected. With `reply_to` the final outcome comes
       there, too; there is no reply while it is pending, except to a duplicate (its `status` is then `pending`). Without a
       usable `request_id` there is no outcome: it is a dead letter, and the reply is `invalid_request`. Another request
-      under a known id is answered `request_id_reused`; without `reply_to` it is a dead letter. The reasons of a
+      under a known id is answered `request_id_reused`; without `reply_to` it is a dead letter. A duplicate may have
+      another `expires_at`. The reasons of a
       rejection, of which the first that applies is given:
 
       | reason | the request |
@@ -257,7 +263,8 @@ operations:
 
       `revision` counts for each field by itself, so a late change still sets what no later one has set. A change with the
       `message_id` and the contents of one that has taken effect, however it is packed, is answered `{"ok": true,
-      "repeated": true}` and does nothing.
+      "repeated": true}` and does nothing. A refused change that is sent again under its `message_id` sets only the fields
+      that no later change has set.
     messages: [{$ref: '#/channels/bookingChange/messages/bookingChange'}]
     bindings: {$ref: 'common.yaml#/operationBindings/command'}
     reply:
@@ -281,7 +288,8 @@ operations:
     channel: {$ref: '#/channels/bookingComment'}
     summary: Keep what a passenger writes.
     description: |
-      About a confirmed booking, or one that the airline has cancelled. The latest text for each booking counts.
+      About a confirmed booking, or one that the airline has cancelled. The latest text for each booking counts. A comment
+      that is sent again under its `message_id` does not replace a later comment: the reply has `"superseded": true`.
     messages: [{$ref: '#/channels/bookingComment/messages/bookingComment'}]
     bindings: {$ref: 'common.yaml#/operationBindings/command'}
     reply:
@@ -363,7 +371,8 @@ operations:
     description: |
       If `revision` is not greater than the stored one, nothing changes, and the reply is `{"ok": true,
       "superseded": true}`; without `revision` a redelivered older change can win. After `{"ok": true}` every later
-      acceptance uses the new fare and taxes. An invalid one without `reply_to` goes to dead letters.
+      acceptance uses the new fare and taxes. Without `reply_to`, an invalid command goes to dead letters, and so does the
+      stored revision with other values (`revision_reused`).
 
       A new database has San Andrés, Cartagena, Bogotá, Medellín, Cali, Santa Marta and Leticia.
     messages: [{$ref: '#/channels/destinationSet/messages/destinationSet'}]
@@ -381,6 +390,9 @@ operations:
       registered `unknown_destination`, and another destination while seats are taken `seats_taken`, so that nobody is
       flown to another place than they booked. After `{"ok": true}` every later acceptance uses the new values. An invalid one
       without `reply_to` goes to dead letters.
+
+      Moving a flight with passengers by more than a day from the past to the future, or back, is refused with
+      `flight_departed`, unless the command has `"force": true`.
     messages: [{$ref: '#/channels/flightSchedule/messages/flightSchedule'}]
     bindings: {$ref: 'common.yaml#/operationBindings/command'}
     reply:
@@ -393,7 +405,7 @@ operations:
     summary: Cancel a flight.
     description: |
       For operators. In one transaction its bookings move to `move_to` as far as that has seats, in the order of their numbers, groups
-      together or not at all; all others are cancelled, and undecided ones rejected. Bookings under one e-mail address stay
+      together or not at all; all others are cancelled, and undecided ones rejected. Up to nine bookings under one e-mail address stay
       together like a group where one of them is a child's. With `preview` or `dry_run` the reply says what would happen. The
       same command again moves and cancels nothing. A flight that has left is refused with `flight_departed`, unless the
       command has `"force": true`.
@@ -409,10 +421,11 @@ operations:
     summary: Erase a person's data (GDPR).
     description: |
       For operators. Names, addresses and comments of the decided bookings are erased. Numbers, amounts and dates stay, so the
-      statistics don't change. `letters` lists the dead letters that have the address; an operator decides about them.
+      statistics don't change. `letters` lists the dead letters that are about these bookings or have the address; an
+      operator decides about them.
 
       Where only a former address of a booking matches, only that address is erased. `upcoming` lists the erased bookings
-      whose flights are still to come, and `pending` the undecided ones, which stay. With `preview` the reply says what
+      whose flights are still to come, and `pending` the undecided ones, which stay. With `preview` or `dry_run` the reply says what
       would happen.
     messages: [{$ref: '#/channels/customerForget/messages/customerForget'}]
     bindings: {$ref: 'common.yaml#/operationBindings/command'}
@@ -626,7 +639,7 @@ operations:
     channel: {$ref: '#/channels/queryFind'}
     summary: Bookings by number, id, address or name.
     description: |
-      For operators; the latest first, in pages. The words of a name may have any order, letter case and accents.
+      For operators; the latest first, in pages. The words of a name, or their beginnings, may have any order, letter case and accents.
 
       Bookings with that number or id come on the first page. Names have no index: a page has what a scan from the latest
       booking backwards finds in half a second, so it may be empty although it has a `next`.

@@ -333,6 +333,13 @@ mailReported:
     mailReported: {$ref: 'events.yaml#/mailReported'}
   bindings: {$ref: 'common.yaml#/channelBindings/bookings'}
   x-internal: true
+eventRefused:
+  address: event.refused
+  description: "From any service to booking-intake: an event that a listener's queue has refused."
+  messages:
+    eventRefused: {$ref: 'events.yaml#/eventRefused'}
+  bindings: {$ref: 'common.yaml#/channelBindings/bookings'}
+  x-internal: true
 figuresSettled:
   address: figures.settled
   description: 'From booking-intake to stats and candy-accounting: how many bookings are decided.'

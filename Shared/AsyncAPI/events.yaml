@@ -152,6 +152,17 @@ mailReported:
   bindings: {amqp: {messageType: mail.reported, bindingVersion: 0.3.0}}
   x-amqp-properties: {$ref: 'schemas/properties.json#/$defs/internal'}
   x-internal: true
+eventRefused:
+  name: event.refused
+  title: Event refused
+  summary: An event that is to be published again later.
+  contentType: application/json
+  correlationId: {$ref: 'common.yaml#/correlationId'}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/event.refused.json}
+  bindings: {amqp: {messageType: event.refused, bindingVersion: 0.3.0}}
+  x-amqp-properties: {$ref: 'schemas/properties.json#/$defs/internal'}
+  x-internal: true
 figuresSettled:
   name: figures.settled
   title: Settled

@@ -222,6 +222,22 @@ bookingIntakeMailsQueue:
     arguments: {x-queue-type: quorum}
     bindings:
       - {exchange: bookings, routingKeys: [booking.resend, mail.reported]}
+bookingIntakeRefusedQueue:
+  address: booking-intake.refused
+  description: Events that a listener's queue has refused, until booking-intake has stored them.
+  messages:
+    eventRefused: {$ref: 'events.yaml#/eventRefused'}
+  bindings:
+    amqp:
+      is: queue
+      queue: {name: booking-intake.refused, durable: true, exclusive: false, autoDelete: false, vhost: /}
+      bindingVersion: 0.3.0
+  x-internal: true
+  x-queue:
+    consumer: booking-intake
+    arguments: {x-queue-type: quorum}
+    bindings:
+      - {exchange: bookings, routingKeys: [event.refused]}
 bookingIntakeReplaysQueue:
   address: booking-intake.replays
   description: Requests of stats for bookings to be counted again.
@@ -634,6 +650,7 @@ quarantines:
         - notifier.changed
         - booking-intake.aftersales
         - booking-intake.mails
+        - booking-intake.refused
         - notifier.resends
   bindings:
     amqp:

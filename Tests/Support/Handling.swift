@@ -87,6 +87,8 @@ package final class RecordingBroker: BackgroundBroker {
 
     package func waiting(in queue: String) -> Int? { backlogs[queue] ?? 0 }
 
+    package func hasRoom(in queue: String, limit: Int) -> Bool { waiting(in: queue) ?? .max < limit }
+
     package func isIdle(_ queue: String) -> Bool { waiting(in: queue) == 0 }
 }
 

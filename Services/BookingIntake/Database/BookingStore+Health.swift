@@ -5,6 +5,8 @@ import CarameloRuntime
 extension BookingStore {
     /// The reply to `query.health.booking-intake`. Its time is the database's, like those of bookings and commands.
     func health() async throws -> ServiceHealth {
+        // Fails if the database is reachable, but can't store bookings because no epoch can begin.
+        try await run("SELECT current_epoch()")
         let pending = try await pendingBookings(within: .milliseconds(700))
         let inbox = try await inboxStatus()
         var notes: [String] = []
@@ -20,6 +22,10 @@ extension BookingStore {
         health.pending = pending
         health.commands = ServiceHealth.Waiting(
             count: inbox.commands, since: inbox.commands == 0 ? nil : now.advanced(bySeconds: -inbox.oldestSeconds))
+        health.due = try await oldestDueCommand()
+        health.stalls = try await abandonedLeases()
+        let refusals = try await refusals()
+        if !refusals.isEmpty { health.refusals = refusals }
         return health
     }
 }

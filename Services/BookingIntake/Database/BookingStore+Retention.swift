@@ -11,7 +11,8 @@ extension BookingStore {
         } while (try? await Task.sleep(for: .seconds(3600))) != nil
     }
 
-    /// Deletes reply addresses after a day, the deduplication keys of commands after 30 days, and erasures' progress.
+    /// Deletes reply addresses after a day, the deduplication keys of commands after 30 days, erasures' progress,
+    /// and old refused events.
     func deleteExpiredRows() async throws {
         // One statement for all rows could time out. So delete in chunks, oldest bookings first.
         let deleteChunk: PostgresStatement = """
@@ -23,7 +24,10 @@ extension BookingStore {
             """
         while try await run(deleteChunk)[0].int("deleted") > 0 {}
         try await run("DELETE FROM group_askers WHERE asked_at < now() - interval '1 day'")
-        try await run("DELETE FROM commands WHERE at < now() - interval '30 days'")
+        for table: PostgresStatement in ["commands", "repeatable_commands"] {
+            try await run("DELETE FROM \(table) WHERE at < now() - interval '30 days'")
+        }
         try await deleteExpiredErasures()
+        try await deleteExpiredRefusals()
     }
 }

@@ -8,6 +8,8 @@ extension PostgresConnection {
         try empty(traces.unfinished, by: nil)
         try remove(traces.spellings, from: traces.former)
         try detachFromCustomers(traces.own)
+        let numbers = (traces.own + traces.former).map(\.number)
+        try run("DELETE FROM refused_events WHERE booking_number = ANY(\(numbers)::bigint[])")
     }
 
     /// Removes all names and addresses of bookings, the former ones too.
@@ -35,6 +37,11 @@ extension PostgresConnection {
         try run("DELETE FROM comments WHERE booking_number = ANY(\(numbers)::bigint[])")
         // No repeated change can undo anything: an erased booking refuses names and addresses.
         try run("DELETE FROM commands WHERE request_id = ANY(\(bookings.map(\.requestID))::text[])")
+        try run(
+            """
+            DELETE FROM repeatable_commands WHERE command = ANY(ARRAY(SELECT command FROM repeatable_commands
+                WHERE request_id = ANY(\(bookings.map(\.requestID))::text[]) AND field <> 'flight_id'))
+            """)
         try eraseHashes(of: bookings)
     }
 

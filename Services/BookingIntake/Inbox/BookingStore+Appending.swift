@@ -1,3 +1,4 @@
+import CarameloAMQP
 import CarameloPostgres
 import CarameloRuntime
 
@@ -7,29 +8,6 @@ struct LeaseLost: Error, CustomStringConvertible {
 }
 
 extension BookingStore {
-    /// Begins the next term of a queue, unless one has begun or been renewed within `unusedFor`.
-    func acquireLease(of queue: String, isEmpty: Bool, unusedFor: Duration) async throws -> Int? {
-        let seconds = Int(unusedFor / .seconds(1))
-        return try await inTransaction { connection throws(PostgresError) in
-            // A replica that can't append must not take messages: the broker counts each return.
-            try connection.execute(
-                script: """
-                    SAVEPOINT trial;
-                    INSERT INTO inbox (queue, properties, body, is_repeat) VALUES ('', '', '', false);
-                    ROLLBACK TO SAVEPOINT trial
-                    """)
-            return try connection.run(
-                """
-                INSERT INTO leases AS l (queue, term, acquired_at) VALUES (\(queue), 1, clock_timestamp())
-                ON CONFLICT (queue) DO UPDATE SET term = l.term + 1, acquired_at = excluded.acquired_at,
-                    recent = CASE WHEN \(isEmpty)::boolean THEN '{}' ELSE l.recent END
-                WHERE abs(extract(epoch FROM excluded.acquired_at - l.acquired_at)) > \(seconds)::bigint
-                RETURNING term
-                """
-            ).first?.int("term")
-        }
-    }
-
     /// Appends messages of one queue to the inbox. If the queue has a lease, leaves out those that the broker has
     /// redelivered after they were appended.
     /// - Throws: ``LeaseLost``.
@@ -42,6 +20,7 @@ extension BookingStore {
         }
         let fingerprints = batch.map(\.fingerprint)
         let repeats = batch.prefix(while: \.isRepeat).count
+        let isAnonymous = first.message.messageID == nil && first.message.correlationID == nil
         let isAppended = try await inTransaction { connection throws(PostgresError) in
             let lease = try connection.run(
                 """
@@ -50,7 +29,10 @@ extension BookingStore {
                 """)
             guard let row = lease.first else { return false }
             let recent = try row.string("recent").split(separator: " ").compactMap { Int($0) }
-            let known = Self.overlap(of: recent, with: fingerprints.prefix(repeats))
+            var known = Self.overlap(of: recent, with: fingerprints.prefix(repeats))
+            // A command without any id may be a new one that equals the previous one. Executing a command twice in a row
+            // undoes nothing, so it is stored in case of doubt.
+            if isAnonymous, Set(fingerprints.prefix(known)).count == 1 { known = 0 }
             let latest = Array((recent + fingerprints.dropFirst(known)).suffix(Subscription.leaseWindow))
             try connection.run(
                 """

@@ -37,6 +37,20 @@ extension BookingStore {
             awaitsRequests: try row.bool("awaits_requests"), awaitsSchedules: try row.bool("awaits_schedules"))
     }
 
+    /// The command that has waited longest for its execution, and not for a booking; `nil` if there is none.
+    func oldestDueCommand() async throws -> ServiceHealth.Waiting? {
+        try await run(
+            """
+            SELECT number::text AS id, (date_part('epoch', since) * 1000)::bigint AS since_ms FROM (
+                SELECT number, greatest(stored_at, not_before) AS since FROM inbox WHERE state IN ('due', 'done')
+                UNION ALL
+                SELECT number, stored_at FROM inbox
+                WHERE state NOT IN ('due', 'done') AND state IN ('retry', 'schedules')) i
+            ORDER BY since, number LIMIT 1
+            """
+        ).first.map { ServiceHealth.Waiting(count: nil, since: try $0.time("since_ms"), oldest: try $0.string("id")) }
+    }
+
     /// Makes the commands due whose wait is over, and those behind them.
     /// - Returns: whether there were any.
     func wakeInInbox() async throws -> Bool {

@@ -11,7 +11,7 @@ import Synchronization
 /// 3. ``InboxWatch`` notices when a wait is over.
 ///
 /// A cancellation without a publisher's name comes through the queue of its request, and is appended from there.
-final class CommandInbox: MessageStore, ConsumerLease {
+final class CommandInbox: MessageStore {
     /// The queues that are consumed in order.
     static let queues = [QueueName.changes, QueueName.aftersales]
     /// Its name in traces and crash points.
@@ -48,13 +48,5 @@ final class CommandInbox: MessageStore, ConsumerLease {
         lastAppend.withLock { $0 = .now }
         due.ring()
         return refusals.map { $0 ?? .stored }
-    }
-
-    func acquire(_ queue: String, isEmpty: Bool, unusedFor: Duration) async throws -> Int? {
-        try await store.acquireLease(of: queue, isEmpty: isEmpty, unusedFor: unusedFor)
-    }
-
-    func renew(_ queue: String, term: Int) async throws {
-        try await store.run("UPDATE leases SET acquired_at = now() WHERE queue = \(queue) AND term = \(term)")
     }
 }

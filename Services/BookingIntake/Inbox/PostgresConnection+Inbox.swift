@@ -66,7 +66,9 @@ extension PostgresConnection {
         case .retry(let milliseconds, let error):
             delay = milliseconds
             properties = StoredMessage(step.entry.delivery, failedWith: error).properties
-        case .outcome, nil: break
+        case .outcome: break
+        // The command has made progress, so health counts its wait from now.
+        case nil: delay = 0
         }
         try run(
             """

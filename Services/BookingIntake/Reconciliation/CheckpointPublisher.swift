@@ -26,7 +26,7 @@ struct CheckpointPublisher: Sendable {
         // Skip it while stats is unavailable or behind. If only candy-accounting is, stats still checks its own
         // statistics, and later ignores candy-accounting's outdated checkpoints.
         guard await broker.isIdle(QueueName.checkpoints),
-            await broker.waiting(in: QueueName.settled) ?? .max < 1_000,
+            await broker.hasRoom(in: QueueName.settled, limit: 1_000),
             let (number, madeAt) = try await store.nextCheckpoint(after: interval)
         else { return }
         let last = try await store.lastBooking()

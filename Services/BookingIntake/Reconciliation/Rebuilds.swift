@@ -60,10 +60,11 @@ final class Rebuilds: Sendable {
     private func hasRoom() async -> Bool {
         guard let broker = broker.withLock({ $0 }) else { return false }
         for _ in 0..<10 {
-            let waiting = [
-                await broker.waiting(in: QueueName.figures), await broker.waiting(in: QueueName.candies),
-            ]
-            if waiting.allSatisfy({ $0 ?? .max < Self.maxBacklog }) { return true }
+            if await broker.hasRoom(in: QueueName.figures, limit: Self.maxBacklog),
+                await broker.hasRoom(in: QueueName.candies, limit: Self.maxBacklog)
+            {
+                return true
+            }
             guard (try? await Task.sleep(for: .milliseconds(200))) != nil else { return false }
         }
         return false

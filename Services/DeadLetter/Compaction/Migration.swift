@@ -80,6 +80,8 @@ struct Migration {
             )
         }
         if consumers > 0 { throw Refused("dead-letter still runs at the old broker: stop it there first") }
+        // A queue without a leader reports the same counts.
+        try StoreConnection.with(old) { try $0.use { try $0.expectEmpty(QueueName.deadLetters, channel: $1) } }
     }
 
     private func currentGeneration(at broker: [AMQPAddress]) throws -> LogGeneration? {

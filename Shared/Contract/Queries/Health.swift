@@ -64,6 +64,42 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         }
     }
 
+    /// A queue whose messages make no progress, although the queue has a consumer.
+    package struct Stall: Codable, Sendable, Equatable {
+        package let queue: String
+        /// For how long the consumer has been stuck; absent if its messages fail instead.
+        package let seconds: Int?
+        /// The latest error of a message that fails repeatedly.
+        package let error: String?
+
+        package init(_ queue: String, seconds: Int? = nil, error: String? = nil) {
+            self.queue = queue
+            self.seconds = seconds
+            self.error = error
+        }
+    }
+
+    /// An exchange and a routing key for which a listener's queue refuses events.
+    package struct Refusal: Codable, Sendable, Equatable {
+        package let exchange: String
+        package let routingKey: String
+        package let since: Timestamp
+
+        package init(exchange: String, routingKey: String, since: Timestamp) {
+            self.exchange = exchange
+            self.routingKey = routingKey
+            self.since = since
+        }
+
+        private enum CodingKeys: String, CodingKey {
+            case exchange, since
+            case routingKey = "routing_key"
+        }
+    }
+
+    /// Work that has made no progress for this many seconds is stuck.
+    package static let stallSeconds = 20
+
     package let service: String
     package let version: String
     /// The replica's time, against which `since` is to be read.
@@ -74,6 +110,12 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package var pending: Waiting?
     /// booking-intake's commands that wait in its inbox.
     package var commands: Waiting?
+    /// Those of the commands that wait for no booking, and so should be executed now.
+    package var due: Waiting?
+    /// The queues of this replica that make no progress.
+    package var stalls: [Stall]?
+    /// What listeners refuse, as booking-intake has stored it.
+    package var refusals: [Refusal]?
     /// dead-letter's open letters.
     package var letters: Waiting?
 

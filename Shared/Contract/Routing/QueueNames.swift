@@ -25,6 +25,8 @@ public enum QueueName {
     public static let searches = "booking-intake.searches"
     /// `booking.resend` and `mail.reported`, for booking-intake.
     public static let mails = "booking-intake.mails"
+    /// `event.refused`, for booking-intake.
+    package static let refusedEvents = "booking-intake.refused"
     /// `figures.replay`, for booking-intake.
     public static let replays = "booking-intake.replays"
     /// `booking.accepted`, for pricing.

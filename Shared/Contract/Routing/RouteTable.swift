@@ -122,6 +122,8 @@ package struct RouteTable: Sendable {
         .command, RoutingKey.mailRequested, MailRequest.decodeInRange, to: QueueName.resends)
     package let mailReported = TypedRoute(
         .command, RoutingKey.mailReported, MailReports.decodeInRange, to: QueueName.mails)
+    package let eventRefused = TypedRoute(
+        .command, RoutingKey.eventRefused, RefusedEvent.decodeInRange, to: QueueName.refusedEvents)
     package let figuresSettled = TypedRoute(
         .command, RoutingKey.figuresSettled, FiguresCheckpoint.decodeInRange, to: QueueName.settled,
         QueueName.checkpoints)

@@ -107,6 +107,8 @@ public enum RoutingKey {
     public static let mailRequested = "mail.requested"
     /// From notifier to booking-intake: mails were sent or refused (``MailReports``).
     public static let mailReported = "mail.reported"
+    /// From any service to booking-intake: a listener's queue has refused an event (``RefusedEvent``).
+    package static let eventRefused = "event.refused"
     /// From booking-intake to pricing: a quote with its destination's fare and taxes (``QuoteFared``).
     public static let quoteFared = "quote.fared"
 }

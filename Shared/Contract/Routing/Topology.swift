@@ -66,7 +66,7 @@ public struct Topology: Sendable {
         QueueName.requests, QueueName.groups, QueueName.records, QueueName.prices, QueueName.changes,
         QueueName.aftersales, QueueName.changedBookings, QueueName.mails, QueueName.resends,
         QueueName.accepted, QueueName.candies, QueueName.figures, QueueName.notifications, QueueName.settled,
-        QueueName.checkpoints, QueueName.replays,
+        QueueName.checkpoints, QueueName.replays, QueueName.refusedEvents,
     ]
 
     private static let workQueues: [DeclaredQueue] =
@@ -132,7 +132,8 @@ public struct Topology: Sendable {
 
     /// The exchange by which a queue gets messages with a routing key; `nil` if it is not bound for it.
     public static func source(of queue: String, routingKey: String) -> String? {
-        serviceBindings.first { $0.destination == queue && $0.routingKey == routingKey }?.exchange
+        serviceBindings.first { $0.destination == queue && RoutingKey.binding($0.routingKey, matches: routingKey) }?
+            .exchange
     }
 
     /// Whether `name` is a queue of ours.

@@ -177,20 +177,6 @@ import Glibc
         )
     }
 
-    /// The broker reports zeros if a quorum queue's leader does not reply within 250 ms. A faster reply comes from the
-    /// leader.
-    private static let leaderReplyLimit = Duration.milliseconds(200)
-
-    /// Returns a queue's numbers of ready messages and of consumers; `nil` if its leader seems not to reply.
-    public mutating func look(
-        at queue: String, channel: UInt16
-    ) throws(AMQPError) -> (messages: Int, consumers: Int)? {
-        let start = ContinuousClock.now
-        let answer = try declareQueue(queue, isPassive: true, channel: channel)
-        let isSilent = answer.messages == 0 && answer.consumers == 0 && .now - start > Self.leaderReplyLimit
-        return isSilent ? nil : (answer.messages, answer.consumers)
-    }
-
     /// Deletes a queue with its messages, if it exists.
     public mutating func deleteQueue(_ name: String, channel: UInt16) throws(AMQPError) {
         arena.recycle()

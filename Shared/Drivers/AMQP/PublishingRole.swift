@@ -4,6 +4,7 @@ public struct PublishingRole: ConnectionRole {
     public static let channel: UInt16 = 1
     /// It publishes.
     public static let onlyReads = false
+    private static let minChannelAge = Duration.seconds(10)
 
     /// A message that awaits its confirm.
     private struct Entry {
@@ -22,6 +23,7 @@ public struct PublishingRole: ConnectionRole {
     /// The first that is not sent yet.
     private var unsent = 0
     private var confirmTimeout = ConfirmTimeout()
+    private var renewedAt = ContinuousClock.now
     /// Whether the broker takes messages: it has no alarm.
     public private(set) var isReady = true
 
@@ -43,6 +45,17 @@ public struct PublishingRole: ConnectionRole {
         try connection.selectConfirms(channel: Self.channel)
         firstTag = 1
         isReady = true
+    }
+
+    /// Replaces the channel, unless it is new or has unconfirmed messages. A channel that was opened while a queue had
+    /// no leader may refuse that queue's messages for ever. Consumers on the channel are not restored.
+    package mutating func renewChannel(on connection: inout AMQPConnection) throws(AMQPError) {
+        guard isReady, head == entries.count, .now - renewedAt > Self.minChannelAge else { return }
+        renewedAt = .now
+        try connection.closeChannel(Self.channel)
+        try connection.openChannel(Self.channel)
+        try connection.selectConfirms(channel: Self.channel)
+        firstTag = 1
     }
 
     /// Publishes messages as soon as there is room, and reports their results to `round`.

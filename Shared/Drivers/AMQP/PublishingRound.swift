@@ -102,6 +102,7 @@ extension BrokerConnection<PublishingRole> {
                 let unconfirmed = try await publish(rest, onSent: onSent)
                 if unconfirmed.isEmpty { break }
                 rest = try await recover(unconfirmed.map { (rest[$0.index], $0.reason) }, round)
+                if rest.isEmpty { break }
                 let isRefused = unconfirmed.contains { if case .refused = $0.reason { true } else { false } }
                 if isRefused, round % 3 == 2 {
                     // A channel that was opened while a queue had no leader may refuse messages for ever.

@@ -1,3 +1,4 @@
+import CarameloContract
 import Synchronization
 
 /// The batches that the workers of one subscription are handling, and whether this replica has withdrawn from the
@@ -7,8 +8,12 @@ final class Workload: Sendable {
         var batches: [(start: ContinuousClock.Instant, deliveries: [Delivery])] = []
         var lastEnd = ContinuousClock.now
         var isWithdrawn = false
+        var failure: (error: String, until: ContinuousClock.Instant)?
     }
     private let state = Mutex(State())
+
+    /// From this many failures of one message on, health reports them. The third comes 6 s after the first.
+    private static let persistentFailures = 3
 
     /// Records the start of a batch, which must not be empty.
     func begin(_ batch: [Delivery]) { state.withLock { $0.batches.append((.now, batch)) } }
@@ -27,6 +32,28 @@ final class Workload: Sendable {
     /// For how long batches have been in progress without one ending.
     func stall(now: ContinuousClock.Instant = .now) -> Duration {
         state.withLock { state in state.batches.first.map { now - max($0.start, state.lastEnd) } ?? .zero }
+    }
+
+    /// Records that a message has failed, unless the failure may still be a passing one.
+    /// - Parameters:
+    ///   - failures: how often the message has failed, this time included.
+    ///   - delay: the time until its next attempt, which any replica may make.
+    func recordFailure(_ error: String, failures: Int, retryingIn delay: Duration) {
+        guard failures >= Self.persistentFailures else { return }
+        let until = ContinuousClock.now + delay + .seconds(3)
+        state.withLock { $0.failure = (String(error.prefix(300)), max(until, $0.failure?.until ?? until)) }
+    }
+
+    /// What keeps the subscription from making progress; `nil` if nothing does.
+    func obstacle(of subscription: Subscription, now: ContinuousClock.Instant = .now) -> ServiceHealth.Stall? {
+        let (oldest, failure) = state.withLock { ($0.batches.first?.start, $0.failure) }
+        // A batch delays the acknowledgement of all later ones. A single slow message, such as a mail, does not.
+        let wait = subscription.batchLimit == 1 ? stall(now: now) : now - (oldest ?? now)
+        if wait >= .seconds(ServiceHealth.stallSeconds), !isWithdrawn {
+            return ServiceHealth.Stall(subscription.queue, seconds: Int(wait.components.seconds))
+        }
+        guard let failure, failure.until > now else { return nil }
+        return ServiceHealth.Stall(subscription.queue, error: failure.error)
     }
 
     /// Whether the messages were given back. The queue is not consumed then, and workers give their batches up.

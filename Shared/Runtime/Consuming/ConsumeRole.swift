@@ -97,6 +97,8 @@ struct ConsumeRole: ConnectionRole {
         arrival = now
         consumers[index].delivered += 1
         consumers[index].lastDeliveryAt = now
+        // Redeliveries come first, so the first batch of a term now has them all.
+        if !delivery.isRedelivered { consumers[index].firstBatchSize = 0 }
         let events = delivery.events
         let first = consumers[index].acks.note(delivery.tag, events.count, size: delivery.message.body.count)
         let queue = consumers[index].subscription.queue

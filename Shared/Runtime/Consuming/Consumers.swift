@@ -53,7 +53,8 @@ struct Consumers: Service, CustomStringConvertible {
         quarantine = Quarantine(service: service)
         access = BrokerAccess(
             service: service, publisher: publisher, replier: replier, consuming: connection, quarantine: quarantine,
-            watchdog: watchdog)
+            watchdog: watchdog,
+            auxiliary: BrokerConnection("auxiliary", to: service.settings.broker, role: PublishingRole()))
     }
 
     /// Prepares the service, consumes until shutdown, drains, and closes the connections.
@@ -61,6 +62,7 @@ struct Consumers: Service, CustomStringConvertible {
         // Runs outside the task group, which has already ended if the operations port is in use.
         Task { try await limitDrain() }
         service.broker.access.withLock { $0 = access }
+        service.broker.workloads.withLock { $0 = Array(zip(plan.subscriptions, workloads)) }
         for await _ in opening {}
         guard !Task.isCancelled, await prepare() else { return }
         service.health.report("service", nil)
@@ -88,6 +90,7 @@ struct Consumers: Service, CustomStringConvertible {
             await connection.stop()
             for publisher in publishers { await publisher.connection.stop() }
             await replier.connection.stop()
+            await access.auxiliary.stop()
             group.cancelAll()
         }
     }

@@ -8,6 +8,7 @@ final class DeliveryBuffer: Sendable {
         var isClosed = false
         /// The prefetch; `nil` while the queue is not consumed.
         var prefetch: Int?
+        var term: Int?
         var finished: [Delivery] = []
         /// How many messages `finished` stands for; a bundle counts once.
         var finishedMessages = 0
@@ -85,13 +86,19 @@ final class DeliveryBuffer: Sendable {
     }
 
     /// Called when the queue is consumed.
-    func open(prefetch: Int) { state.withLock { $0.prefetch = prefetch } }
+    func open(prefetch: Int, term: Int? = nil) {
+        state.withLock { state in
+            state.prefetch = prefetch
+            state.term = term
+        }
+    }
 
     /// Discards the waiting messages of a closed channel. The broker will redeliver them.
     func clear() {
         state.withLock { state in
             state.deliveries = []
             state.prefetch = nil
+            state.term = nil
             state.waitingThere = nil
         }
     }
@@ -113,6 +120,8 @@ final class DeliveryBuffer: Sendable {
     var isClosed: Bool { state.withLock { $0.isClosed } }
     /// Whether the queue is consumed.
     var isOpen: Bool { state.withLock { $0.prefetch != nil } }
+    /// The term of the lease under which the queue is consumed.
+    var term: Int? { state.withLock { $0.term } }
     /// Whether handled messages wait for their acknowledgement.
     var hasFinished: Bool { state.withLock { !$0.finished.isEmpty } }
     /// The messages that wait for a worker.

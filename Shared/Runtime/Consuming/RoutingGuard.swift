@@ -21,6 +21,8 @@ extension TopologyDeclaration {
     /// The rejection of a message that bypassed its queue's bindings; `nil` for a legitimate one.
     fileprivate func refusal(of delivery: Delivery) -> Verdict? {
         guard delivery.exchange == Exchange.main else { return nil }
+        // A dead letter that a service has sent directly names the origin of the failed message, not its own.
+        if delivery.queue == QueueName.deadLetters, delivery.isFromOurselves { return nil }
         let bindings = keys[delivery.queue] ?? []
         let isBound =
             bindings.contains(delivery.routingKey)

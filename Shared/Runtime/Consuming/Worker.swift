@@ -44,6 +44,7 @@ struct Worker: Sendable {
             } catch is GivenBack {
                 continue
             } catch  where subscription.lease != nil {
+                workload.recordFailure("\(error)", failures: batch[0].returns + 1, retryingIn: .seconds(5))
                 await release(batch[0].term, after: error)
             } catch {
                 await withdraw(after: error)
@@ -75,8 +76,11 @@ struct Worker: Sendable {
             var messages: [OutgoingMessage] = []
             for (index, (delivery, verdict)) in zip(fresh, verdicts).enumerated() {
                 let next = service.consequences(of: verdict, for: delivery, replier, isQuery: subscription.isQuery)
-                if case .tryLater = verdict, let delay = service.retrySchedule.rung(after: delivery.attempts) {
+                if case .tryLater(let error) = verdict, let delay = service.retrySchedule.rung(after: delivery.attempts)
+                {
                     buffer.noteRetry(after: delay.milliseconds)
+                    workload.recordFailure(
+                        error, failures: delivery.attempts + 1, retryingIn: .milliseconds(delay.milliseconds))
                 }
                 messages += trace?.conclude(index, verdict, next) ?? next
             }

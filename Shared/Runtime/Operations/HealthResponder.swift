@@ -15,6 +15,9 @@ private struct HealthResponder: Sendable {
         async let queues = lookAtQueues()
         var health = await checked()
         health.queues = await queues
+        let workloads = service.broker.workloads.withLock { $0 }.filter { !$0.subscription.isQuery }
+        let stalls = workloads.compactMap { $0.workload.obstacle(of: $0.subscription) } + (health.stalls ?? [])
+        health.stalls = stalls.isEmpty ? nil : stalls
         return query.reply(health)
     }
 
@@ -56,9 +59,10 @@ private struct HealthResponder: Sendable {
     }
 }
 
-/// The broker of a service, once its consumers exist.
+/// The broker and the workloads of a service, once its consumers exist.
 final class BrokerSlot: Sendable {
     let access = Mutex<BrokerAccess?>(nil)
+    let workloads = Mutex<[(subscription: Subscription, workload: Workload)]>([])
 }
 
 extension Subscription {

@@ -7,6 +7,9 @@ public protocol BackgroundBroker: Sendable {
     func publish(_ messages: [OutgoingMessage]) async throws(CancellationError)
     /// The number of messages ready in one of our queues; `nil` if it is unknown.
     func waiting(in queue: String) async -> Int?
+    /// Whether one of our queues can take more: the broker reports fewer than `limit` ready messages. Use it for flow
+    /// control only. A queue without a leader seems to have room, but publishing to that queue waits for a leader.
+    func hasRoom(in queue: String, limit: Int) async -> Bool
     /// Whether one of our queues is certainly empty: it has a consumer and no message is ready.
     func isIdle(_ queue: String) async -> Bool
 }
@@ -19,6 +22,8 @@ public struct BrokerAccess: BackgroundBroker {
     let consuming: BrokerConnection<ConsumeRole>
     let quarantine: Quarantine
     let watchdog: Watchdog
+    /// For calls that may block or close their connection. It is opened when it is first needed.
+    let auxiliary: BrokerConnection<PublishingRole>
 
     /// The replier's connection, so that these calls never delay the publishing of events.
     var connection: BrokerConnection<PublishingRole> { replier.connection }
@@ -30,26 +35,34 @@ public struct BrokerAccess: BackgroundBroker {
         for message in messages { await message.next?() }
     }
 
-    /// How often, and how far apart, a queue must report no messages and no consumers. The broker also reports that
-    /// while the queue has no leader.
-    private static let looks = 3
-    private static let pause = Duration.milliseconds(300)
+    /// Publishes events once, on a new connection, so that a listener's queue delays nothing else.
+    /// - Returns: for each event, whether all of its queues have accepted it.
+    package func offer(_ events: [Publication]) async throws -> [Bool] {
+        let connection = BrokerConnection("refused events", to: service.settings.broker, role: PublishingRole())
+        defer { Task { await connection.stop() } }
+        let unconfirmed = try await withTaskCancellationHandler {
+            try await connection.connect()
+            return Set(try await connection.publish(events).map(\.index))
+        } onCancel: {
+            Task { await connection.stop() }
+        }
+        for index in unconfirmed { service.refusals.record(events[index], logger: service.logger) }
+        return events.indices.map { !unconfirmed.contains($0) }
+    }
 
     /// See ``BackgroundBroker``.
     public func waiting(in queue: String) async -> Int? {
-        for look in 1...Self.looks {
-            guard let seen = await self.look(at: queue) else { return nil }
-            if seen.messages > 0 || seen.consumers > 0 || look == Self.looks { return seen.messages }
-            guard (try? await Task.sleep(for: Self.pause)) != nil else { return nil }
-        }
-        return nil
+        guard let seen = await look(at: queue), AMQPConnection.isFromLeader(seen) else { return nil }
+        return seen.messages
     }
 
     /// See ``BackgroundBroker``.
-    public func isIdle(_ queue: String) async -> Bool {
-        guard let seen = await look(at: queue) else { return false }
-        return seen.messages == 0 && seen.consumers > 0
+    public func hasRoom(in queue: String, limit: Int) async -> Bool {
+        await look(at: queue).map { $0.messages < limit } ?? false
     }
+
+    /// See ``BackgroundBroker``.
+    public func isIdle(_ queue: String) async -> Bool { await waiting(in: queue) == 0 }
 
     /// Inspects a queue once; `nil` if its state is unknown, as while a broker alarm blocks this connection.
     func look(at queue: String) async -> (messages: Int, consumers: Int)? {

@@ -23,7 +23,8 @@ public struct Publisher: Sendable {
     /// Publishes messages, and bundles of them for our own services, and returns when the broker has confirmed all.
     ///
     /// Messages that are refused, returned as unroutable, or in doubt after a lost connection are published again with
-    /// the same bytes and ids, for as long as it takes.
+    /// the same bytes and ids, for as long as it takes. Where a listener's queue may be the cause, they take a detour
+    /// (`Publication+Detours.swift`).
     /// - Throws: `CancellationError` if the service stops first.
     public func publish(_ messages: [OutgoingMessage]) async throws(CancellationError) {
         let start = ContinuousClock.now
@@ -62,18 +63,42 @@ public struct Publisher: Sendable {
     private func publish(
         _ publications: [Publication], isExpected: @Sendable (Publication) -> Bool = { _ in false }
     ) async throws(CancellationError) {
+        let detours = Mutex<[Publication]>([])
         do {
-            try await connection.publishUntilConfirmed(publications) {
+            try await connection.publishUntilConfirmed(service.refusals.rerouted(publications)) {
                 CrashPoints.pass(.published)
             } recover: { unconfirmed, round in
                 let unconfirmed = unconfirmed.filter { !($0.reason.isReturn && isExpected($0.message)) }
                 if let returned = unconfirmed.first(where: { $0.reason.isReturn }) {
                     try await declareAgain(after: returned.message, "\(returned.reason)")
                 }
-                // Two connections were lost while publishing it, so the message may be larger than the broker accepts.
-                return unconfirmed.flatMap { (round > 0 && $0.reason.isLoss ? $0.message.parts : nil) ?? [$0.message] }
+                return unconfirmed.flatMap { message, reason -> [Publication] in
+                    if let detour = detour(of: message, after: reason, inRound: round) {
+                        detours.withLock { $0 += detour }
+                        return []
+                    }
+                    // Two connections were lost while publishing it, so it may be larger than the broker accepts.
+                    return (round > 0 && reason.isLoss ? message.parts : nil) ?? [message]
+                }
             }
         } catch { throw CancellationError() }
+        let rest = detours.withLock { $0 }
+        if rest.isEmpty { return }
+        try await publish(rest)
+        await connection.perform { role, connection throws(AMQPError) in try role.renewChannel(on: &connection) }
+    }
+
+    /// Records a refusal. An event whose confirm times out on a second connection counts as refused, too.
+    /// - Returns: the messages to publish instead; `nil` to publish the same message again.
+    private func detour(of message: Publication, after reason: Unconfirmed.Reason, inRound round: Int) -> [Publication]?
+    {
+        switch reason {
+        case .refused: break
+        case .lost(let error) where error?.code == .timedOut && round > 0 && message.isForListeners: break
+        case .lost, .returned: return nil
+        }
+        service.refusals.record(message, logger: service.logger)
+        return message.detour
     }
 
     /// A returned message means that a binding is missing.

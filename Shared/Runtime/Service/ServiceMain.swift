@@ -27,6 +27,7 @@ public struct ServiceContext: Sendable {
     public var isChild: Bool { QuarantineWorker.isThisProcess }
     let registry: PrometheusRegistry
     let broker = BrokerSlot()
+    let refusals = RefusalLog()
     /// Nil where nothing is traced.
     let tracer: MessageTracer?
 

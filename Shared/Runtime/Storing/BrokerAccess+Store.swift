@@ -25,9 +25,18 @@ extension BrokerAccess: StoreBroker {
 
     package func consumers(ofEmpty queue: String) async -> Int? {
         guard let seen = await look(at: queue), seen.messages == 0, seen.consumers > 0,
-            await look(at: QueueName.quarantine(of: queue))?.messages == 0
+            await isProvenEmpty(QueueName.quarantine(of: queue))
         else { return nil }
         return seen.consumers
+    }
+
+    /// Whether the leader of a queue that usually has no consumer reports no ready message.
+    private func isProvenEmpty(_ queue: String) async -> Bool {
+        guard await look(at: queue)?.messages == 0, (try? await auxiliary.connect()) != nil else { return false }
+        let proof: Void? = await auxiliary.perform { _, connection throws(AMQPError) in
+            try connection.expectEmpty(queue, channel: PublishingRole.channel)
+        }
+        return proof != nil
     }
 
     package func flush(_ queue: String) async -> Duration? {

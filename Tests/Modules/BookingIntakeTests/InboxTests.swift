@@ -77,11 +77,11 @@ struct InboxTests {
             for index in chain.indices { chain[index].message = AMQPMessage(body: chain[index].message.body) }
             let inbox = intake.handlers.inbox
             let first = try #require(
-                try await inbox.acquire(QueueName.aftersales, isEmpty: true, unusedFor: .seconds(1)))
+                try await inbox.acquire(QueueName.aftersales, unusedFor: .seconds(1)))
             try await intake.deliver(Array(chain.prefix(2)), term: first)
             try await intake.execute("UPDATE leases SET acquired_at = now() - interval '1 hour'")
             let second = try #require(
-                try await inbox.acquire(QueueName.aftersales, isEmpty: false, unusedFor: .seconds(1)))
+                try await inbox.acquire(QueueName.aftersales, unusedFor: .seconds(1)))
             await #expect(throws: LeaseLost.self) { try await intake.deliver([chain[2]], term: first) }
             for index in chain.indices { chain[index].isRedelivered = true }
             for _ in 1...2 { try await intake.deliver(chain, term: second) }
@@ -97,13 +97,13 @@ struct InboxTests {
             let inbox = intake.handlers.inbox
             let queue = QueueName.changes
             let hour = Duration.seconds(3_600)
-            let first = try #require(try await inbox.acquire(queue, isEmpty: true, unusedFor: hour))
+            let first = try #require(try await inbox.acquire(queue, unusedFor: hour))
             try await intake.execute("UPDATE leases SET acquired_at = now() - interval '2 hours'")
             try await inbox.renew(queue, term: first)
-            #expect(try await inbox.acquire(queue, isEmpty: true, unusedFor: hour) == nil)
+            #expect(try await inbox.acquire(queue, unusedFor: hour) == nil)
             try await intake.execute("UPDATE leases SET acquired_at = now() - interval '2 hours'")
             try await inbox.renew(queue, term: first - 1)
-            #expect(try await inbox.acquire(queue, isEmpty: true, unusedFor: hour) == first + 1)
+            #expect(try await inbox.acquire(queue, unusedFor: hour) == first + 1)
         }
     }
 

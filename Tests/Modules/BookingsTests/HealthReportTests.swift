@@ -112,10 +112,10 @@ private let cases: [Case] = [
     Case("nobody sees a queue", .problem, ["queue_unknown pricing"]) {
         $0.set("pricing.", messages: nil, consumers: nil)
     },
-    Case("a new pending booking", .ok, []) { $0.pend("b1", seconds: 59) },
+    Case("a new pending booking", .ok, []) { $0.pend("b1", seconds: 19) },
     Case("a booking's message is lost", .problem, ["booking_waits"], "`bookings status b1`") {
-        $0.pend("b1", seconds: 60)
-        $0.pend("b1", seconds: 60)
+        $0.pend("b1", seconds: 20)
+        $0.pend("b1", seconds: 20)
     },
     Case("old pending bookings are worked off", .ok, ["booking_waits"], "worked off") {
         $0.pend("b1", seconds: 300)
@@ -133,6 +133,32 @@ private let cases: [Case] = [
         $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 90, count: 80_000)
         $0.replies.earlier = $0.replies.answers[.bookingIntake]
         $0.replies.earlier?.commands = Situation.waiting(nil, seconds: 90, count: 81_000)
+    },
+    Case("a cancellation waits for an unknown booking", .ok, []) {
+        $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 40)
+    },
+    Case("a cancellation waits behind a backlog of requests", .ok, ["command_waits"]) {
+        $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 100)
+        $0.set(QueueName.requests, messages: 500, consumers: 2)
+    },
+    Case("a due command is not executed", .problem, ["command_waits"]) {
+        $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 20)
+        $0.replies.answers[.bookingIntake]?.due = Situation.waiting("7", seconds: 20)
+        $0.replies.earlier = $0.replies.answers[.bookingIntake]
+    },
+    Case("two replicas are stuck", .problem, ["no_progress booking-intake"], "no progress for 25 s") {
+        $0.replies.answers[.bookingIntake]?.stalls = [25, 22].map { .init(QueueName.requests, seconds: $0) }
+    },
+    Case("requests fail", .problem, ["messages_fail booking-intake"], "no such column") {
+        $0.replies.answers[.bookingIntake]?.stalls = [.init(QueueName.requests, error: "no such column")]
+    },
+    Case("one mail fails", .ok, []) {
+        $0.replies.answers[.notifier]?.stalls = [.init(QueueName.notifications, error: "greylisted")]
+    },
+    Case("a listener refuses", .ok, ["listener_refuses"], "booking_outcomes with the key shop-7.confirmed") {
+        $0.replies.answers[.bookingIntake]?.refusals = [
+            .init(exchange: "booking_outcomes", routingKey: "shop-7.confirmed", since: Situation.now)
+        ]
     },
     Case("letters, quarantines and retries", .ok, ["open_letters", "quarantine", "retries"], "3 in retry.30s") {
         $0.replies.answers[.deadLetter]?.letters = Situation.waiting("l1", seconds: 90_000)

@@ -18,6 +18,13 @@ extension TestSystem {
         return done.output + done.errors
     }
 
+    /// Runs `bookings health --json`.
+    func health() async throws -> (isWell: Bool, text: String) {
+        let done = try await run(
+            TestEnvironment.binaries + "/bookings", ["health", "--json"], environment: environment)
+        return (done.status == 0, done.output)
+    }
+
     /// Makes a publisher's user with `helm/publishers`.
     /// - Returns: its name, and the broker's URL with its login.
     func addPublisher(_ kind: String) async throws -> (name: String, url: String) {

@@ -1,17 +1,19 @@
 # The list of services, with facts about their code. These are not settings. After a change run ./dev generate.
 # Add a new service at the end: the order gives each its local HTTP port, from 8081.
 #   optional   true if it is off by default; the chart installs it only if the value NAME.enabled is true
-#   queues     the queues whose backlog shrinks with more replicas
+#   queues     the queues whose backlog shrinks with more replicas; not those with one consumer at a time
 #   servers    the servers whose address it gets; no other service may connect to them
 #   publishes  its routing keys on the exchange `bookings`
 #   exchanges  the other exchanges to which it publishes. amq.default carries replies, quarantined messages, and dead
 #              letters to and from their store; retry.* carries failed messages
 booking-intake:
-  queues: [booking-intake.requests, booking-intake.priced, booking-intake.changes, booking-intake.records,
-           booking-intake.groups, booking-intake.aftersales, booking-intake.mails]
+  queues: [booking-intake.requests, booking-intake.priced, booking-intake.records, booking-intake.groups,
+           booking-intake.mails]
   servers: [postgresql]
   publishes: [booking.accepted, booking.recorded, booking.replayed, customer.forgotten, figures.replay, figures.settled,
-              loyalty.awarded, mail.requested, quote.fared]
+              loyalty.awarded, mail.requested, quote.fared,
+              # The events of other services, after a listener has refused them.
+              booking.priced, candy.accounted, dead-letter.group.opened]
   exchanges: [amq.default, booking_notifications, customer_events, dead-letters, event_bundles, retry.*]
 pricing:
   queues: [pricing.accepted]

@@ -2,8 +2,8 @@ import CarameloContract
 
 /// Pending bookings, commands, dead letters, quarantines and retries, and the findings about them.
 extension HealthChecks {
-    /// A booking or a command that has waited for this many seconds is overdue.
-    private static let patience = 60
+    /// A command about an unknown booking waits this many seconds for its request before it is due.
+    private static let requestWaitSeconds = 36
 
     var pending: HealthReport.Waiting { waiting(\.pending, in: .bookingIntake) }
     var commands: HealthReport.Waiting { waiting(\.commands, in: .bookingIntake) }
@@ -25,9 +25,9 @@ extension HealthChecks {
     }
 
     /// Nil if nothing is overdue. It is only a note if the oldest of a moment ago is gone: a backlog is worked off.
-    private func level(of kind: KeyPath<ServiceHealth, ServiceHealth.Waiting?>) -> Finding.Level? {
+    private func level(of kind: KeyPath<ServiceHealth, ServiceHealth.Waiting?>, grace: Int = 0) -> Finding.Level? {
         let now = waiting(kind, in: .bookingIntake)
-        guard let seconds = now.seconds, seconds >= Self.patience else { return nil }
+        guard let seconds = now.seconds, seconds >= grace + ServiceHealth.stallSeconds else { return nil }
         guard let before = replies.earlier?[keyPath: kind] else { return .problem }
         return Self.hasMoved(from: before, to: now) ? .note : .problem
     }
@@ -66,14 +66,21 @@ extension HealthChecks {
         return Finding(level: level, code: "booking_waits", service: nil, text: text, mend: mend)
     }
 
+    private var levelOfCommands: Finding.Level? {
+        if let level = level(of: \.due) { return level }
+        guard let level = level(of: \.commands, grace: Self.requestWaitSeconds) else { return nil }
+        // These commands wait for requests. A backlog of requests that does not move has a finding of its own.
+        return step(.requests).state == .busy || self.level(of: \.pending) == .note ? .note : level
+    }
+
     private var overdueCommand: Finding? {
-        guard let level = level(of: \.commands), let age = commands.age else { return nil }
+        guard let level = levelOfCommands, let age = commands.age else { return nil }
         let text = say("the oldest command has waited for \(age)", "la orden más antigua espera hace \(age)")
         let mend = say(
             "a command waits for its pending booking, or for a backlog of requests. "
-                + "If there is neither, search booking-intake's log for `message failed`",
+                + "If there is neither, search booking-intake's log for `message failed`, and PostgreSQL for locks",
             "una orden espera a su reserva pendiente o a las solicitudes acumuladas. "
-                + "Si no las hay, busque `message failed` en el registro de booking-intake")
+                + "Si no las hay, busque `message failed` en el registro de booking-intake y bloqueos en PostgreSQL")
         return Finding(
             level: level, code: "command_waits", service: nil, text: text, mend: level == .note ? workedOff : mend)
     }

@@ -20,11 +20,12 @@ struct HealthChecks {
         // One queue without a consumer stops the step, whatever the others have.
         let consumers = counts.contains(0) || !counts.contains(nil) ? counts.compactMap(\.self).min() : nil
         let messages = messages(in: step.queues)
+        let isStuck = isFailing(step.service) || stalls.contains { step.queues.contains($0.queue) }
         let state: HealthReport.State =
             switch consumers {
             case nil: .unknown
             case 0: step.isOptional ? .off : .stopped
-            default: isFailing(step.service) ? .failing : (messages ?? 0) > 0 ? .busy : .ok
+            default: isStuck ? .failing : (messages ?? 0) > 0 ? .busy : .ok
             }
         return HealthReport.Step(
             step: step, service: step.service, state: state, consumers: consumers, messages: messages)

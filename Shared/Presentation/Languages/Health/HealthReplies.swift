@@ -13,10 +13,17 @@ package struct HealthReplies: Sendable {
 
     package init() {}
 
-    /// Asks all services at once.
+    /// How often a problem that may pass by itself is checked again, at intervals of a second.
+    private static let maxRechecks = 5
+    /// The findings of such problems.
+    private static let passingProblems = ["no_consumer", "booking_waits", "command_waits"]
+    /// The maximum number of replicas that are asked for each service.
+    private static let maxReplicas = 32
+
+    /// Asks all replicas of all services.
     ///
-    /// After a problem, those that replied are asked again a second later. A queue has no consumer for a moment when
-    /// another replica takes it over, and one look can't tell a backlog that moves from one that stands.
+    /// After a problem, the services that replied are asked again. A queue has no consumer for a moment when another
+    /// replica takes it over, and one reply can't tell a backlog that moves from one that stands.
     package init(asking client: BookingClient, timeout: Duration = Self.timeout) async {
         do throws(ClientError) {
             try await client.connect(timeout: timeout)
@@ -25,22 +32,35 @@ package struct HealthReplies: Sendable {
             return
         }
         await ask(HealthReporter.allCases, by: client, timeout: timeout)
-        guard HealthReport(self, in: .english).status == .problem else { return }
-        try? await Task.sleep(for: .seconds(1))
-        earlier = answers[.bookingIntake]
-        await ask(Array(answers.keys), by: client, timeout: timeout)
+        await ask(answers.keys.filter { replicas(of: $0) > 1 }, by: client, timeout: timeout)
+        let first = answers[.bookingIntake]
+        for recheck in 0..<Self.maxRechecks where !answers.isEmpty {
+            let problems = HealthReport(self, in: .english).findings.filter { $0.level == .problem }
+            let mayPass = recheck == 0 || problems.allSatisfy { Self.passingProblems.contains($0.code) }
+            guard !problems.isEmpty, mayPass else { return }
+            try? await Task.sleep(for: .seconds(1))
+            earlier = first
+            await ask(Array(answers.keys), by: client, timeout: timeout)
+        }
     }
 
+    private func replicas(of reporter: HealthReporter) -> Int {
+        min(max(queues[QueueName.health(of: reporter)]?.consumers ?? 1, 1), Self.maxReplicas)
+    }
+
+    /// Sends a query for each known replica. The broker delivers the queries to the replicas in turn.
     private mutating func ask(_ reporters: [HealthReporter], by client: BookingClient, timeout: Duration) async {
-        let asking = reporters.map { reporter in
+        let asking = reporters.flatMap { repeatElement($0, count: replicas(of: $0)) }.map { reporter in
             (reporter, Task { await Self.reply(of: reporter, by: client, timeout: timeout) })
         }
+        var latest: [HealthReporter: ServiceHealth] = [:]
         for (reporter, task) in asking {
             switch await task.value {
-            case .success(let health): answers[reporter] = health
+            case .success(let health): latest[reporter] = latest[reporter]?.addingProblems(of: health) ?? health
             case .failure(let error): if answers[reporter] == nil { failures[reporter] = error }
             }
         }
+        answers.merge(latest) { $1 }
     }
 
     private static func reply(
@@ -62,5 +82,15 @@ package struct HealthReplies: Sendable {
     var queues: [String: ServiceHealth.Queue] {
         let all = HealthReporter.allCases.flatMap { answers[$0]?.queues ?? [] }
         return Dictionary(all.map { ($0.queue, $0) }) { first, next in first.consumers == nil ? next : first }
+    }
+}
+
+extension ServiceHealth {
+    /// This reply with the problems that another replica of the service reports.
+    fileprivate func addingProblems(of other: ServiceHealth) -> ServiceHealth {
+        var merged = self
+        if other.dependencies.contains(where: { $0.problem != nil }) { merged.dependencies = other.dependencies }
+        merged.stalls = (stalls ?? []) + (other.stalls ?? [])
+        return merged
     }
 }

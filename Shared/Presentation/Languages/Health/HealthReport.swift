@@ -17,7 +17,7 @@ package struct HealthReport: Encodable, Sendable {
         case busy
         /// A queue has no consumer.
         case stopped
-        /// A server fails; or the service of a step does not reply, or its server fails.
+        /// A server fails; or the service of a step does not reply, makes no progress, or its server fails.
         case failing
         /// An optional service is not running.
         case off
@@ -97,7 +97,7 @@ package struct HealthReport: Encodable, Sendable {
             status = .unreachable
             return
         }
-        let all = checks.serverFindings + checks.serviceFindings + checks.waitingFindings
+        let all = checks.serverFindings + checks.serviceFindings + checks.progressFindings + checks.waitingFindings
         let problems = all.filter { $0.level == .problem }
         findings = problems + all.filter { $0.level == .note }
         status = problems.isEmpty ? .ok : .problem

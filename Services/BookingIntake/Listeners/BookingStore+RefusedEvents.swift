@@ -1,0 +1,145 @@
+import CarameloContract
+import CarameloPostgres
+import Logging
+
+/// An exchange and a routing key for which refused events are stored.
+struct RefusedKey: Sendable {
+    let exchange: String
+    let routingKey: String
+
+    fileprivate var condition: PostgresStatement { "exchange = \(exchange) AND routing_key = \(routingKey)" }
+}
+
+/// The statements of ``RefusedEvents``.
+extension BookingStore {
+    /// The delay after an attempt doubles from 2 s to 5 minutes.
+    private static let retryDelay: PostgresStatement = "least(2 << least(failures, 8), 300) * interval '1 second'"
+    /// As long as a publisher's own queue keeps its outcomes.
+    private static let refusalRetention = Duration.seconds(7 * 86_400)
+
+    /// Leaves out duplicates, and the events of persons who were erased while these were on their way.
+    func addRefusedEvents(_ events: [RefusedEvent]) async throws {
+        if events.isEmpty { return }
+        let input = [
+            InputColumn("exchange", "text", .texts(events.map(\.exchange))),
+            InputColumn("routing_key", "text", .texts(events.map(\.routingKey))),
+            InputColumn("event_id", "text", .texts(events.map(\.eventID))),
+            InputColumn("properties", "text", .texts(events.map(\.properties))),
+            InputColumn("body", "text", .texts(events.map(\.body))),
+            InputColumn("booking_number", "bigint", .ints(events.map(\.bookingOfPerson))),
+        ]
+        try await inTransaction { connection throws(PostgresError) in
+            // The update changes nothing. Its row lock keeps the key from being deleted as unused.
+            try connection.run(
+                """
+                INSERT INTO refused_keys AS k (exchange, routing_key)
+                SELECT DISTINCT * FROM unnest(\(events.map(\.exchange))::text[], \(events.map(\.routingKey))::text[])
+                ORDER BY 1, 2 ON CONFLICT (exchange, routing_key) DO UPDATE SET since = k.since
+                """)
+            try connection.run(
+                """
+                INSERT INTO refused_events (exchange, routing_key, event_id, properties, body, booking_number)
+                SELECT r.exchange, r.routing_key, r.event_id, r.properties, r.body, r.booking_number
+                FROM \(input.allRows)
+                WHERE (SELECT erased_at FROM bookings WHERE number = r.booking_number) IS NULL ON CONFLICT DO NOTHING
+                """)
+        }
+    }
+
+    /// A key whose next attempt is due. The attempt counts as failed until an event is accepted.
+    func claimRefusedKey() async throws -> RefusedKey? {
+        let rows = try await run(
+            """
+            UPDATE refused_keys SET failures = failures + 1, attempted_at = now()
+            WHERE (exchange, routing_key) = (
+                SELECT exchange, routing_key FROM refused_keys
+                WHERE attempted_at NOT BETWEEN now() - \(Self.retryDelay) AND clock_timestamp()
+                ORDER BY attempted_at LIMIT 1 FOR UPDATE SKIP LOCKED)
+            RETURNING exchange, routing_key
+            """)
+        return try rows.first.map {
+            RefusedKey(exchange: try $0.string("exchange"), routingKey: try $0.string("routing_key"))
+        }
+    }
+
+    /// The events whose last attempt is the longest ago. They move to the end of that order.
+    func refusedEvents(of key: RefusedKey, limit: Int) async throws -> [RefusedEvent] {
+        let rows = try await run(
+            """
+            WITH taken AS (
+                UPDATE refused_events SET refused_at = clock_timestamp() WHERE ctid = ANY(ARRAY(
+                    SELECT ctid FROM refused_events WHERE \(key.condition) ORDER BY refused_at LIMIT \(limit)::bigint))
+                RETURNING event_id, properties, body, stored_at)
+            SELECT event_id, properties, body FROM taken ORDER BY stored_at
+            """)
+        return try rows.map {
+            RefusedEvent(
+                exchange: key.exchange, routingKey: key.routingKey, eventID: try $0.string("event_id"),
+                properties: try $0.string("properties"), body: try $0.string("body"))
+        }
+    }
+
+    /// Deletes events that the broker has accepted, and resets their key's delay.
+    func deleteRefusedEvents(_ events: [RefusedEvent], of key: RefusedKey) async throws {
+        if events.isEmpty { return }
+        try await run(
+            "DELETE FROM refused_events WHERE \(key.condition) AND event_id = ANY(\(events.map(\.eventID))::text[])")
+        try await run("UPDATE refused_keys SET failures = 0, attempted_at = now() WHERE \(key.condition)")
+    }
+
+    /// - Returns: whether the key had no events, and is deleted.
+    func deleteIfUnused(_ key: RefusedKey) async throws -> Bool {
+        try await inTransaction { connection throws(PostgresError) in
+            try connection.run("SELECT 1 FROM refused_keys WHERE \(key.condition) FOR UPDATE")
+            return try connection.run(
+                """
+                DELETE FROM refused_keys
+                WHERE \(key.condition) AND NOT EXISTS (SELECT FROM refused_events WHERE \(key.condition))
+                """
+            ).affected > 0
+        }
+    }
+
+    /// Gives up the events that have been refused for a week.
+    func deleteExpiredRefusals() async throws {
+        while true {
+            let rows = try await run(
+                """
+                WITH gone AS (
+                    DELETE FROM refused_events WHERE ctid = ANY(ARRAY(
+                        SELECT ctid FROM refused_events WHERE stored_at < \(ago: Self.refusalRetention) LIMIT 10000))
+                    RETURNING exchange, routing_key)
+                SELECT exchange, routing_key, count(*)::text AS count FROM gone GROUP BY 1, 2
+                """)
+            if rows.isEmpty { return }
+            for row in rows {
+                var metadata: Logger.Metadata = [:]
+                for name in ["exchange", "routing_key", "count"] { metadata[name] = .string(try row.string(name)) }
+                logger.error("events that a listener has refused for a week are deleted", metadata: metadata)
+            }
+        }
+    }
+
+    /// The 20 keys that have been refused for the longest time.
+    func refusals() async throws -> [ServiceHealth.Refusal] {
+        try await run(
+            """
+            SELECT exchange, routing_key, (date_part('epoch', since) * 1000)::bigint AS since_ms FROM refused_keys
+            ORDER BY since LIMIT 20
+            """
+        ).map {
+            ServiceHealth.Refusal(
+                exchange: try $0.string("exchange"), routingKey: try $0.string("routing_key"),
+                since: try $0.time("since_ms"))
+        }
+    }
+}
+
+extension RefusedEvent {
+    /// The number of the event's booking, if the event has personal data.
+    fileprivate var bookingOfPerson: Int? {
+        guard let fields = try? JSON.object(Array(body.utf8)), fields["email"] != nil || fields["passenger_name"] != nil
+        else { return nil }
+        return fields["booking_number"]?.integer.map(Int.init)
+    }
+}

@@ -1,0 +1,61 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloRuntime
+import Logging
+
+/// Stores the events that a listener's queue has refused, and publishes them again when the queue has room.
+///
+/// Each attempt also reaches the other listeners, who have the event already. So an attempt begins with a single event,
+/// a different one each time, and continues only while the broker accepts the events.
+struct RefusedEvents: Sendable {
+    /// Publishes events once, and returns for each whether the broker has accepted it.
+    typealias Offer = @Sendable ([Publication]) async throws -> [Bool]
+
+    let store: BookingStore
+
+    private static let maxBatchSize = 256
+
+    /// `event.refused`.
+    func handle(_ batch: [Received<RefusedEvent>]) async throws -> [Verdict] {
+        let readable = batch.map { $0.message.publication == nil ? nil : $0.message }
+        try await store.addRefusedEvents(readable.compactMap(\.self))
+        return readable.map { event in
+            event == nil ? Verdict(failure: Unreadable(.unexpectedFields, "the properties are damaged")) : .done()
+        }
+    }
+
+    /// Runs a round every second until the task is cancelled.
+    func run(_ offer: Offer) async {
+        let work = BackgroundWork("refused events", logger: store.logger)
+        while (try? await Task.sleep(for: .seconds(1))) != nil {
+            await work.attempt { try await round(offer) }
+        }
+    }
+
+    /// Makes an attempt for each routing key that is due.
+    func round(_ offer: Offer) async throws {
+        while !Task.isCancelled, let key = try await store.claimRefusedKey() { try await publish(key, offer) }
+    }
+
+    private func publish(_ key: RefusedKey, _ offer: Offer) async throws {
+        var batchSize = 1
+        while true {
+            let events = try await store.refusedEvents(of: key, limit: batchSize)
+            if events.isEmpty { break }
+            let publications = try events.map { event in
+                guard let publication = event.publication else {
+                    throw Unreadable(.unexpectedFields, "the stored properties of \(event.eventID) are damaged")
+                }
+                return publication
+            }
+            let accepted = zip(events, try await offer(publications)).filter(\.1).map(\.0)
+            try await store.deleteRefusedEvents(accepted, of: key)
+            if accepted.count < events.count { return }
+            batchSize = min(batchSize * 2, Self.maxBatchSize)
+        }
+        guard try await store.deleteIfUnused(key) else { return }
+        store.logger.info(
+            "no refused events are left",
+            metadata: ["exchange": "\(key.exchange)", "routing_key": "\(key.routingKey)"])
+    }
+}

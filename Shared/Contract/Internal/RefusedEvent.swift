@@ -1,0 +1,37 @@
+/// From any service to booking-intake: an event that a listener's queue has refused, to be published again later.
+package struct RefusedEvent: Codable, Sendable, Equatable, Bounded {
+    /// The exchange to which listeners bind for the event.
+    package let exchange: String
+    package let routingKey: String
+    package let eventID: String
+    /// The event's AMQP properties, in Base64.
+    package let properties: String
+    /// The event's JSON.
+    package let body: String
+
+    package init(exchange: String, routingKey: String, eventID: String, properties: String, body: String) {
+        self.exchange = exchange
+        self.routingKey = routingKey
+        self.eventID = eventID
+        self.properties = properties
+        self.body = body
+    }
+
+    var isInRange: Bool {
+        isForListeners && [routingKey, eventID].allSatisfy { Text.fits($0, 1...255) && $0.utf8.count <= 255 }
+            && [properties, body].allSatisfy { Text.fits($0, 1...Contract.maximumBodySize) }
+    }
+
+    /// booking-intake must not publish a command on the sender's behalf.
+    private var isForListeners: Bool {
+        if exchange == Exchange.bookingOutcomes { return routingKey.split(separator: ".").count == 2 }
+        return [Exchange.bookings, Exchange.bookingNotifications, Exchange.customerEvents].contains(exchange)
+            && RouteTable.find(routingKey)?.route.kind == .event
+    }
+
+    private enum CodingKeys: String, CodingKey {
+        case exchange, properties, body
+        case routingKey = "routing_key"
+        case eventID = "event_id"
+    }
+}

@@ -1,0 +1,52 @@
+import CarameloContract
+
+/// Findings about consumers that make no progress, and about listeners that refuse events.
+extension HealthChecks {
+    /// The stalls of queues that have a consumer, one for each queue.
+    var stalls: [ServiceHealth.Stall] {
+        var seen: Set<String> = []
+        return HealthReporter.allCases.filter { !isFailing($0.rawValue) }.flatMap { reporter in
+            // Single mails fail for reasons of their recipients. notifier reports when its server takes none.
+            (replies.answers[reporter]?.stalls ?? []).filter { reporter != .notifier || $0.error == nil }
+        }.filter { queues[$0.queue]?.consumers != 0 && seen.insert($0.queue).inserted }
+    }
+
+    var progressFindings: [Finding] {
+        stalls.map(finding) + (replies.answers[.bookingIntake]?.refusals ?? []).map(finding)
+    }
+
+    private func finding(about stall: ServiceHealth.Stall) -> Finding {
+        let service = HealthStep.service(consuming: stall.queue)
+        guard let error = stall.error else {
+            let age = HealthReport.Waiting(seconds: stall.seconds).age ?? "?"
+            let text = say(
+                "the consumer of \(stall.queue) has made no progress for \(age)",
+                "el consumidor de \(stall.queue) no avanza desde hace \(age)")
+            let advice = say(
+                "read the log of \(service). Look for a lock in its server, a frozen replica or a lost broker node",
+                "lea el registro de \(service). Busque un bloqueo en su servidor, una réplica congelada "
+                    + "o un nodo perdido del broker")
+            return Finding(level: .problem, code: "no_progress", service: service, text: text, mend: advice)
+        }
+        let text = say(
+            "messages of \(stall.queue) fail repeatedly: \(error)",
+            "hay mensajes de \(stall.queue) que fallan repetidamente: \(error)")
+        let advice = say(
+            "remove the cause of the error. The messages are retried; replay those that have become dead letters",
+            "corrija la causa del error. Los mensajes se reintentan; reenvíe los que ya sean mensajes fallidos")
+        return Finding(level: .problem, code: "messages_fail", service: service, text: text, mend: advice)
+    }
+
+    /// Only a note: any publisher can fill a queue of its own, and no other work waits for that queue.
+    private func finding(about refusal: ServiceHealth.Refusal) -> Finding {
+        let key = refusal.routingKey
+        let text = say(
+            "a listener's queue has refused events of \(refusal.exchange) with the key \(key) since \(refusal.since)",
+            "la cola de un suscriptor rechaza eventos de \(refusal.exchange) con la clave \(key) desde \(refusal.since)"
+        )
+        let advice = say(
+            "`rabbitmqctl list_bindings` shows the queue. When the queue has room, the events are published again",
+            "`rabbitmqctl list_bindings` muestra la cola. Cuando tenga espacio, los eventos se publican de nuevo")
+        return Finding(level: .note, code: "listener_refuses", service: nil, text: text, mend: advice)
+    }
+}

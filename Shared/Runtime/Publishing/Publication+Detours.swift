@@ -1,0 +1,60 @@
+import CarameloAMQP
+import CarameloContract
+
+// The broker refuses a message if any one of its queues does, and does not say which. Publishing the message again at
+// once would block the publisher, and give a copy to all other queues each time. So it takes a detour through the
+// default exchange, to which no listener can bind.
+
+extension Publication {
+    /// Whether only listeners receive this message. Our own services receive events in bundles, under other keys.
+    var isForListeners: Bool {
+        if listenersExchange == Exchange.bookingOutcomes { return true }
+        return RouteTable.find(routingKey)?.route.kind == .event && exchange != Exchange.deadLetters
+    }
+
+    /// The exchange to which listeners bind for this message.
+    var listenersExchange: String {
+        exchange == Exchange.eventBundles && message.headers["BCC"] != nil ? Exchange.bookingOutcomes : exchange
+    }
+
+    /// What to publish instead of this message after a refusal; `nil` if it must be published as it is.
+    var detour: [Publication]? { isForListeners ? handedToIntake : direct }
+
+    /// An event as `event.refused`. booking-intake stores the event, and publishes it later.
+    private var handedToIntake: [Publication]? {
+        let event = RefusedEvent(
+            exchange: listenersExchange, routingKey: routingKey, eventID: message.messageID ?? MessageID.random(),
+            properties: Base64.encode(message.encodedProperties ?? []),
+            body: String(decoding: message.body, as: UTF8.self))
+        let wrapped = OutgoingMessage.between(services: RoutingKey.eventRefused, event, causedBy: nil)
+        return wrapped.publication(by: message.appID ?? "unknown").direct
+    }
+
+    /// A message for our own services, addressed to each of their queues. Like a retry, it has its origin in headers.
+    private var direct: [Publication]? {
+        if exchange == Exchange.deadLetters, message.headers[FailureHeader.queue] != nil {
+            return [Publication(message, to: "", routingKey: QueueName.deadLetters)]
+        }
+        guard exchange == Exchange.main, let route = RouteTable.find(routingKey)?.route, route.key == routingKey
+        else { return nil }
+        var copy = message
+        copy.headers[FailureHeader.exchange] = .text(exchange)
+        copy.headers[FailureHeader.routingKey] = .text(routingKey)
+        return route.queues.map { Publication(copy, to: "", routingKey: $0) }
+    }
+}
+
+extension RefusedEvent {
+    /// The event as it was first published; `nil` if its properties are damaged.
+    package var publication: Publication? {
+        guard let encoded = Base64.decode(properties),
+            var message = AMQPMessage(body: Array(body.utf8), encodedProperties: encoded)
+        else { return nil }
+        // The broker routes by these headers, so they are not taken from the sender.
+        let isForPublisher = exchange == Exchange.bookingOutcomes
+        message.headers["CC"] = nil
+        message.headers["BCC"] = isForPublisher ? .array([.text(RoutingKey.forPublishers)]) : nil
+        return Publication(
+            message, to: isForPublisher ? Exchange.eventBundles : exchange, routingKey: routingKey, isMandatory: false)
+    }
+}

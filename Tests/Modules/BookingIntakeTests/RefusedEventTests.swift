@@ -1,0 +1,73 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloRuntime
+import CarameloSupport
+import Synchronization
+import Testing
+
+@testable import CarameloBookingIntake
+
+@Suite("Stored events that a listener refused", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+struct RefusedEventTests {
+    private func refusal(
+        _ id: String, of body: [UInt8] = Array("{}".utf8), exchange: String = "booking_outcomes",
+        key: String = "shop-7.confirmed"
+    ) -> SampleMessage {
+        let message = AMQPMessage(json: body, type: "booking.confirmed", id: id, time: 1)
+        let event = RefusedEvent(
+            exchange: exchange, routingKey: key, eventID: id,
+            properties: Base64.encode(message.encodedProperties ?? []), body: String(decoding: body, as: UTF8.self))
+        return SampleMessage(RoutingKey.eventRefused, JSON.encode(event))
+    }
+
+    /// Runs a round that is due, and returns the ids of the events that it has published.
+    private func attempt(_ intake: Intake, isAccepted: Bool) async throws -> [String] {
+        try await intake.execute("UPDATE refused_keys SET attempted_at = now() - interval '1 hour', failures = 9")
+        let ids = Mutex<[String]>([])
+        try await RefusedEvents(store: intake.store).round { events in
+            ids.withLock { $0 += events.compactMap(\.message.messageID) }
+            return events.map { _ in isAccepted }
+        }
+        return ids.withLock { $0 }
+    }
+
+    @Test("are attempted one at a time and in turn, and all published once the queue has room")
+    func attempts() async throws {
+        try await Intake.with { intake in
+            for id in ["a", "b", "a", "c", "d"] { try await intake.handle(refusal(id)) }
+            #expect(try await intake.store.health().refusals?.map(\.routingKey) == ["shop-7.confirmed"])
+            #expect(try await attempt(intake, isAccepted: false) == ["a"])
+            #expect(try await attempt(intake, isAccepted: false) == ["b"])
+            #expect(try await attempt(intake, isAccepted: true).sorted() == ["a", "b", "c", "d"])
+            #expect(try await attempt(intake, isAccepted: true) == [])
+            #expect(try await intake.store.health().refusals == nil)
+        }
+    }
+
+    @Test("are deleted by an erasure, and after a week")
+    func deletion() async throws {
+        try await Intake.with { intake in
+            let outcome = try await intake.book()
+            try await intake.handle(refusal("before", of: JSON.encode(outcome)))
+            let email = try #require(outcome.email)
+            try await intake.handle(SampleMessage(RoutingKey.customerForget, #"{"email": "\#(email)"}"#))
+            try await intake.handle(refusal("after", of: JSON.encode(outcome)))
+            for id in ["old", "new"] { try await intake.handle(refusal(id)) }
+            try await intake.execute(
+                "UPDATE refused_events SET stored_at = now() - interval '8 days' WHERE event_id = 'old'")
+            try await intake.store.deleteExpiredRows()
+            #expect(try await attempt(intake, isAccepted: true) == ["new"])
+        }
+    }
+
+    @Test("can't be commands")
+    func commands() async throws {
+        try await Intake.with { intake in
+            try await intake.handle(refusal("a", exchange: "bookings", key: "customer.forget"))
+            try await intake.handle(refusal("b", exchange: "", key: QueueName.aftersales))
+            try await intake.handle(refusal("c", key: "bundled.booking.priced"))
+            try await intake.handle(refusal("d", exchange: "bookings", key: "booking.priced"))
+            #expect(try await attempt(intake, isAccepted: true) == ["d"])
+        }
+    }
+}
