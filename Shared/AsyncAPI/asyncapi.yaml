@@ -260,6 +260,7 @@ operations:
       The name, the address, or the flight, which must go to the same destination. Number, price, points and day of sale stay. A
       change to the present values is ok, and publishes no event. Whatever would cost something else is cancelled and booked anew:
       such fields are named in `ignored` where they differ from the booking's. A booking that has flown gets no other flight.
+      A new address that SMTP can't carry, such as `ana@example,com`, is refused with `invalid_request`.
 
       `revision` counts for each field by itself, so a late change still sets what no later one has set. A change with the
       `message_id` and the contents of one that has taken effect, however it is packed, is answered `{"ok": true,
