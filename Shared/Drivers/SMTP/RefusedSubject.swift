@@ -11,7 +11,7 @@ enum RefusedSubject {
     case passing
 
     /// Subject and detail of an enhanced status code (RFC 3463, and IANA's registry of them).
-    private typealias Status = (subject: Int, detail: Int)
+    typealias Status = (subject: Int, detail: Int)
 
     /// Texts that refuse the client, its name, the sender or our account. They come from Postfix (`reply_class` in its
     /// smtpd_check.c), Exim, Amazon SES, Exchange, Gmail, SendGrid, Mailgun and others.
@@ -98,9 +98,10 @@ enum RefusedSubject {
     }
 
     /// That of `550 5.1.1 …`.
-    private static func status(_ text: String) -> Status? {
+    static func status(_ text: String) -> Status? {
         let parts = text.dropFirst(4).prefix { $0 != " " }.split(separator: ".", omittingEmptySubsequences: false)
-        guard parts.count == 3, parts[0] == "5", let subject = Int(parts[1]), let detail = Int(parts[2]) else {
+        guard parts.count == 3, parts[0] == text.prefix(1), let subject = Int(parts[1]), let detail = Int(parts[2])
+        else {
             return nil
         }
         return (subject, detail)

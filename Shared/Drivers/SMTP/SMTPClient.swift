@@ -57,6 +57,14 @@ public actor SMTPClient {
         return .interrupted
     }
 
+    /// Whether the server accepts recipients that should exist; `nil` if that can't be determined. No mail is sent.
+    public func acceptsRecipients(from sender: MailAddress) async -> Bool? {
+        guard let connection = try? await borrow() else { return nil }
+        let isAccepted = try? await connection.acceptsRecipients(from: sender)
+        pool.endSending(connection, isUsable: isAccepted != nil)
+        return isAccepted
+    }
+
     /// Interrupts all mails that are not sent within `time`; their result is ``SMTPResult/interrupted``.
     public nonisolated func endWithin(_ time: Duration) {
         timeouts.endWithin(time)

@@ -39,6 +39,17 @@ actor SMTPConnection {
         }
     }
 
+    /// Whether the server accepts the sender or the postmaster of its domain as a recipient. Every domain must have a
+    /// postmaster (RFC 5321, section 4.5.1). No mail is sent.
+    func acceptsRecipients(from sender: MailAddress) throws(SMTPUnavailable) -> Bool {
+        try again { link throws(SMTPUnavailable) in
+            for case let recipient? in [sender, MailAddress("postmaster@" + sender.domain)] {
+                if try link.accepts(recipient, from: sender, within: timeouts.shortCheck) { return true }
+            }
+            return false
+        }
+    }
+
     /// Sends a mail. If it gets no answer because the server has gone, that is no failure of the mail.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not about this mail.
     func sendOrBlameServer(_ mail: Mail) throws(SMTPUnavailable) -> SMTPResult {

@@ -36,6 +36,8 @@ import CarameloCCurl
         try set(CURLOPT_PROXY, "")
         try set(CURLOPT_NOSIGNAL, 1)
         try set(CURLOPT_TCP_KEEPALIVE, 1)
+        // libcurl opens a new connection for a new token, and would keep the previous connection open.
+        try set(CURLOPT_MAXCONNECTS, 1)
         // libcurl has one timeout for all replies. It only needs to be longer than ours.
         try set(CURLOPT_SERVER_RESPONSE_TIMEOUT, 3_600)
         try encrypt(server)
@@ -65,14 +67,25 @@ import CarameloCCurl
     /// Connects and logs in, unless that is done.
     /// - Parameter sender: if given, a mail from and to this address is begun and then dropped.
     func check(from sender: MailAddress? = nil, within limit: Duration? = nil) throws(SMTPUnavailable) {
-        guard let sender else { return try run("NOOP", within: limit) }
-        try run("MAIL FROM:<\(sender)>", within: limit)
-        // Some servers refuse us only here. Whether this recipient exists doesn't matter.
-        try run("RCPT TO:<\(sender)>", mayBeRefused: true, within: limit)
-        try run("RSET", within: limit)
+        // Some servers refuse us only at the recipient. Whether this recipient exists doesn't matter.
+        if let sender { _ = try accepts(sender, from: sender, within: limit) } else { try run("NOOP", within: limit) }
     }
 
-    private func run(_ command: String, mayBeRefused: Bool = false, within limit: Duration?) throws(SMTPUnavailable) {
+    /// Whether the server accepts a recipient. The mail is begun and then dropped.
+    func accepts(_ recipient: MailAddress, from sender: MailAddress, within limit: Duration?) throws(SMTPUnavailable)
+        -> Bool
+    {
+        try run("MAIL FROM:<\(sender)>", within: limit)
+        let isAccepted = try run("RCPT TO:<\(recipient)>", mayBeRefused: true, within: limit)
+        try run("RSET", within: limit)
+        return isAccepted
+    }
+
+    /// - Returns: whether the server has accepted the command.
+    @discardableResult
+    private func run(_ command: String, mayBeRefused: Bool = false, within limit: Duration?) throws(SMTPUnavailable)
+        -> Bool
+    {
         try renewToken()
         try set(CURLOPT_UPLOAD, 0)
         try set(CURLOPT_NOBODY, 1)
@@ -82,9 +95,11 @@ import CarameloCCurl
         guard code == CURLE_OK else {
             // This throws for most failures, with a better text.
             _ = try verdict(code)
-            if mayBeRefused { return }
+            if mayBeRefused { return false }
             throw SMTPUnavailable(failure(code))
         }
+        // libcurl treats 553 as a success of a custom command.
+        return transfer.dialogue.code.map { $0 < 400 } ?? false
     }
 
     /// Sends one mail.

@@ -75,8 +75,8 @@ class Handler:
     async def auth_XOAUTH2(self, server, args):
         """Like Gmail, it explains a refusal in a challenge."""
         response = base64.b64decode(args[1]) if len(args) > 1 else await server.challenge_auth("")
-        user, token = options.get("token", ["", ""])
-        if token and response == f"user={user}\x01auth=Bearer {token}\x01\x01".encode():
+        user, *tokens = options.get("token", [""])
+        if any(response == f"user={user}\x01auth=Bearer {token}\x01\x01".encode() for token in tokens):
             return AuthResult(success=True, auth_data=user.encode())
         await server.challenge_auth('{"status": "401"}')
         return AuthResult(success=False, handled=False)

@@ -29,6 +29,20 @@ struct TokenTests {
         #expect(received.map(\.login) == ["me@example.com"] && received.allSatisfy(\.isEncrypted))
     }
 
+    @Test("close the connection of the previous token", .enabled(if: MailServer.isThere, serverIsMissing))
+    func connections() async throws {
+        let server = try MailServer(#"{"token": ["me", "1", "2", "3", "4"], "most_connections": 2}"#)
+        defer { server.stop() }
+        let file = FileManager.default.temporaryDirectory.appending(path: "token-\(UUID())").path
+        defer { try? FileManager.default.removeItem(atPath: file) }
+        let address = try SMTPServer(url: "smtp://me@127.0.0.1:\(server.port)?starttls=never", tokenFile: file)
+        let connection = SMTPConnection(server: address, timeouts: SMTPTimeouts())
+        for token in 1...4 {
+            try "\(token)".write(toFile: file, atomically: true, encoding: .utf8)
+            #expect(try await connection.send(try mail()) == .sent)
+        }
+    }
+
     @Test("need a user, no password, and encryption unless it is switched off")
     func urls() throws {
         #expect(try SMTPServer(url: "smtp://me@mail", tokenFile: "token").encryption == .required)
