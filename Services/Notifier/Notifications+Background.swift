@@ -8,7 +8,9 @@ extension Notifications {
     private static let startTimeout = Duration.seconds(2)
 
     /// Tells the runtime whether this replica can send mails; nil if it sends none.
-    var probe: ServerProbe? { mailer.map { mailer in ServerProbe(Mailer.serverName) { try await mailer.probe() } } }
+    var probe: ServerProbe? {
+        mailer.map { mailer in ServerProbe(Mailer.serverName) { try await mailer.monitor.probe() } }
+    }
 
     /// Lets the service start without its mail server, so that it can answer health queries. It isn't ready before the
     /// server accepts us.
@@ -26,11 +28,12 @@ extension Notifications {
 
     /// Works until the service shuts down.
     func workInBackground() async {
-        guard mailer != nil else { return }
+        guard let mailer else { return }
         await cancelWhenGracefulShutdown {
             await withDiscardingTaskGroup { group in
                 group.addTask { await Self.every(.milliseconds(250), reports.publish) }
                 group.addTask { await Self.every(.seconds(1), followUps.check) }
+                group.addTask { await Self.every(.seconds(1)) { await mailer.monitor.probeRecipients() } }
             }
         }
     }
@@ -51,7 +54,7 @@ extension Notifications {
 
     /// Adds the mail server's state.
     func describe(_ health: inout ServiceHealth) async {
-        let state = await mailer?.state()
+        let state = await mailer?.monitor.state()
         let note = mailer == nil ? "SMTP_URL is not set: mails are only logged" : state?.note
         health.dependencies.append(ServiceHealth.Dependency("mail", problem: state?.problem, note: note))
     }

@@ -14,6 +14,7 @@ struct Notifications: Sendable {
     private let logger: Logger
     private let mailed = RecentIDs(limit: 20_000)
     private let lastMails = LastMails()
+    private let skipped = SkippedDepartures()
 
     init(mail: MailSettings?, intake: any Intake, logger: Logger) {
         let reports = MailReporter(intake)
@@ -42,7 +43,7 @@ struct Notifications: Sendable {
 
     /// Connects to the mail server.
     /// - Throws: ``DependencyUnavailable``.
-    func prepare() async throws { try await mailer?.connect() }
+    func prepare() async throws { try await mailer?.monitor.connect() }
 
     /// Notifies the customer. Redeliveries of recent events are deduplicated.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
@@ -53,9 +54,15 @@ struct Notifications: Sendable {
         }
         if delivery.mayBeBundled { return .done([delivery.unbundled]) }
         if delivery.wait > Self.maxWait { return .putBack }
-        await lastMails.begin(notification)
-        defer { lastMails.end(notification) }
+        await lastMails.turns.begin(notification)
+        defer { lastMails.turns.end(notification) }
         if mailed.contains(notification.id) { return .done() }
+        return try await checkAndSend(skipped.applied(to: notification), of: delivery, by: mailer)
+    }
+
+    private func checkAndSend(_ notification: Notification, of delivery: Delivery, by mailer: Mailer) async throws
+        -> Verdict
+    {
         guard needsCheck(notification, delivery) else { return try await send(notification, of: delivery, by: mailer) }
 
         let askedAt = Timestamp.now
@@ -68,6 +75,9 @@ struct Notifications: Sendable {
                 let why =
                     isLateWelcome ? "the booking is cancelled" : "the address was corrected, or is a forgotten person's"
                 return done(notification, mail: "left out: " + why)
+            }
+            if !isInDoubt, present.booking.departsAt != notification.booking.departsAt, lastMails.skip(notification) {
+                skipped.insert(notification, replacedBy: .now)
             }
             if mailed.contains(present.id) || (!isInDoubt && lastMails.covers(present)) {
                 return done(notification, mail: "left out: another mail has told what is true now")
@@ -99,6 +109,10 @@ struct Notifications: Sendable {
     private func send(
         _ notification: Notification, for eventID: String? = nil, of delivery: Delivery, by mailer: Mailer
     ) async throws -> Verdict {
+        guard let notification = notification.withoutPastDeparture() else {
+            skipped.insert(notification)
+            return done(notification, mail: "left out: the new departure is in the past")
+        }
         let sequence = lastMails.calendarSequence(of: notification)
         switch try await mailer.send(notification, sequence: sequence, hasWaited: delivery.attempts > 0) {
         case .sent:

@@ -17,8 +17,12 @@ struct Mails: Sendable {
             if case .refused(let reply) = state.permits(.resend, isPublisher: false) { throw reply }
         }
         if booking.isRecord { throw CommandReply.failed(.notConfirmed, "a booking of another system gets no mails") }
-        guard booking.email != nil, case .decided(let outcome) = booking.reply else {
+        guard booking.email != nil, case .decided(var outcome) = booking.reply else {
             throw CommandReply.failed(.notConfirmed, "the booking has no address")
+        }
+        // Points stay with the address under which the booking was confirmed.
+        if let first = booking.confirmedAs, first.email?.lowercased() != booking.email?.lowercased() {
+            outcome.loyaltyPoints = nil
         }
         let request = MailRequest(
             id: Self.id(of: command), booking: booking.hasKnownDestination ? outcome : outcome.withoutDestination)

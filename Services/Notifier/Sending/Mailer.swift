@@ -3,7 +3,6 @@ import CarameloRuntime
 import CarameloSMTP
 import Metrics
 import ServiceLifecycle
-import Synchronization
 
 /// Hands mails to the mail server within the hourly limit, and reports what has become of each.
 final class Mailer: Sendable {
@@ -16,51 +15,23 @@ final class Mailer: Sendable {
         case failed(Verdict)
     }
 
-    /// The mail server, as it was last seen.
-    struct ServerState: Sendable {
-        var problem: String?
-        var note: String?
-        let seenAt = ContinuousClock.now
-    }
-
     let settings: MailSettings
+    let monitor: MailServerMonitor
     private let reports: MailReporter
     private let limit: MailLimit
-    private let server = Mutex(ServerState())
     private let delayed = Counter(label: "caramelo.delayed.mails")
     private let dropped = Counter(label: "caramelo.dropped.mails")
 
     /// In logs and in `/readyz`.
     static let serverName = "SMTP"
     /// How long mails in flight may take at shutdown. The service must stop within 8 s.
-    private static let shutdownTimeout = Duration.seconds(4)
-    /// How long the server's state is taken for granted.
-    private static let stateLifetime = Duration.seconds(10)
+    static let shutdownTimeout = Duration.seconds(4)
 
     init(_ settings: MailSettings, reports: MailReporter) {
         self.settings = settings
         self.reports = reports
+        monitor = MailServerMonitor(settings)
         limit = MailLimit(settings.hourlyLimit)
-    }
-
-    /// Connects and logs in, unless that is done.
-    /// - Throws: ``DependencyUnavailable``.
-    func connect() async throws {
-        do { try await settings.server.check() } catch { throw unavailable(error) }
-        server.withLock { $0 = ServerState(note: $0.note) }
-    }
-
-    /// Tells whether mails can be sent, without asking a server that has taken the last one.
-    /// - Throws: ``DependencyUnavailable``.
-    func probe() async throws {
-        do { try await settings.server.probe() } catch { throw unavailable(error) }
-        server.withLock { if $0.problem != nil { $0 = ServerState(note: $0.note) } }
-    }
-
-    /// The server's state. It is probed unless it was seen a moment ago.
-    func state() async -> ServerState {
-        if server.withLock({ .now - $0.seenAt > Self.stateLifetime }) { try? await connect() }
-        return server.withLock { $0 }
     }
 
     /// - Parameters:
@@ -86,20 +57,22 @@ final class Mailer: Sendable {
         var isSent = false
         defer { if !isSent, rank != .unlimited { limit.release(email) } }
         do {
-            let result = try await transmit(settings.mail(notification, to: address, sequence: sequence))
+            let mail = settings.mail(notification, to: address, sequence: sequence)
+            let age = max(0, Timestamp.now.milliseconds - notification.occurredAt.milliseconds)
+            let result = try await transmit(mail, retryAge: hasWaited ? .milliseconds(age) : .zero)
             isSent = result == .sent
             return judge(result, of: notification)
         } catch let failure as SMTPUnavailable where failure.mayHaveArrived {
-            return .cutOff(unavailable(failure))
+            return .cutOff(monitor.unavailable(failure))
         } catch {
-            throw unavailable(error)
+            throw monitor.unavailable(error)
         }
     }
 
-    private func transmit(_ mail: Mail) async throws -> SMTPResult {
+    private func transmit(_ mail: Mail, retryAge: Duration) async throws -> SMTPResult {
         let client = settings.server
         return try await withGracefulShutdownHandler {
-            try await client.send(mail)
+            try await monitor.send(mail, retryAge: retryAge)
         } onGracefulShutdown: {
             client.endWithin(Self.shutdownTimeout)
         }
@@ -109,11 +82,9 @@ final class Mailer: Sendable {
     private func judge(_ result: SMTPResult, of notification: Notification) -> Result {
         switch result {
         case .sent:
-            server.withLock { $0 = ServerState() }
             reports.add(notification, reason: nil)
             return .sent
         case .putOff(let reply):
-            server.withLock { $0 = ServerState(note: "it has put off the last mail: \(reply.withMaskedAddresses)") }
             return putOff(notification, "the mail server puts off: \(reply.withMaskedAddresses)")
         // Each retry may deliver a duplicate, so use the short retry schedule.
         case .unanswered(let why):
@@ -134,10 +105,5 @@ final class Mailer: Sendable {
     private func refused(_ notification: Notification, _ reason: String, _ reply: String) -> Result {
         reports.add(notification, reason: reason)
         return .failed(.deadLetter(reason: reason, detail: reply.withMaskedAddresses))
-    }
-
-    private func unavailable(_ error: any Error) -> DependencyUnavailable {
-        server.withLock { $0 = ServerState(problem: "\(error)".withMaskedAddresses) }
-        return DependencyUnavailable(Self.serverName, error)
     }
 }

@@ -38,7 +38,9 @@ enum Detail: CaseIterable {
         case .tax: return part(booking.tax)
         case .petTax: return booking.petTax == 0 ? nil : part(booking.petTax)
         case .total: return amount(booking.totalPrice)
-        case .points: return notification.isConfirmation ? booking.loyaltyPoints.map { "\($0)" } : nil
+        // Points stay with the address under which the booking was confirmed.
+        case .points:
+            return notification.isConfirmation && before.email == nil ? booking.loyaltyPoints.map { "\($0)" } : nil
         case .confirmedAt:
             return isChange ? nil : booking.confirmedAt.map(style.time) ?? decided(RoutingKey.bookingConfirmed)
         case .rejectedAt: return decided(RoutingKey.bookingRejected)

@@ -7,6 +7,7 @@ struct English: Wording {
     let invitation = "After your trip, tell us how it was:"
     let welcomeSubject = "Welcome to Caramelo"
     let earlierMark = "EARLIER DEPARTURE!"
+    let cancelledMark = "CANCELLED:"
     let units = [(one: "day", many: "days"), (one: "hour", many: "hours"), (one: "minute", many: "minutes")]
 
     func greeting(_ name: String) -> String { name.isEmpty ? "Hello," : "Hello \(name)," }
@@ -34,7 +35,7 @@ struct English: Wording {
                 + "trip."
         case .confirmed: "Your booking\(to) is confirmed. Have a good trip!"
         case .rejected: "We could not confirm your booking\(to). \(cause(booking))"
-        case .cancelled: "Your booking\(to) is cancelled, and the points of its price are taken off your account."
+        case .cancelled: "Your booking\(to) is cancelled, and the points of its price are withdrawn."
         case .seatLost:
             "We are sorry: we had to cancel your flight\(flight)\(to), and could not give you a seat on another one. "
                 + "Your booking is cancelled."
@@ -43,7 +44,7 @@ struct English: Wording {
             "We are sorry: we had to cancel your flight\(to). We have moved you to flight\(flight), at the same price."
         case .otherFlight: "Your booking\(to) is moved to another flight:\(flight). Its price stays the same."
         case .otherDeparture: "Your flight\(flight)\(to) departs at another time. Your seat is kept."
-        case .changed: "Your booking\(to) is changed. Its price and your points stay as they were."
+        case .changed: "Your booking\(to) is changed. Its price stays the same."
         case .alternatives: "If that does not suit you, please contact us or whoever sold you the ticket."
         case .addressCorrected: "From now on, mails about this booking come to this address."
         case .resent: "We are sending this again on request. It shows the booking as it is now."

@@ -55,7 +55,8 @@ struct MailText: Equatable {
         let comments = notification.isConfirmation ? style.comments : nil
         commentPage = comments?.replacing("{request_id}", with: booking.requestID.percentEncoded)
         closing = wording.closing(takesReplies: style.replyTo != nil)
-        calendarTitle = wording.calendarTitle(booking) + (notification.name.map { " (\($0))" } ?? "")
+        let mark = booking.status == .cancelled ? wording.cancelledMark + " " : ""
+        calendarTitle = mark + wording.calendarTitle(booking) + (notification.name.map { " (\($0))" } ?? "")
     }
 
     private static func subject(_ notification: Notification, _ wording: any Wording) -> String {

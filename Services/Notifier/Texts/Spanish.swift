@@ -7,6 +7,7 @@ struct Spanish: Wording {
     let invitation = "Después del viaje, cuéntenos cómo le fue:"
     let welcomeSubject = "Le damos la bienvenida a Caramelo"
     let earlierMark = "¡SALE ANTES!"
+    let cancelledMark = "CANCELADO:"
     let units = [(one: "día", many: "días"), (one: "hora", many: "horas"), (one: "minuto", many: "minutos")]
 
     func greeting(_ name: String) -> String { name.isEmpty ? "Hola:" : "Hola, \(name):" }
@@ -34,7 +35,7 @@ struct Spanish: Wording {
                 + "viaje."
         case .confirmed: "Su reserva\(to) está confirmada. ¡Buen viaje!"
         case .rejected: "No pudimos confirmar su reserva\(to). \(cause(booking))"
-        case .cancelled: "Su reserva\(to) queda cancelada, y los puntos de su precio se descuentan de su cuenta."
+        case .cancelled: "Su reserva\(to) queda cancelada, y los puntos de su precio se anulan."
         case .seatLost:
             "Lo sentimos: tuvimos que cancelar su vuelo\(flight)\(to) y no pudimos darle puesto en otro. "
                 + "Su reserva queda cancelada."
@@ -43,7 +44,7 @@ struct Spanish: Wording {
             "Lo sentimos: tuvimos que cancelar su vuelo\(to). Pasamos su reserva al vuelo\(flight), al mismo precio."
         case .otherFlight: "Su reserva\(to) pasó a otro vuelo:\(flight). El precio sigue igual."
         case .otherDeparture: "Su vuelo\(flight)\(to) sale a otra hora. Su puesto se mantiene."
-        case .changed: "Su reserva\(to) quedó modificada. El precio y sus puntos siguen iguales."
+        case .changed: "Su reserva\(to) quedó modificada. El precio sigue igual."
         case .alternatives: "Si no le sirve, comuníquese con nosotros o con quien le vendió el tiquete."
         case .addressCorrected: "Desde ahora, los mensajes sobre esta reserva llegan a esta dirección."
         case .resent: "Le reenviamos este mensaje porque nos lo pidieron. Muestra la reserva como está ahora."

@@ -9,6 +9,8 @@ protocol Wording: Sendable {
     var welcomeSubject: String { get }
     /// Begins the subject of a mail about an earlier departure.
     var earlierMark: String { get }
+    /// Begins the title of a cancelled calendar entry, because some calendars keep showing the entry.
+    var cancelledMark: String { get }
 
     /// - Parameter name: empty if it is not known.
     func greeting(_ name: String) -> String

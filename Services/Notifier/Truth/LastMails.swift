@@ -13,10 +13,14 @@ final class LastMails: Sendable {
     private enum Point { case confirmation, earlierDeparture, cancelledFlight }
 
     private struct Last {
-        let fingerprint: UInt64
+        /// Nil if the mail has proved misleading, so that it covers no other.
+        var fingerprint: UInt64?
         let trueAt: Timestamp
         let points: Set<Point>
         let sequence: Int
+        let departure: Timestamp?
+        /// The former departure, if the mail has warned of an earlier one.
+        let earlierThan: Timestamp?
     }
 
     /// All by request id.
@@ -25,42 +29,14 @@ final class LastMails: Sendable {
         /// Replaced by `recent` when that is full.
         var older: [String: Last] = [:]
         var unconfirmed: [String: Unconfirmed] = [:]
-        var underWay: [String: Int] = [:]
 
         func last(_ requestID: String) -> Last? { recent[requestID] ?? older[requestID] }
     }
 
+    let turns = MailTurns()
     private let state = Mutex(State())
 
     private static let capacity = 10_000
-    /// How long a mail waits for another about the same booking.
-    private static let turn = Duration.seconds(5)
-
-    /// Waits while another mail about the booking is under way, so that they don't overtake each other.
-    func begin(_ notification: Notification) async {
-        guard notification.kind != .welcome else { return }
-        let requestID = notification.booking.requestID
-        let deadline = ContinuousClock.now + Self.turn
-        while true {
-            let isOverdue = .now >= deadline || Task.isCancelled
-            let hasBegun = state.withLock { state in
-                guard isOverdue || state.underWay[requestID] == nil else { return false }
-                state.underWay[requestID, default: 0] += 1
-                return true
-            }
-            if hasBegun { return }
-            try? await Task.sleep(for: .milliseconds(10))
-        }
-    }
-
-    func end(_ notification: Notification) {
-        guard notification.kind != .welcome else { return }
-        let requestID = notification.booking.requestID
-        state.withLock { state in
-            let others = state.underWay[requestID, default: 1] - 1
-            state.underWay[requestID] = others > 0 ? others : nil
-        }
-    }
 
     func hasMail(about requestID: String) -> Bool { state.withLock { $0.last(requestID) != nil } }
 
@@ -70,6 +46,21 @@ final class LastMails: Sendable {
         guard let last = state.withLock({ $0.last(notification.booking.requestID) }) else { return false }
         return last.fingerprint == notification.booking.fingerprint && last.trueAt >= notification.occurredAt
             && last.points.isSuperset(of: Self.points(of: notification))
+    }
+
+    /// Records that the departure of a rescheduling is outdated. If the mail of the next change has overtaken it and
+    /// warned of a departure earlier than this one, that mail must not remain the last.
+    /// - Returns: false if the last mail has announced this departure.
+    func skip(_ notification: Notification) -> Bool {
+        let booking = notification.booking
+        return state.withLock { state in
+            guard var last = state.last(booking.requestID) else { return true }
+            if notification.kind == .change(.flightRescheduled), last.earlierThan == booking.departsAt {
+                last.fingerprint = nil
+                state.recent[booking.requestID] = last
+            }
+            return last.departure != booking.departsAt
+        }
     }
 
     /// The version of a mail's calendar entry. It also grows between two mails within a second.
@@ -93,7 +84,9 @@ final class LastMails: Sendable {
                 state.recent = [:]
             }
             state.recent[booking.requestID] = Last(
-                fingerprint: fingerprint, trueAt: notification.trueAt, points: points, sequence: sequence)
+                fingerprint: fingerprint, trueAt: notification.trueAt, points: points, sequence: sequence,
+                departure: booking.departsAt,
+                earlierThan: notification.secondsEarlier == nil ? nil : notification.before.departsAt)
             // Rejections and cancellations are final.
             let isKept = booking.status == .confirmed && state.unconfirmed.count < Self.capacity
             state.unconfirmed[booking.requestID] = isKept ? Unconfirmed(booking: booking, sentAt: .now) : nil
@@ -114,7 +107,7 @@ final class LastMails: Sendable {
     /// Whether no later mail about its booking is sent or under way.
     func isLast(_ mail: Unconfirmed) -> Bool {
         let requestID = mail.booking.requestID
-        return state.withLock { $0.unconfirmed[requestID]?.sentAt == mail.sentAt && $0.underWay[requestID] == nil }
+        return state.withLock { $0.unconfirmed[requestID]?.sentAt == mail.sentAt } && turns.isIdle(requestID)
     }
 
     /// Takes a mail out of ``unconfirmed``.

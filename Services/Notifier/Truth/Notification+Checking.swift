@@ -24,10 +24,21 @@ extension Notification {
         return checked.booking.fingerprint == present.fingerprint ? checked : checked.renewed(present, isInDoubt)
     }
 
+    /// The notification without the news of another departure, if that departure is in the past.
+    /// - Returns: nil if it has no other news.
+    func withoutPastDeparture() -> Notification? {
+        guard before.departsAt != nil, let departure = booking.departsAt, departure <= .now else { return self }
+        var rest = self
+        rest.before.departsAt = nil
+        return isConfirmation || rest.before != BookingChanged.Before() ? rest : nil
+    }
+
     private func renewed(_ present: BookingOutcome, _ isInDoubt: Bool) -> Notification {
         var renewed = self
         renewed.isRenewed = true
         renewed.booking = present
+        // A resent booking has no points if they belong to a former address.
+        renewed.booking.loyaltyPoints = booking.loyaltyPoints
         let hash = ContentHash(of: [Array(id.utf8), Array(String(present.fingerprint).utf8)])
         renewed.id = "\(present.requestID).renewed.\(String(hash.bits, radix: 16))"
         if present.status == .confirmed {

@@ -65,7 +65,7 @@ struct MailTextTests {
             mail.text == """
                 Hello Juan Pérez,
 
-                Your booking to San Andrés is cancelled, and the points of its price are taken off your account.
+                Your booking to San Andrés is cancelled, and the points of its price are withdrawn.
 
                 Booking number: 1042
                 Passenger: Juan Pérez (18 years)

@@ -1,0 +1,101 @@
+import CarameloSMTP
+
+/// Determines whether mails get through, from the attempts since the server last accepted a mail.
+struct MailProgress {
+    typealias Instant = ContinuousClock.Instant
+
+    private struct Failure {
+        let scope: FailureScope
+        let reason: String
+        let firstAttempt: Instant
+        let expiry: Instant
+    }
+
+    /// When each attempt in progress began.
+    private var attempts: [Instant] = []
+    private var lastSuccess: Instant?
+    /// By the hash of the address.
+    private var failures: [Int: Failure] = [:]
+    private var nextProbe: Instant?
+    private var refusesEverybody = false
+
+    /// How long mails may fail or hang before that is a problem.
+    private static let gracePeriod = Duration.seconds(20)
+    /// How long a failure counts. It exceeds the longest retry delay, and another replica may get the retry.
+    private static let failureLifetime = Duration.seconds(660)
+    /// The same for a lost connection. It covers the delay before the retry, and the grace period of that retry.
+    static let outageLifetime = Duration.seconds(30)
+    private static let probeInterval = Duration.seconds(10)
+    private static let capacity = 100
+
+    /// The number of different addresses that must fail before the server is blamed.
+    private static func threshold(_ scope: FailureScope) -> Int {
+        switch scope {
+        case .server: 1
+        case .unknown: 3
+        case .mailbox: 10
+        }
+    }
+
+    mutating func beginAttempt(at start: Instant) { attempts.append(start) }
+
+    mutating func endAttempt(begunAt start: Instant) {
+        if let index = attempts.firstIndex(of: start) { attempts.remove(at: index) }
+    }
+
+    mutating func noteSuccess(now: Instant = .now) {
+        lastSuccess = now
+        reset()
+    }
+
+    /// - Parameter firstAttempt: when the mail was first tried. If another mail has succeeded since, the failure is
+    ///   specific to this mail and does not count.
+    mutating func noteFailure(
+        of address: String, _ scope: FailureScope, _ reason: String, firstAttempt: Instant,
+        lifetime: Duration = failureLifetime, now: Instant = .now
+    ) {
+        if let lastSuccess, firstAttempt < lastSuccess { return }
+        failures = failures.filter { $0.value.expiry > now }
+        if failures.isEmpty { reset() }
+        let key = address.lowercased().hashValue
+        // The failures of an outage expire one by one, so each carries the start of the outage.
+        let start = failures.values.filter { $0.scope == scope }.map(\.firstAttempt).reduce(firstAttempt, min)
+        if failures.count >= Self.capacity { failures.remove(at: failures.startIndex) }
+        failures[key] = Failure(scope: scope, reason: reason, firstAttempt: start, expiry: now + lifetime)
+        nextProbe = nextProbe ?? now + Self.probeInterval
+    }
+
+    /// Whether to ask the server if it accepts any recipient. That distinguishes bad addresses from a server that
+    /// refuses everybody with the same reply.
+    func needsProbe(now: Instant = .now) -> Bool {
+        nextProbe.map { $0 <= now } == true && failures.values.contains { $0.expiry > now }
+    }
+
+    /// - Parameter isAccepted: `nil` if the server did not reply.
+    mutating func noteProbe(isAccepted: Bool?, now: Instant = .now) {
+        if refusesEverybody, isAccepted == true { return reset() }
+        if isAccepted == false { refusesEverybody = true }
+        nextProbe = isAccepted == true ? nil : now + Self.probeInterval
+    }
+
+    /// Why mails do not get through; `nil` if there is no evidence of that.
+    func problem(now: Instant = .now) -> String? {
+        let current = failures.values.filter { $0.expiry > now }
+        for scope in FailureScope.allCases {
+            let similar = current.filter { $0.scope == scope }
+            guard refusesEverybody || similar.count >= Self.threshold(scope),
+                let last = similar.max(by: { $0.expiry < $1.expiry }), now - last.firstAttempt >= Self.gracePeriod
+            else { continue }
+            return "every mail fails: \(last.reason)"
+        }
+        guard let oldest = attempts.min() else { return nil }
+        let wait = now - max(oldest, lastSuccess ?? oldest)
+        return wait < Self.gracePeriod ? nil : "mails wait, and none was accepted for \(wait.components.seconds) s"
+    }
+
+    private mutating func reset() {
+        failures = [:]
+        nextProbe = nil
+        refusesEverybody = false
+    }
+}

@@ -1,0 +1,105 @@
+import CarameloRuntime
+import CarameloSMTP
+import Synchronization
+
+/// Tracks whether the mail server is reachable and accepts mails. Only reachability affects readiness: a replica that
+/// stopped consuming could not notice that mails are accepted again.
+final class MailServerMonitor: Sendable {
+    /// The mail server, as it was last seen.
+    struct State: Sendable {
+        var problem: String?
+        var note: String?
+        let seenAt = ContinuousClock.now
+    }
+
+    private let client: SMTPClient
+    private let sender: MailAddress
+    private let seen = Mutex(State())
+    private let progress = Mutex(MailProgress())
+
+    /// How long the server's state is taken for granted.
+    private static let stateLifetime = Duration.seconds(10)
+
+    init(_ settings: MailSettings) {
+        client = settings.server
+        sender = settings.sender.address
+    }
+
+    /// Connects and logs in, unless that is done.
+    /// - Throws: ``DependencyUnavailable``.
+    func connect() async throws {
+        do { try await client.check() } catch { throw unavailable(error) }
+        seen.withLock { $0 = State(note: $0.note) }
+    }
+
+    /// Tells whether mails can be sent, without asking a server that has taken the last one.
+    /// - Throws: ``DependencyUnavailable``.
+    func probe() async throws {
+        do { try await client.probe() } catch { throw unavailable(error) }
+        seen.withLock { if $0.problem != nil { $0 = State(note: $0.note) } }
+    }
+
+    /// Asks whether the server accepts any recipient, if mails have only failed for a while. Cancel it only at shutdown.
+    func probeRecipients(now: ContinuousClock.Instant = .now) async {
+        guard progress.withLock({ $0.needsProbe(now: now) }) else { return }
+        let isAccepted = await withTaskCancellationHandler {
+            await client.acceptsRecipients(from: sender)
+        } onCancel: {
+            client.endWithin(Mailer.shutdownTimeout)
+        }
+        progress.withLock { $0.noteProbe(isAccepted: isAccepted, now: now) }
+    }
+
+    /// The server's state. It is probed unless it was seen a moment ago.
+    func state(now: ContinuousClock.Instant = .now) async -> State {
+        if let problem = progress.withLock({ $0.problem(now: now) }) { return State(problem: problem) }
+        if seen.withLock({ .now - $0.seenAt > Self.stateLifetime }) { try? await connect() }
+        return seen.withLock { $0 }
+    }
+
+    /// Sends a mail and records the result.
+    /// - Parameter retryAge: the time since the first attempt.
+    func send(_ mail: Mail, retryAge: Duration) async throws(SMTPUnavailable) -> SMTPResult {
+        let start = ContinuousClock.now
+        let address = mail.to.address.description
+        progress.withLock { $0.beginAttempt(at: start) }
+        defer { progress.withLock { $0.endAttempt(begunAt: start) } }
+        do {
+            let result = try await client.send(mail)
+            note(result, address: address, firstAttempt: start - retryAge)
+            return result
+        } catch {
+            // A server may pass every check and still close the connection during each mail.
+            let reason = error.description.withMaskedAddresses
+            progress.withLock {
+                $0.noteFailure(of: address, .server, reason, firstAttempt: start, lifetime: MailProgress.outageLifetime)
+            }
+            throw error
+        }
+    }
+
+    /// Records that the server is unavailable.
+    func unavailable(_ error: any Error) -> DependencyUnavailable {
+        seen.withLock { $0 = State(problem: "\(error)".withMaskedAddresses) }
+        return DependencyUnavailable(Mailer.serverName, error)
+    }
+
+    private func note(_ result: SMTPResult, address: String, firstAttempt: ContinuousClock.Instant) {
+        func fail(_ scope: FailureScope, _ reply: String) {
+            let reason = reply.withMaskedAddresses
+            progress.withLock { $0.noteFailure(of: address, scope, reason, firstAttempt: firstAttempt) }
+        }
+        switch result {
+        case .sent:
+            seen.withLock { $0 = State() }
+            progress.withLock { $0.noteSuccess() }
+        case .putOff(let reply):
+            seen.withLock { $0 = State(note: "it has put off the last mail: \(reply.withMaskedAddresses)") }
+            fail(FailureScope(deferral: reply), reply)
+        case .refused(.recipient(let reply)): fail(.mailbox, reply)
+        case .refused(.content(let reply)): fail(.unknown, reply)
+        case .unanswered(let reason): fail(.server, reason)
+        case .interrupted: break
+        }
+    }
+}

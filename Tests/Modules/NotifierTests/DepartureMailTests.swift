@@ -1,0 +1,60 @@
+import CarameloContract
+import CarameloMailServer
+import Testing
+
+@testable import CarameloNotifier
+
+@Suite("Mails about another departure", .enabled(if: MailServer.isThere, serverIsMissing))
+struct DepartureMailTests {
+    /// So many hours after ``evening`` is long ago.
+    private static let past = -100_000
+
+    private let server: MailServer
+    private let intake = IntakeInMemory()
+    private let booked = confirmed(at: Timestamp.now.advanced(bySeconds: -3_600))
+
+    init() throws { server = try MailServer() }
+
+    private func texts() throws -> [String] { try server.report().mails.map { $0.parts[0].text } }
+
+    /// The events that move the flight from ``evening`` to each of these hours.
+    private func changes(_ hours: [Int]) -> [BookingChanged] {
+        zip([0] + hours, hours).enumerated().map { index, step in
+            booked.on("AV1", hours: step.0)
+                .change(to: booked.on("AV1", hours: step.1), .flightRescheduled, number: index + 1)
+        }
+    }
+
+    @Test(
+        "compare with the time that the passenger knows", arguments: [[26, 2], [26, 50, 2], [-5, 26, 2], [26, -2]])
+    func backlog(hours: [Int]) async throws {
+        let last = try #require(hours.last)
+        intake.store(booked.on("AV1", hours: last))
+        _ = try await notifications(server, intake: intake).handle(changes(hours).map { delivery($0) })
+        #expect(try texts().map { $0.contains("ANTES") } == [last < 0])
+    }
+
+    @Test("correct a warning that has overtaken the preceding change")
+    func reordered() async throws {
+        intake.store(booked.on("AV1", hours: 2))
+        _ = try await notifications(server, intake: intake).handle(changes([26, 2]).reversed().map { delivery($0) })
+        #expect(try texts().last?.contains("ANTES") == false)
+    }
+
+    @Test("warn after an announced time, and announce no past time", arguments: [(26, 2, 28), (past, 1, 2)])
+    func oneByOne(first: Int, count: Int, earlier: Int) async throws {
+        let replica = try notifications(server, intake: intake)
+        for change in changes([first, -2]) {
+            intake.store(Notification.change(change).booking)
+            _ = try await replica.verdict(on: delivery(change))
+        }
+        #expect(try texts().count == count && texts().last?.contains("sale \(earlier) horas ANTES") == true)
+    }
+
+    @Test("are no part of a late confirmation if the flight has left")
+    func lateConfirmation() async throws {
+        intake.store(booked.on("AV1", hours: Self.past))
+        _ = try await notifications(server, intake: intake).verdict(on: delivery(booked.on("AV1")))
+        #expect(try texts().map { $0.contains("ANTES") } == [false])
+    }
+}

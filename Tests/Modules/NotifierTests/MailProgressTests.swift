@@ -1,0 +1,81 @@
+import CarameloMailServer
+import CarameloSMTP
+import CarameloSupport
+import Testing
+
+@testable import CarameloNotifier
+
+@Suite("The mail server's health", .enabled(if: MailServer.isThere, serverIsMissing))
+struct MailProgressTests {
+    /// The problem that is reported 25 s after mails to these recipients.
+    private func problem(after names: [String], _ replica: Notifications) async throws -> String? {
+        for name in names { _ = try await replica.verdict(on: delivery(confirmed(name, email: name + "@example.com"))) }
+        let monitor = try #require(replica.mailer?.monitor)
+        await monitor.probeRecipients(now: .now + .seconds(25))
+        return await monitor.state(now: .now + .seconds(25)).problem
+    }
+
+    @Test(
+        "is bad if every recipient is refused",
+        arguments: ["550 5.7.1 Relaying denied", "550 5.1.1 Unknown", "452 4.2.2 Full", "450 Nein", "553 No", "554 No"])
+    func refusals(reply: String) async throws {
+        let server = try MailServer(#"{"refuses": "\#(reply)"}"#)
+        defer { server.stop() }
+        #expect(try await problem(after: ["ana"], notifications(server))?.contains(reply) == true)
+    }
+
+    @Test(
+        "is good after a few bad addresses, bad after many, and good after the next accepted mail",
+        arguments: [("refused", 9), ("later", 9), ("unwanted", 2)])
+    func addresses(kind: String, tolerated: Int) async throws {
+        let server = try MailServer()
+        defer { server.stop() }
+        let replica = try notifications(server)
+        let names = (1...tolerated).map { "\(kind)\($0)" }
+        #expect(try await problem(after: names + names, replica) == nil)
+        #expect(try await problem(after: [kind], replica) != nil)
+        #expect(try await problem(after: ["ana"], replica) == nil)
+        #expect(try server.report().mails.map(\.to) == ["ana@example.com"])
+    }
+
+    @Test("is bad while mails hang, although the server replies to checks")
+    func hanging() async throws {
+        let server = try MailServer()
+        let replica = try notifications(server)
+        let sending = Task { _ = try? await replica.handle(delivery(confirmed(email: "silent@example.com"))) }
+        try await eventually("the problem") { try await problem(after: [], replica)?.hasPrefix("mails wait") == true }
+        server.stop()
+        await sending.value
+    }
+
+    @Test("ignores retries of mails that others have passed, and short or old failures")
+    func timing() {
+        let start = ContinuousClock.now
+        var progress = MailProgress()
+        progress.noteSuccess(now: start)
+        progress.noteFailure(of: "a", .server, "451", firstAttempt: start - .seconds(5), now: start)
+        #expect(progress.problem(now: start + .seconds(25)) == nil)
+        progress.noteFailure(of: "b", .server, "451", firstAttempt: start, now: start)
+        #expect([5, 25, 700].map { progress.problem(now: start + .seconds($0)) != nil } == [false, true, false])
+    }
+
+    @Test("stays bad from a lost connection through a slow retry")
+    func outage() {
+        let start = ContinuousClock.now
+        var progress = MailProgress()
+        progress.noteFailure(
+            of: "a", .server, "421", firstAttempt: start, lifetime: MailProgress.outageLifetime, now: start)
+        progress.beginAttempt(at: start + .seconds(6))
+        #expect((20...90).allSatisfy { progress.problem(now: start + .seconds($0)) != nil })
+    }
+
+    @Test("recovers without a mail when recipients are accepted again")
+    func recovery() {
+        var progress = MailProgress()
+        progress.noteFailure(of: "a", .mailbox, "550", firstAttempt: .now - .seconds(25))
+        for isAccepted in [false, nil, true] {
+            progress.noteProbe(isAccepted: isAccepted)
+            #expect((progress.problem() == nil) == (isAccepted == true))
+        }
+    }
+}
