@@ -82,7 +82,7 @@ import Testing
         ] {
             #expect(message.contains(part), "\(message)")
         }
-        #expect(try await SampleList.stop("Ana,34\n").contains("no column passenger_name"))
+        #expect(try await SampleList.stop("Ana,34\n").contains("no headings"))
     }
 
     @Test func saysWhatIsWrongWithARow() async throws {

@@ -23,6 +23,12 @@ import Testing
         try await SampleList(sample.with { Array(try Data(contentsOf: URL(filePath: $0))) }, options)
     }
 
+    @Test func aSheetWithoutHeadings() async throws {
+        let sample = SampleWorkbook(sheets: [("A", rows("Marzo", "Ana;0:34;a@x.co;Cali", "Leo;0:7;a@x.co;Cali"))])
+        let failure = await #expect(throws: ImportFailure.self) { try await read(sample) }
+        #expect(failure?.lines.joined().contains("the sheet 'A' seems to have no headings") == true)
+    }
+
     @Test func mergedCells() async throws {
         let list = rows(SampleList.header + ";Vuelo", SampleList.ana + ";F1", "Leo;7;a@x.co;Cali", "Eva;9;a@x.co;Cali")
         var sample = SampleWorkbook(sheets: [("A", list)])

@@ -60,20 +60,7 @@ extension Layout {
                 remarks.append("rows with \(value.shown) are left out; if it means paid, add \(option)")
             }
         }
-        return remarks + dateColumns.compactMap(swapRemark) + [saleDateRemark].compactMap(\.self)
-    }
-
-    /// A plain `Date` may be that of the journey.
-    private var saleDateRemark: String? {
-        guard let used = columns(of: .confirmedAt).first, !used.isNamed, used.heading.terms == [.date] else {
-            return nil
-        }
-        let other = columns.first {
-            $0.isOpen && $0.heading.isAbout([.sale], besides: [.date, .time]) && $0.profile.fits(.field(.confirmedAt))
-        }
-        return other.map {
-            "if \($0.heading.shown) is when it was sold, add \(setting($0, .field(.confirmedAt)).typed)"
-        }
+        return remarks + dateColumns.compactMap(swapRemark)
     }
 
     private func zoneRemark(_ column: Column) -> String? {

@@ -5,6 +5,10 @@ extension Layout {
         // JSON without any readable object has only rows with problems.
         if table.header.isJSON, columns.isEmpty { return [] }
         if let problem = table.header.row?.problem { return [Question("\(headerPlace): \(problem)", [])] }
+        if let line = lineWithoutHeadings {
+            let list = table.header.sheet.map { "the sheet \($0.shown)" } ?? "the file"
+            return [Question("\(list) seems to have no headings: add a line with them above line \(line)", [])]
+        }
         if !missing.isEmpty { return missing.map(question(missing:)) }
         if !rules.fields.contains(where: has) { return [question(missing: rules.required[0])] }
         return columns.compactMap { question(unused: $0, flights) }

@@ -116,9 +116,19 @@ extension Layout {
         case .text: return heading.has(.text) && fits
         case .rating: return heading.has(.rating) && fits
         case .writtenAt: return heading.isAbout([.date, .time], besides: [.text, .and, .rating]) && fits
-        case .confirmedAt: return heading.settledRole?.field == field
+        case .confirmedAt: return heading.settledRole?.field == field || fits && rivalsPlainDate(heading)
         case .passengerName, .petTax: return false
         }
+    }
+
+    /// A plain `Date` may be the journey's. Any other date may then be the sale's, unless its heading excludes that.
+    private func rivalsPlainDate(_ heading: Heading) -> Bool {
+        guard let used = columns(of: .confirmedAt).first?.heading, !used.has(.sale, .done), !used.start.contains("crea")
+        else { return false }
+        let isJourney = ["travel", "viaje", "depart", "salida", "return", "regreso"].contains {
+            heading.start.contains($0)
+        }
+        return heading.has(.sale, .payment, .done) || !isJourney && !heading.has(.flight, .birth, .expiry, .undone)
     }
 
     private func valueEvidence(_ column: Column, _ flights: Set<String>) -> Evidence? {

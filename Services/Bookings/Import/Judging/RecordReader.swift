@@ -124,7 +124,9 @@ struct RecordReader {
         case .cancelled: return value.saysNo ? nil : .leftOut(fact)
         case .quantity:
             if value == "1" || value.count(of: .passengers) == (column.heading.has(.companion) ? 0 : 1) { return nil }
-            return .problem("\(fact), but a row is one passenger: give each a row")
+            let whole = "\(layout.setting(column, .ignored).typed) counts such a sale once, with its whole amount"
+            let advice = rules.purpose == .history ? whole : "give each a row"
+            return .problem("\(fact), but a row is one passenger: \(advice)")
         case .currency:
             if rules.purpose != .history || ColumnUnit.isPesos(value) { return nil }
             return .problem("\(fact): amounts must be in Colombian pesos (COP)")

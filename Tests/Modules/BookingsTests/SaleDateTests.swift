@@ -1,0 +1,28 @@
+import Testing
+
+@testable import CarameloBookings
+
+@Suite("Ambiguous ledgers") struct SaleDateTests {
+    @Test(arguments: [
+        "Booking Time", "Order date", "Created at", "Timestamp", "Fecha de pago", "Emitido", "Flight booked",
+    ])
+    func aSecondDateStops(heading: String) async throws {
+        let text = SampleList.sale("Total;\(heading)", "208000;2025-10-20 16:10:00")
+        #expect(try await SampleList.stop(text, "--history").contains("\(heading)=confirmed_at"))
+        let plain = try await SampleList(SampleList.sale("Total", "208000"), "--history").ids
+        #expect(try await SampleList(text, "--history", "--columns", "Fecha=confirmed_at").ids == plain)
+        #expect(try await SampleList(text, "--history", "--columns", "\(heading)=confirmed_at").rows.count == 1)
+        #expect(try await SampleList.stop(text.replacing("Fecha;", with: "Fecha de venta;"), "--history") == "")
+    }
+
+    @Test(arguments: ["Fecha de viaje", "Departure", "Flight date", "Passport expiry"])
+    func theDateOfSomethingElseDoesNot(heading: String) async throws {
+        #expect(try await SampleList.stop(SampleList.sale("Total;\(heading)", "208000;2025-12-20"), "--history") == "")
+    }
+
+    @Test func aSaleOfSeveralSeatsNamesTheOption() async throws {
+        let text = SampleList.sale("Total;Passengers", "624000;3")
+        #expect(try await SampleList(text, "--history").problems[2]?.contains("Passengers=") == true)
+        #expect(try await SampleList(text, "--history", "--columns", "Passengers=").rows.count == 1)
+    }
+}
