@@ -17,7 +17,7 @@ enum FunctionWords {
     /// These turn a meaning. A question with one is answered only if a ``Link``, a period or a concept reads it.
     private static let turning = Set(
         """
-        from until with by each against between through before after above below under off down again further once
+        from until with by each against between through before after above below under off up down again further once
         no nor not only same other few more most than when where why how who whom because while don t will should
         desde hasta con sin por entre contra antes no ni nada mas poco otro otra otros otras cuando donde quien quienes
         como porque muchos estados sentido sentida sentidos sentidas

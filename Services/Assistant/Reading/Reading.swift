@@ -20,6 +20,13 @@ struct Reading: Sendable {
     var places: [String] { terms.compactMap(\.place) }
     var hasPeriod: Bool { terms.contains { $0.period != nil } }
     var isPast: Bool { marks.contains(.past) }
+    /// `I need` only introduces a question, except in `I need a refund` and `I need candies`.
+    var opening: Term? {
+        guard terms.count > 1, terms[0].isPlain, !terms[1].isAbout(.candies),
+            terms[1].count == nil || terms[1].isAbout(.summary, .list, .expectation)
+        else { return nil }
+        return ["need", "necesit"].contains(where: terms[0].text.lowercased().hasPrefix) ? terms[0] : nil
+    }
 
     func has(_ some: Concept...) -> Bool { terms.contains { !$0.concepts.isDisjoint(with: some) } }
 }

@@ -23,6 +23,8 @@ struct Term: Sendable, Equatable {
     var isOwn = false
     /// Whether `and`, `or` or a comma stands between it and the term before.
     var isJoined = false
+    /// Whether its concepts are those of a similar word. That is enough for a suggestion, but not for an answer.
+    var isGuess = false
 
     var isUnknown: Bool { value == nil && concepts.isEmpty }
     var isPlural: Bool { text.lowercased().hasSuffix("s") }

@@ -63,14 +63,27 @@ struct TermScanner {
             if word.isPastVerb(about: concepts) { concepts.remove(.order) }
             if word.isFutureVerb { terms.append(Term(text: word.text, concepts: [.will])) }
             if !concepts.isEmpty { return add(concepts, length: 1) }
-        } else if FunctionWords.contains(word.folded) {
+        } else if isFunctionWord {
             note(word, [])
             readFunctionWord(word.folded)
         } else {
             let isTurning = Language.allCases.contains { FunctionWords.has(word.folded, in: $0) }
-            return add(isTurning ? [] : Vocabulary.concepts(near: word.folded), length: 1)
+            let (concepts, isGuess) = isTurning ? ([], false) : Vocabulary.concepts(near: word.folded)
+            next.isGuess = isGuess
+            return add(concepts, length: 1)
         }
         return 1
+    }
+
+    /// Whether the current word means nothing by itself. That may depend on the word before it: `look up`, `all but`.
+    private var isFunctionWord: Bool {
+        let before = index > 0 ? words[index - 1].folded : ""
+        switch words[index].folded {
+        case "up":
+            return ["look", "sum"].contains(before) || terms.last?.isAbout(.next, .list, .full, .bringing) == true
+        case "but": return before != "all" && !before.hasPrefix("every") && terms.last?.isAbout(.destinations) != true
+        case let word: return FunctionWords.contains(word)
+        }
     }
 
     /// Directly after `booking` or `flight`, a number or a code without digits is an id, too.

@@ -64,8 +64,10 @@ enum Vocabulary {
     }
 
     /// The concepts of a misspelled word: those of the similar words, if these all agree.
-    static func concepts(near word: String) -> Set<Concept> {
-        guard word.utf8.count >= 5, !word.contains(where: \.isNumber) else { return [] }
+    /// - Returns: also whether that is only a guess. One replaced letter often turns a short word into another word,
+    ///   unless both letters sound the same.
+    static func concepts(near word: String) -> (concepts: Set<Concept>, isGuess: Bool) {
+        guard word.utf8.count >= 5, !word.contains(where: \.isNumber) else { return ([], false) }
         let typed = word.utf8
         let similar = listed.filter { known, _ in
             guard typed.first == known.utf8.first else { return false }
@@ -74,6 +76,8 @@ enum Vocabulary {
             return isPlausible && Text.isNearly(word, known)
         }
         let meanings = Set(similar.values.map(\.concepts))
-        return meanings.count == 1 ? meanings.first ?? [] : []
+        func sounds(_ text: String) -> [Character] { text.replacing("c", with: "s").replacing("v", with: "b").sorted() }
+        let isGuess = word.count <= 6 && similar.keys.contains { $0.count == word.count && sounds($0) != sounds(word) }
+        return meanings.count == 1 ? (meanings.first ?? [], isGuess) : ([], false)
     }
 }

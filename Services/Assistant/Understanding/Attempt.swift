@@ -39,6 +39,8 @@ struct Attempt: Sendable {
             case .destinations: destinations()
             case .figures: figures()
             }
+        take(limit: 1) { $0 == reading.opening }
+        leave(reading.terms.filter { $0.isGuess && !unread.contains($0) })
     }
 
     /// Takes the terms that pass a test.
@@ -90,7 +92,7 @@ struct Attempt: Sendable {
         let isMoney =
             reading.has(.takings, .tax) && !reading.has(.flight, .travel, .ticket) && reading.places.count == 1
         var others: Set<Link?> = isMoney ? [.from, .per] : []
-        if isComparison { others.insert(.with) }
+        if isComparison || topic == .opinions { others.insert(.with) }
         let places = takePlaces(limit: Request.maxQueries / max(1, periods.count), also: others)
         // A period that stays unread still belongs in the nearest question.
         let nearest = unread.compactMap { $0.period?.elapsed(by: today) }.prefix(1)
