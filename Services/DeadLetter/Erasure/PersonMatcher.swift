@@ -44,7 +44,7 @@ struct PersonMatcher: Sendable {
     private func occurs(in bytes: [UInt8], depth: Int, _ budget: inout Int) -> Bool {
         guard bytes.count >= minLength, budget > 0 else { return false }
         budget -= bytes.count
-        if bytes.contains(UInt8(ascii: "@")), isWritten(in: bytes) { return true }
+        if !address.isEmpty, bytes.contains(UInt8(ascii: "@")), isWritten(in: bytes) { return true }
         if bookings.occur(inBody: bytes) { return true }
         guard depth < Self.maxDepth else { return false }
         for decoding in Decoding.allCases {
