@@ -1,0 +1,132 @@
+import CarameloChecking
+import CarameloSupport
+import Foundation
+
+/// A message whose ids, other than extreme ones, no other message has.
+struct ExtremeMessage {
+    /// The number in its ids.
+    let serial: Int
+    var body: String
+
+    /// The first text of a field at any depth, as it is written in JSON.
+    subscript(field: String) -> String? {
+        body.range(of: "\"\(field)\":\"").map { String(body[$0.upperBound...].prefix { $0 != "\"" }) }
+    }
+
+    /// The body with the ids of a dead letter in place of the placeholders.
+    func body(about letter: [String: Any]) -> String {
+        ExtremeMessages.letterFields.reduce(body) { body, field in
+            body.replacingOccurrences(
+                of: ExtremeMessages.placeholder(for: field), with: "\(letter[field == "ids" ? "id" : field] ?? "")")
+        }
+    }
+
+    /// Sets a numeric id, unless that field has the extreme value.
+    mutating func set(_ field: String, to number: Int) {
+        body = body.replacingOccurrences(of: "\"\(field)\":\(serial),", with: "\"\(field)\":\(number),")
+    }
+}
+
+/// Makes messages with extreme values, from the published schemas and examples.
+struct ExtremeMessages {
+    private var random: Seeded
+    private var serial = 1_000
+
+    /// JSON values at and beyond the limits of numbers, times, dates, texts and positions in lists.
+    private static let values: [String] = {
+        let integers = [0, -1, 1 << 31, 1 << 32, 1_000_000_000_000_000, 1 << 52, 1 << 62, Int.max - 1, .max, .min].map {
+            "\($0)"
+        }
+        let texts = [
+            "", " ", #"\u0000"#, #"\ud800"#, String(repeating: "é", count: 5_000), "0000-01-01", "0001-01-01",
+            "9999-12-31",
+            "0000-01-01T00:00:00+23:59", "9999-12-31T23:59:59.999-23:59", "9999-12-31T23:59:59Z", "ffffffffffffffff",
+            "\(Int.max) x", "\(Int.min) x", "\(1 << 52) x",
+        ]
+        return integers + (integers + texts).map { "\"\($0)\"" } + [
+            "9223372036854775808", "1e308", "0.5", "null", "true", "[]", "{}", "[\(Int.max), \(Int.max)]",
+        ]
+    }()
+
+    private static let mark = "the extreme value"
+    /// Stands for the serial number in a template.
+    private static let serialMark = 7_654_321
+    /// The fields that name a dead letter, or something that dead-letter has made.
+    static let letterFields = ["id", "ids", "reason", "group", "replay", "action"]
+
+    /// A well-formed id that stands for the value of one of ``letterFields``.
+    static func placeholder(for field: String) -> String { "abcdefabcdefabc\(letterFields.firstIndex(of: field) ?? 0)" }
+
+    init(seed: UInt64) { random = Seeded(seed) }
+
+    /// For a key: its examples, each field with each extreme value in one example, and some messages with several.
+    mutating func messages(for key: String) throws -> [ExtremeMessage] {
+        let folder = projectFile("Shared/AsyncAPI")
+        func read(_ path: String) throws -> [String: Any] {
+            try JSONSerialization.jsonObject(with: Data(contentsOf: folder.appending(path: path))) as? [String: Any]
+                ?? [:]
+        }
+        let examples = try FileManager.default.contentsOfDirectory(atPath: folder.path + "/examples").sorted()
+            .filter { $0.hasPrefix(key + ".") && !$0.dropFirst(key.count + 1).dropLast(".json".count).contains(".") }
+            .map { Self.withMarkedIDs(try read("examples/" + $0), key: key) }
+        guard let first = examples.first,
+            let properties = try read("schemas/\(key).json")["properties"] as? [String: Any]
+        else {
+            throw TestFailure("\(key) has no example, or no schema")
+        }
+        let fields = Set(properties.keys).union(examples.flatMap(\.keys)).sorted()
+        var templates = examples
+        for field in fields {
+            let example = random.one(of: examples.filter { $0[field] != nil }) ?? first
+            templates += Self.marked(example[field] ?? "").map { example.merging([field: $0]) { $1 } }
+        }
+        for _ in fields {
+            let several = fields.filter { _ in random.happens(40) }.map { ($0, Self.mark as Any) }
+            templates.append((random.one(of: examples) ?? first).merging(several) { $1 })
+        }
+        return try templates.flatMap { template in
+            let text = String(
+                decoding: try JSONSerialization.data(withJSONObject: template, options: .sortedKeys), as: UTF8.self)
+            let parts = text.components(separatedBy: "\"\(Self.mark)\"")
+                .map { $0.components(separatedBy: "\(Self.serialMark)") }
+            return (parts.count > 1 ? Self.values : [""]).map { value in
+                serial += 1
+                let body = parts.map { $0.joined(separator: "\(serial)") }.joined(separator: value)
+                return ExtremeMessage(serial: serial, body: body)
+            }
+        }
+    }
+
+    /// An example with marks in its ids, so that its copies are not duplicates of each other. It is no dry run.
+    private static func withMarkedIDs(_ example: [String: Any], key: String) -> [String: Any] {
+        var copy = example
+        for (field, value) in example {
+            switch (field, value) {
+            case ("preview", _), ("dry_run", _): copy[field] = false
+            case ("booking_number", _), ("generation", _), ("checkpoint", _): copy[field] = serialMark
+            case _ where key.hasPrefix("dead-letter.") && letterFields.contains(field):
+                copy[field] = value is String ? placeholder(for: field) as Any : [placeholder(for: field)]
+            case (_, let text as String):
+                let isID = field.hasSuffix("_id") || ["email", "move_to"].contains(field) || key == "destination.set"
+                if isID { copy[field] = "\(serialMark)-\(text.trimmingCharacters(in: .whitespaces))" }
+            case (_, let object as [String: Any]): copy[field] = withMarkedIDs(object, key: key)
+            case (_, let list as [[String: Any]]): copy[field] = list.map { withMarkedIDs($0, key: key) }
+            default: break
+            }
+        }
+        return copy
+    }
+
+    /// Copies of a value with the mark in its place, and in the place of each value within it.
+    private static func marked(_ value: Any) -> [Any] {
+        var copies: [Any] = [mark]
+        if let object = value as? [String: Any] {
+            for (name, member) in object.sorted(by: { $0.key < $1.key }) {
+                copies += marked(member).map { object.merging([name: $0]) { $1 } }
+            }
+        } else if let list = value as? [Any], let first = list.first {
+            copies += marked(first).map { [$0] + list.dropFirst() }
+        }
+        return copies
+    }
+}

@@ -1,0 +1,101 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloSupport
+import Foundation
+import Testing
+
+/// Creates what messages refer to, so that their handlers get further than `not_found`.
+extension ExtremeSender {
+    /// Creates the flights, bookings and groups that valid messages name, also under extreme names.
+    /// - Returns: the bodies, with the numbers of these bookings.
+    func createBookings(for messages: [ExtremeMessage], of key: String) async throws -> [String] {
+        if key == "flight.schedule" { return messages.map(\.body) }
+        let flights = Set(messages.flatMap { [$0["flight_id"], $0["move_to"]] }.compactMap(\.self))
+        let schedule = #""destination": "San Andrés", "departs_at": "2100-01-01T00:00:00Z", "seats": 100"#
+        try await send("flight.schedule", flights.map { #"{"flight_id": "\#($0)", \#(schedule)}"# })
+        if ["booking.request", "booking.group", "booking.record"].contains(key) { return messages.map(\.body) }
+
+        var requests: [String] = []
+        var groups: [String] = []
+        for message in messages {
+            var request = SampleRequest()
+            request.id = message["request_id"] ?? request.id
+            request.email = message["email"].flatMap { key == "booking.change" ? nil : $0 } ?? request.email
+            if let flight = message["flight_id"], key != "booking.change" {
+                request.more = #", "flight_id": "\#(flight)""#
+            }
+            let body = String(decoding: request.body, as: UTF8.self)
+            if let group = message["group_id"] {
+                groups.append(#"{"group_id": "\#(group)", "requests": [\#(body), \#(Shop.request("\(UUID())"))]}"#)
+            } else if ["request_id", "email", "flight_id"].contains(where: { message[$0] != nil }) {
+                requests.append(body)
+            }
+        }
+        try await send("booking.request", requests)
+        try await send("booking.group", groups)
+        if key != RoutingKey.bookingPriced {
+            try await wait("the bookings are settled") { try await system.bookings("status = 'pending'") == 0 }
+        }
+        var bodies: [String] = []
+        for var message in messages {
+            if message.body.contains("booking_number"), let id = message["request_id"] {
+                let number = "SELECT coalesce(max(number), 0) FROM bookings WHERE request_id = '\(id)'"
+                message.set("booking_number", to: try await system.stored(number))
+            }
+            bodies.append(message.body)
+        }
+        return bodies
+    }
+
+    /// Creates a dead letter for each message, in a group of its own and in the state that the command needs. Messages
+    /// that change no letter share one.
+    /// - Returns: the bodies, with the ids of these letters and of their groups, replays and actions.
+    func createLetters(for messages: [ExtremeMessage], of route: Route) async throws -> [String] {
+        let isShared = route.kind == .query || route.key == RoutingKey.customerForgotten
+        let reasons = messages.prefix(isShared ? 1 : .max).map { "reason_\($0.serial)" }
+        var raw = try RawChannel(system.amqpURL)
+        for reason in reasons {
+            let headers: AMQPTable = [
+                "caramelo-queue": .text(QueueName.requests), "caramelo-reason": .text(reason),
+                "caramelo-exchange": .text(Exchange.bookings), "caramelo-routing-key": .text("booking.request"),
+            ]
+            try raw.publish(SampleRequest().body, to: Exchange.deadLetters, key: QueueName.requests, headers: headers)
+        }
+        var letters: [[String: Any]] = []
+        try await wait("the letters are stored") {
+            try raw.hold()
+            letters = try await ask("dead-letter.list", reasons.map { #"{"reason": "\#($0)"}"# })
+                .compactMap { ($0["letters"] as? [[String: Any]])?.first }
+            return letters.count == reasons.count
+        }
+        raw.close()
+
+        func command(_ verb: String, naming field: String) async throws {
+            let bodies = letters.map { #"{"by": "tests", "why": "a test", "\#(field)": "\#($0[field] ?? "")"}"# }
+            letters = zip(letters, try await ask("dead-letter.\(verb)", bodies)).map { $0.merging($1) { $1 } }
+        }
+        if route.key == "dead-letter.undo" { try await command("discard", naming: "group") }
+        // The replays don't finish, because booking-intake is not running.
+        if messages.contains(where: { $0["replay"] != nil }) { try await command("replay", naming: "group") }
+        if route.key == "dead-letter.resume" { try await command("pause", naming: "replay") }
+        return messages.enumerated().map { $1.body(about: letters[isShared ? 0 : $0]) }
+    }
+
+    /// Makes stats count the bookings of some messages. Candies count only for a confirmed booking.
+    func countBookings(of messages: [ExtremeMessage]) async throws {
+        let file = projectFile("Shared/AsyncAPI/examples/booking.confirmed.promotion.json")
+        var event = try #require(try JSONSerialization.jsonObject(with: Data(contentsOf: file)) as? [String: Any])
+        let bodies = try messages.map { message in
+            event["booking_number"] = message.serial
+            return String(decoding: try JSONSerialization.data(withJSONObject: event), as: UTF8.self)
+        }
+        try await send(RoutingKey.bookingConfirmed, bodies)
+    }
+
+    /// The generation of the statistics. Parts of a rebuild count only if they name it.
+    func generation() async throws -> Int {
+        let url = try #require(system.environment["REDIS_URL"])
+        let reply = try await run("redis-cli", ["-u", url, "HGET", "stats:control", "generation"])
+        return try #require(Int(reply.output.trimmingCharacters(in: .newlines)))
+    }
+}

@@ -1,0 +1,104 @@
+import CarameloAMQP
+import CarameloChecking
+import CarameloClient
+import CarameloContract
+import CarameloSupport
+import Foundation
+import Testing
+
+@Suite("No message ends a service", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+struct ExtremeValueTests {
+    @Test("with an extreme value in any of its fields", arguments: [Route.Kind.command, .query, .event])
+    func extremes(kind: Route.Kind) async throws {
+        let seed = Seeded.seed
+        print("CARAMELO_TEST_SEED=\(seed) sends the same extreme values again")
+        var messages = ExtremeMessages(seed: seed)
+        try await TestSystem.with(
+            ExtremeSender.services.filter { $0 != "booking-intake" }, hasBrokerUsers: false,
+            environment: ["LOG_LEVEL": "info"], isLong: true
+        ) { system in
+            let routes = RouteTable.all.filter { $0.kind == kind && !$0.queues.isEmpty }
+            // First the routes that search the dead letters, of which the others make thousands. booking-intake starts
+            // last, because its checkpoints would reset the statistics of bookings that it doesn't know. The reverse
+            // order puts the parts of a rebuild before the extreme checkpoints, for the same reason.
+            let others = routes.filter { !$0.isAboutLetters && !$0.needsIntake }
+            for route in routes.filter(\.isAboutLetters) + others.reversed() {
+                try await check(route, messages.messages(for: route.key), system)
+            }
+            try system.start("booking-intake")
+            #expect(try await system.book().status == .confirmed)
+            for route in routes where route.needsIntake {
+                try await check(route, messages.messages(for: route.key), system)
+            }
+            #expect(try await system.book().status == .confirmed)
+        }
+    }
+
+    /// Sends the messages of a route, and requires effects of the valid ones.
+    private func check(_ route: Route, _ messages: [ExtremeMessage], _ system: TestSystem) async throws {
+        let sender = ExtremeSender(system: system)
+        let byValidity = Dictionary(grouping: messages) { route.problems(Array($0.body.utf8)).isEmpty }
+        let valid = byValidity[true, default: []]
+        let invalid = byValidity[false, default: []].map(\.body)
+        // The rules refuse many valid messages, such as a price for another booking number. Most queries for an
+        // extreme name find nothing, and checkpoints request only one rebuild at a time.
+        let minimum = route.kind == .query || route.key == "figures.checkpoint" ? 1 : max(1, valid.count / 8)
+        if let effect = try RouteEffect.of(route) {
+            // Bookings stay pending until the extreme prices arrive.
+            let paused = route.key == RoutingKey.bookingPriced ? system.replicas(of: "pricing").first : nil
+            paused?.signal(SIGSTOP)
+            defer { paused?.signal(SIGCONT) }
+            let bodies = try await prepare(valid, route, sender)
+            let before = try await effect.count(in: system)
+            try await sender.send(route.key, bodies)
+            try await sender.wait("\(route.key) has had \(minimum) effects") {
+                try await effect.count(in: system) - before >= minimum
+            }
+        } else {
+            let replies = try await sender.ask(route.key, prepare(valid, route, sender))
+            let refusals = replies.filter { $0["ok"] as? Bool == false }.map { "\($0["detail"] ?? "")" }
+            #expect(replies.count - refusals.count >= minimum, "\(route.key) is refused: \(refusals.prefix(5))")
+        }
+        if route.kind == .query {
+            try await sender.ask(route.key, invalid)
+        } else {
+            try await sender.send(route.key, invalid)
+        }
+    }
+
+    /// Returns the bodies of valid messages, after it has created what they refer to.
+    private func prepare(_ messages: [ExtremeMessage], _ route: Route, _ sender: ExtremeSender) async throws -> [String]
+    {
+        if route.isAboutLetters { return try await sender.createLetters(for: messages, of: route) }
+        if route.needsIntake { return try await sender.createBookings(for: messages, of: route.key) }
+        if route.key.hasPrefix("candy.") { try await sender.countBookings(of: messages) }
+        let generation = try await sender.generation()
+        return messages.map { message in
+            var message = message
+            message.set("generation", to: generation)
+            return message.body
+        }
+    }
+
+    @Test("twice: a query that comes back is dropped")
+    func returnedQuery() async throws {
+        try await TestSystem.with(["booking-intake"], hasBrokerUsers: false) { system in
+            await system.endServices()
+            var raw = try RawChannel(system.amqpURL)
+            try raw.listen("replies")
+            try raw.publish(Array("{}".utf8), key: "query.destinations", replyTo: "replies", correlationID: "returned")
+            var victim = try RawChannel(system.amqpURL)
+            try victim.consume(QueueName.intakeQueries)
+            try victim.holdNext()
+            victim.close()
+            let intake = try system.start("booking-intake")
+            try await eventually("the query is consumed") {
+                try await intake.get("metrics").body.contains(
+                    #"{messaging_destination_name="booking-intake.queries"} 1"#)
+            }
+            // Replies leave in order.
+            try raw.publish(Array("{}".utf8), key: "query.destinations", replyTo: "replies", correlationID: "new")
+            #expect(try raw.take(1).map(\.message.correlationID) == ["new"])
+        }
+    }
+}
