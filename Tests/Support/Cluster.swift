@@ -14,10 +14,11 @@ package struct Cluster: Sendable {
     }
 
     /// Starts all nodes and waits until each answers.
-    package init(beside others: Servers = TestEnvironment.shared) async throws {
+    /// - Parameter hasPowerCuts: whether `fail` is possible, which makes the nodes' disks slower.
+    package init(beside others: Servers = TestEnvironment.shared, hasPowerCuts: Bool = true) async throws {
         folder = TestEnvironment.folder + "/cluster"
         do {
-            try await Self.call(["start", folder], ["CARAMELO_POWER_CUTS": "1"])
+            try await Self.call(["start", folder], hasPowerCuts ? ["CARAMELO_POWER_CUTS": "1"] : [:])
         } catch {
             try? await Self.call(["stop", folder])
             throw error
@@ -33,7 +34,7 @@ package struct Cluster: Sendable {
         self.servers = servers
     }
 
-    /// Acts on one node: `kill`, `fail`, `start`, `cut` or `mend`, as `cluster help` explains.
+    /// Acts on one node with a command that `cluster help` lists, such as `kill` or `start`.
     package func act(_ action: String, _ node: Int, _ more: String...) async throws {
         try await Self.call([action, folder, "\(node)"] + more)
     }

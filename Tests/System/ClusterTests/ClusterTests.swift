@@ -7,7 +7,7 @@ import Synchronization
 import Testing
 
 @Suite(
-    "Cluster of three RabbitMQ nodes",
+    "Cluster of three RabbitMQ nodes", .serialized,
     .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"),
     .enabled(if: Cluster.isPossible, "unsupported: needs root, for network namespaces"))
 struct ClusterTests {
@@ -81,7 +81,7 @@ struct ClusterTests {
     private func pause(_ seconds: Int) async throws { try await Task.sleep(for: .seconds(seconds)) }
 
     /// Checks that every queue and the stream have a member on each node by default.
-    private func checkMembers(_ system: TestSystem) async throws {
+    func checkMembers(_ system: TestSystem) async throws {
         try await eventually("three members of each") {
             let queues = try #require(try await system.broker("GET", "queues/\(system.name)") as? [[String: Any]])
             return queues.contains { $0["type"] as? String == "stream" }

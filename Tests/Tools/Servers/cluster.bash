@@ -180,6 +180,20 @@ ADMIN_HOSTS=$clients.1:15672,$clients.2:15672,$clients.3:15672
 END
 }
 
+shut_down_node() {
+    local pid
+    pid=$(alive "$folder/run/node$1") || die "node $1 is not running"
+    end_process "$pid" TERM 300 || die "node $1 did not stop within 300 s, and was killed"
+}
+
+# Evaluates the Erlang expression $2 in node $1, and fails if the expression does.
+evaluate_in_node() {
+    local value
+    value=$(in_node "$1" erl_call -name "rabbit@$peers.$1" -h "call-$$" -c "$space" -e <<<"$2")
+    [[ $value == '{ok,'* ]] || die "$value"
+    echo "$value"
+}
+
 kill_node() {
     local pid
     pid=$(alive "$folder/run/node$1") || die "node $1 is not running"
