@@ -42,6 +42,18 @@ struct ScheduleTests {
         #expect(steps.count { $0.contains("postgres-failover") } >= 2)
     }
 
+    @Test("has each routine operation and each exchange within 30 s", arguments: 1...10)
+    func routine(seed: Int) {
+        let steps = lines(UInt64(seed), seconds: 30, faults: Fault.routine)
+        #expect(Set(steps.map { $0.drop { $0 != " " } }).count == 6)
+    }
+
+    @Test("stops the nodes of a cluster in turn")
+    func rollingRestart() {
+        let schedule = Schedule(faults: [.rabbitmqStopped], seed: 1, seconds: 60, replicas: 2, hasCluster: true)
+        #expect(schedule.lanes.joined().map(\.target.description) == ["node 1", "node 2", "node 3"])
+    }
+
     @Test("cuts off for a tenth of the run, up to 40 s")
     func lengthOfCuts() {
         #expect(Fault.cutOff.length(inRunOf: 120) == 12...12)

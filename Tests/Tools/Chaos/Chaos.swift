@@ -35,7 +35,7 @@ struct Chaos: LongRun {
     var replicas = 2
     @Option(help: "The number of commands per second.")
     var rate = 300
-    @Flag(help: "Run three RabbitMQ nodes; power-cut and rabbitmq-killed then hit one at a time. Needs root.")
+    @Flag(help: "Run three RabbitMQ nodes; faults of the broker then hit one at a time. Needs root.")
     var cluster = false
     @Flag(
         help:

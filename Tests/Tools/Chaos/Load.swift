@@ -52,6 +52,7 @@ final class Load: Sendable {
     }
 
     var sent: Int { state.withLock { $0.sent } }
+    var isComplete: Bool { state.withLock(\.isComplete) }
     var confirmed: Int { state.withLock { $0.entries.count(where: \.isCertain) } }
 
     /// Sends the commands that the load depends on, all at once.
@@ -75,7 +76,7 @@ final class Load: Sendable {
         let start = ContinuousClock.now
         await withDiscardingTaskGroup { group in
             var made = 0
-            while made < generator.count, !isStopped, !state.withLock(\.isComplete) {
+            while made < generator.count, !isStopped, !isComplete {
                 let due = min(generator.count, Int((ContinuousClock.now - start) / .seconds(1) * Double(rate)) + 1)
                 var orders: [Order] = []
                 for number in made..<max(made, due) {

@@ -21,6 +21,8 @@ struct PrivateRun {
 
     /// The longest time without progress, after which the missing effects count as lost.
     private static let stallTimeout = Duration.seconds(300)
+    /// How often a listener may receive one event while another listener refuses it.
+    private static let maxCopies = 10
 
     func run() async throws -> Verdict {
         log.line("Starting servers and \(setup.replicas) of every service")
@@ -54,6 +56,12 @@ struct PrivateRun {
         let tally = Mutex(NemesisTally())
         let holdings = Task { setup.soak ? await stage.recordHoldings() : [] }
         defer { holdings.cancel() }
+        let health = Task {
+            // Not every earlier release answers health queries.
+            guard rollout.way == nil else { return HealthSamples() }
+            return try await HealthSamples.record(stage, session, hasFaults: !faults.isEmpty)
+        }
+        defer { health.cancel() }
         let history = try await session.run {
             let work = Task { await letters.run(every: .seconds(setup.soak ? 10 : 0.2)) }
             defer { work.cancel() }
@@ -70,6 +78,11 @@ struct PrivateRun {
         } else {
             log.line("No progress for \(Self.stallTimeout); comparing nevertheless")
         }
+        health.cancel()
+        let samples = try await health.value
+        log.line(
+            "Health raised an alarm in \(samples.samples.count { $0.alarm != nil }) of \(samples.samples.count) samples"
+        )
         let lost = try await letters.judge()
         let deletions = session.timeline.timeline.faults.filter { $0.fault == Fault.queueDeleted.rawValue }
         let checker = try await session.judge(history, after: Oracle(), deleted: Set(deletions.map(\.target)), log) {
@@ -90,11 +103,28 @@ struct PrivateRun {
         let ends = rollout.way == nil ? done.crashes : done.uncausedEnds
         verdict.findings += ends.map { .init(kind: "unexpected", subject: "a service", problem: $0) }
         verdict.counts.unexpected += ends.count
+        // Causes come before their effects, because only the first findings are printed.
+        let misreported = samples.missedStalls + (faults.isEmpty ? samples.falseAlarms : [])
+        verdict.findings.insert(contentsOf: judgeOperations(done, session) + misreported, at: 0)
         verdict.holdings = await holdings.value
         verdict.timeline = session.timeline.timeline
         verdict.latency = session.latencies.summary
         verdict.noteWaits(session.latencies.taken)
         return verdict
+    }
+
+    /// Judges a run that had only routine operations. Other faults interrupt operations, and cause copies of events.
+    private func judgeOperations(_ done: NemesisTally, _ session: Session) -> [Verdict.Finding] {
+        guard !faults.isEmpty, faults.isSubset(of: Fault.routine) else { return [] }
+        var findings =
+            done.stalls + done.failures.map { .init(kind: "unexpected", subject: "an operation", problem: $0) }
+        if let (id, event) = session.probe.seen.events.max(by: { $0.value.copies < $1.value.copies }) {
+            log.line("No event was published more than \(Words.count(event.copies, "time"))")
+            if event.copies > Self.maxCopies {
+                findings.append(.init(kind: "duplicated", subject: id, problem: "was published \(event.copies) times"))
+            }
+        }
+        return findings
     }
 
     /// Replaces replicas or injects faults, and returns when everything is repaired.
@@ -109,7 +139,7 @@ struct PrivateRun {
         }
         guard faults.isEmpty else {
             let nemesis = Nemesis(
-                stage: stage, faults: faults, seed: setup.seed, timeline: session.timeline, areRare: setup.soak)
+                stage: stage, faults: faults, seed: setup.seed, session: session, areRare: setup.soak)
             return try await nemesis.run(for: .seconds(setup.seconds))
         }
         try await Task.sleep(for: .seconds(setup.seconds))

@@ -23,7 +23,7 @@ final class Session: Sendable {
     var client: BookingClient { clients[0] }
     private let queries: BookingClient
     /// How long to wait for missing effects.
-    private let timeout: Duration
+    let timeout: Duration
 
     /// Connects and starts to listen. The services must be ready.
     /// - Parameters:

@@ -68,7 +68,7 @@ struct Verdict: Codable, Sendable {
         var kills = 0
     }
     struct Finding: Codable, Sendable {
-        /// `lost`, `duplicated`, `unexpected`, `bystander`, `misordered` or `slow`.
+        /// `lost`, `duplicated`, `unexpected`, `bystander`, `misordered`, `stalled`, `misreported` or `slow`.
         var kind: String
         /// The affected request id, destination, flight, address or figure.
         var subject: String

@@ -54,6 +54,9 @@ package final class Probe: Sendable {
         seenEvents.withLock { seen in seen.outcomes.filter { ids.contains($0.key) } }
     }
 
+    /// The number of distinct events of a name so far.
+    package func count(of name: String) -> Int { seenEvents.withLock { $0.counts[name, default: 0] } }
+
     package func isSettled(_ id: String) -> Bool { seenEvents.withLock { $0.outcomes[id]?.settled != nil } }
 
     /// Stops listening. The broker deletes the queues after ten minutes.

@@ -23,6 +23,8 @@ package struct SeenEvents: Sendable {
     private let isOurs: @Sendable (String) -> Bool
     /// By event id.
     package private(set) var events: [String: SeenEvent] = [:]
+    /// The number of distinct events, by event name.
+    private(set) var counts: [String: Int] = [:]
     /// The outcomes by request id.
     package private(set) var outcomes: [String: Outcomes] = [:]
     /// The event ids of each request, by event name.
@@ -84,6 +86,7 @@ package struct SeenEvents: Sendable {
         }
         guard isOurs(requestID) else { return nil }
         events[id] = SeenEvent(body: message.body)
+        counts[name, default: 0] += 1
         if object["event_id"]?.string != id { fault(requestID, "\(id) has another event_id") }
         let isDescribed = message.type == name && message.contentType == "application/json" && message.isPersistent
         if !isDescribed || message.timestamp == nil || message.appID == nil {

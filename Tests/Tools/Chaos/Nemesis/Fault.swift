@@ -32,6 +32,9 @@ enum Fault: String, CaseIterable, Sendable {
     case redisRestarted = "redis-restarted"
     case redisWiped = "redis-wiped"
     case powerCut = "power-cut"
+    case listenerRefuses = "listener-refuses"
+    case postgresDumped = "postgres-dumped"
+    case postgresPublished = "postgres-published"
 
     var description: String {
         switch self {
@@ -49,7 +52,7 @@ enum Fault: String, CaseIterable, Sendable {
         case .networkHalfOpen: "a server closes its connections to a service, which doesn't notice"
         case .networkRefused: "new connections of a service to a server are refused or never answered"
         case .cutOff: "the busiest booking-intake or stats can't reach PostgreSQL or Redis: refused, or no answer"
-        case .rabbitmqStopped: "RabbitMQ is stopped, and started again"
+        case .rabbitmqStopped: "RabbitMQ is stopped, and started again; with --cluster each node in turn"
         case .rabbitmqKilled: "SIGKILL of RabbitMQ"
         case .rabbitmqMemory: "RabbitMQ has a memory alarm: publishers are blocked"
         case .rabbitmqDisk: "RabbitMQ has a disk alarm: publishers are blocked"
@@ -66,6 +69,9 @@ enum Fault: String, CaseIterable, Sendable {
         case .redisRestarted: "Redis is stopped, and started again at once"
         case .redisWiped: "Redis loses all its data (FLUSHALL)"
         case .powerCut: "all servers lose their power at once, and what is not on their disks (needs root and FUSE)"
+        case .listenerRefuses: "a listener's queue is full, and rejects every event of one exchange"
+        case .postgresDumped: "pg_dump runs, and its snapshot and locks are kept for a while"
+        case .postgresPublished: "all tables are published for logical replication, and PostgreSQL is restarted"
         }
     }
 
@@ -73,14 +79,18 @@ enum Fault: String, CaseIterable, Sendable {
     static var possible: Set<Fault> { Set(allCases.filter { $0 != .powerCut || geteuid() == 0 }) }
 
     /// Those that can be injected where the broker is a cluster.
-    static let ofCluster = Set(allCases.filter { $0.lane == .kills } + [.gaps, .freeze, .rabbitmqKilled, .powerCut])
+    static let ofCluster = Set(
+        allCases.filter { $0.lane == .kills } + [.gaps, .freeze, .rabbitmqStopped, .rabbitmqKilled, .powerCut])
 
     /// Those that leave the services and the broker running: a new process would hide what has piled up.
     static let ofSoak = Set(allCases.filter { $0.lane == .services || $0.lane == .servers })
         .subtracting([.rollingRestart, .clock, .rabbitmqStopped, .rabbitmqKilled, .powerCut, .queueDeleted])
 
+    /// The routine operations, during which bookings and commands must go on.
+    static let routine = Set(allCases.filter { $0.lane == .operations })
+
     /// Faults of one lane happen one after the other, those of different lanes at the same time.
-    enum Lane: UInt64, CaseIterable, Sendable { case kills, services, servers }
+    enum Lane: UInt64, CaseIterable, Sendable { case kills, services, servers, operations }
 
     /// Nil for the gaps, which have a schedule of their own.
     var lane: Lane? {
@@ -94,6 +104,7 @@ enum Fault: String, CaseIterable, Sendable {
             .postgresKilled, .postgresRestarted, .postgresFull, .postgresLocked, .postgresFrozen, .postgresFailover,
             .redisKilled, .redisRestarted, .redisWiped, .powerCut:
             .servers
+        case .listenerRefuses, .postgresDumped, .postgresPublished: .operations
         }
     }
 
@@ -127,6 +138,8 @@ enum Fault: String, CaseIterable, Sendable {
         case .rabbitmqStopped, .rabbitmqKilled, .postgresKilled, .redisKilled, .powerCut: 0...5
         case .postgresFull: 5...10
         case .cutOff: 5...40
+        case .listenerRefuses, .postgresDumped: 3...40
+        case .postgresPublished: 3...3
         case .postgresFailover: 1...2
         }
     }

@@ -5,8 +5,10 @@ struct Nemesis: Sendable {
     let stage: Stage
     let faults: Set<Fault>
     let seed: UInt64
-    let timeline: TimelineRecorder
+    let session: Session
     let areRare: Bool
+
+    private var timeline: TimelineRecorder { session.timeline }
 
     private static let killsOfServers: Set<Fault> = [.rabbitmqKilled, .postgresKilled, .postgresFailover, .redisKilled]
 
@@ -42,7 +44,11 @@ struct Nemesis: Sendable {
             else { break }
             let start = timeline.now
             do {
-                try await stage.inject(step, until: end)
+                if step.fault.lane == .operations {
+                    tally.stalls += try await operate(step)
+                } else {
+                    try await stage.inject(step, until: end)
+                }
                 if Self.killsOfServers.contains(step.fault) { tally.kills += 1 }
                 if step.fault == .powerCut { tally.kills += stage.cluster == nil ? 3 : 1 }
             } catch {
@@ -51,6 +57,22 @@ struct Nemesis: Sendable {
             timeline.note(step.fault.rawValue, of: "\(step.target)", since: start)
         }
         return tally
+    }
+
+    /// Performs a routine operation. Unless other faults may stop the work, the operation ends only after bookings and
+    /// commands have made progress.
+    /// - Returns: a finding for each kind of work that made none.
+    private func operate(_ step: Schedule.Step) async throws -> [Verdict.Finding] {
+        let isAlone = faults.isSubset(of: Fault.routine)
+        var stalled: [WorkDone.Kind] = []
+        try await stage.operate(step, mayRestart: !faults.contains { $0.lane == .servers }) {
+            try await stage.pause(until: .now + .seconds(step.length))
+            if isAlone { stalled = try await session.waitForProgress() }
+        }
+        return stalled.map {
+            .init(
+                kind: "stalled", subject: "\($0)", problem: "no progress during \(step.fault.rawValue): \(step.target)")
+        }
     }
 }
 
@@ -70,6 +92,8 @@ struct NemesisTally: Sendable {
     var earlierRelease: [ClosedRange<Int>] = []
     /// Faults that could not be injected or repaired, with the reason.
     var failures: [String] = []
+    /// Work that made no progress during a routine operation.
+    var stalls: [Verdict.Finding] = []
 
     /// Adds the ends of replicas. ``gaps`` must be complete.
     mutating func add(_ supervisor: Supervisor) async {
@@ -86,5 +110,6 @@ struct NemesisTally: Sendable {
     fileprivate mutating func add(_ other: NemesisTally) {
         kills += other.kills
         failures += other.failures
+        stalls += other.stalls
     }
 }

@@ -23,6 +23,7 @@ struct Schedule: Sendable {
         /// The replica of the route's service that is the busiest then.
         case busiest(Route, Proxy.Network)
         case queue(String)
+        case exchange(String)
         case server(String)
         /// Of a cluster, from 1.
         case node(Int)
@@ -30,7 +31,7 @@ struct Schedule: Sendable {
         var description: String {
             switch self {
             case .replicas(let replicas): replicas.map(\.description).joined(separator: " ")
-            case .service(let name), .queue(let name), .server(let name): name
+            case .service(let name), .queue(let name), .exchange(let name), .server(let name): name
             case .node(let number): "node \(number)"
             case .clock(let replica, let seconds): "\(replica) by \(seconds) s"
             case .network(let route, let network): "\(route), \(network)"
@@ -55,7 +56,10 @@ struct Schedule: Sendable {
             let numbers = Seeded(seed &+ lane.rawValue &* 0x1_0000_0001)
             var draw = Draw(
                 numbers: numbers, seconds: seconds, replicas: replicas, hasCluster: hasCluster, areRare: areRare)
-            return draw.steps(of: Fault.allCases.filter { $0.lane == lane && faults.contains($0) }, lane)
+            let chosen = Fault.allCases.filter { $0.lane == lane && faults.contains($0) }
+            // A round has a refusing listener on each exchange.
+            let round = chosen.flatMap { repeatElement($0, count: $0 == .listenerRefuses ? Draw.exchanges.count : 1) }
+            return draw.steps(of: round, lane)
         }
     }
 
@@ -78,6 +82,13 @@ private struct Draw {
     let areRare: Bool
     /// The cuts that are left of this round.
     var cuts: [Schedule.Target] = []
+    /// How many targets were chosen for each fault that takes its targets in turn.
+    var turns: [Fault: Int] = [:]
+
+    /// The exchanges that listeners bind to. Customers come first, because most register early in a run.
+    static let exchanges = [
+        Exchange.customerEvents, Exchange.bookingOutcomes, Exchange.bookingNotifications, Exchange.bookings,
+    ]
 
     /// Repeats all faults, in a new order each time, until the time is used up.
     mutating func steps(of faults: [Fault], _ lane: Fault.Lane) -> [Schedule.Step] {
@@ -101,6 +112,8 @@ private struct Draw {
     private mutating func target(of fault: Fault) -> Schedule.Target {
         switch fault {
         case .powerCut where hasCluster, .rabbitmqKilled where hasCluster: .node(numbers.number(1...3))
+        case .rabbitmqStopped where hasCluster: .node(next(of: [1, 2, 3], for: fault))
+        case .listenerRefuses: .exchange(next(of: Self.exchanges, for: fault))
         case .kill, .killAgain, .freeze: .replicas([replica(of: service())])
         case .killAll: .replicas(all(of: service()))
         case .killSeveral: .replicas(services(numbers.number(2...4)).map { replica(of: $0) })
@@ -116,11 +129,17 @@ private struct Draw {
         case .cutOff: nextCut()
         case .queueDeleted: .queue(one(of: Self.queues))
         case .rabbitmqStopped, .rabbitmqKilled, .rabbitmqMemory, .rabbitmqDisk, .connectionsClosed: .server("rabbitmq")
-        case .postgresKilled, .postgresRestarted, .postgresFull, .postgresLocked, .postgresFrozen, .postgresFailover:
+        case .postgresKilled, .postgresRestarted, .postgresFull, .postgresLocked, .postgresFrozen, .postgresFailover,
+            .postgresDumped, .postgresPublished:
             .server("postgres")
         case .redisKilled, .redisRestarted, .redisWiped: .server("redis")
         case .powerCut: .server("all")
         }
+    }
+
+    private mutating func next<Element>(of elements: [Element], for fault: Fault) -> Element {
+        defer { turns[fault, default: 0] += 1 }
+        return elements[turns[fault, default: 0] % elements.count]
     }
 
     /// A round of four cuts has both services in both ways. The first is of booking-intake, for which bookings wait.
@@ -139,7 +158,7 @@ private struct Draw {
         let retrySchedule = RetryLadder(fast: true)
         let commands = [
             QueueName.requests, QueueName.groups, QueueName.records, QueueName.changes, QueueName.aftersales,
-            QueueName.mails, QueueName.resends,
+            QueueName.mails, QueueName.resends, QueueName.refusedEvents,
         ]
         let kept =
             commands + commands.map(QueueName.quarantine) + retrySchedule.rungs.prefix(3).map(\.name)

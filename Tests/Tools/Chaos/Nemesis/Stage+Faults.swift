@@ -37,8 +37,9 @@ extension Stage {
             wiring.set(route, .fine)
         case (.postgresFailover, _): try await failOver(after: .seconds(step.length), until: end)
         case (.queueDeleted, .queue(let queue)): try await delete(queue)
-        case (.powerCut, .node(let node)), (.rabbitmqKilled, .node(let node)):
-            try await cluster?.act(step.fault == .powerCut ? "fail" : "kill", node)
+        case (.powerCut, .node(let node)), (.rabbitmqKilled, .node(let node)), (.rabbitmqStopped, .node(let node)):
+            try await cluster?.act(
+                step.fault == .powerCut ? "fail" : step.fault == .rabbitmqKilled ? "kill" : "shutdown", node)
             try await pause(until: over)
             try await cluster?.act("start", node)
         case (_, .server(let server)): try await injectServerFault(step.fault, server, until: over)

@@ -28,7 +28,7 @@ final class Stage: Sendable {
         self.own = own
         var nodes: Cluster?
         do {
-            if hasCluster { nodes = try await Cluster(beside: own.servers) }
+            if hasCluster { nodes = try await Cluster(beside: own.servers, hasPowerCuts: hasPowerCuts) }
             cluster = nodes
             try FileManager.default.createDirectory(
                 atPath: Self.crashPoints(own), withIntermediateDirectories: true)
@@ -85,6 +85,7 @@ final class Stage: Sendable {
         try await own.start()
         for node in 1...3 { try await cluster?.act("start", node) }
         for alarm in faults.intersection([.rabbitmqMemory, .rabbitmqDisk]) { try await setAlarm(alarm, false) }
+        try await endOperations(faults)
         await supervisor.resetEnvironments()
         try await supervisor.ready(within: .seconds(120))
     }

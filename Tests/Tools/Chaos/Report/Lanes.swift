@@ -84,7 +84,7 @@ enum Affected: String, CaseIterable {
             switch fault.split(separator: "-").first {
             case "clock": .clocks
             case "network", "cut": .network
-            case "rabbitmq", "queue", "connections": .broker
+            case "rabbitmq", "queue", "connections", "listener": .broker
             case "postgres": .database
             case "redis": .redis
             default: .services
