@@ -8,7 +8,7 @@ demo             change  ./dev demo
 services         change  the other tests of the services: import, mail, traces, language models, users of the broker
 letters          change  dead letters: replays, the store, power cuts, moves, the doctor
 statistics       change  the statistics in Redis: rebuilds, restores, history
-faults           change  alarms, TLS, failovers, quarantine, lost consumers; 80 s of faults; a rollout
+faults           change  alarms, TLS, failovers, quarantine, lost consumers; 80 s of faults; routine operations; a rollout
 examples         change  the contract against running services, the examples in each language, permissions, indexes
 pages            change  both pages in a browser
 releases         change  what the releases promise: commands, examples, the library's interface, stored data
@@ -16,7 +16,7 @@ chart            change  chart, manifests, alerts and dashboards, also with the 
 kubernetes       change  the chart in a real cluster
 tools            change  the benchmark, and whether the chaos command notices broken consumers
 chaos            night   600 s of all faults
-cluster          night   three nodes of RabbitMQ: killed, cut off and without power
+cluster          night   three nodes of RabbitMQ: restarted in turn, killed, cut off and without power
 updates          night   rollouts at up to 1,000 commands a second; from each release to this version and back
 users            night   all tests of the services with the least permissions at the broker
 servers          night   all tests of the services with the oldest and the newest supported servers
@@ -24,6 +24,7 @@ kubernetes-long  night   the chart's policies; drains, lost nodes and rollbacks 
 kubernetes-ha    night   the chart with three nodes of RabbitMQ, one of them lost under load
 kubernetes-ipv6  night   the chart in clusters with IPv6 only, and with IPv4 and IPv6
 package          night   the Debian package, installed in an empty Debian
+shipped          night   bad input and faults for the release build and the package, with the oldest and newest C libraries
 containers       night   the image, and docker-compose.yml
 END
 }
@@ -31,7 +32,7 @@ END
 group_names() { list_groups | cut -d ' ' -f 1; }
 
 # The Debian packages that only one group needs.
-declare -rA GROUP_PACKAGES=([pages]=chromium [package]=debootstrap)
+declare -rA GROUP_PACKAGES=([pages]=chromium [package]=debootstrap [shipped]=patchelf)
 
 # `./dev test --filter`
 group_filtered() { with_shared_servers part "Testing" swift_test "$@"; }
@@ -70,6 +71,9 @@ group_faults() {
     # Long enough to cut off booking-intake in both ways, and stats in one.
     part "Failing over to PostgreSQL's standby, and cutting replicas off" break_everything "$folder" --seconds 21 --rate 50 \
         --faults postgres-failover,cut-off
+    part "Refusing events, dumping the database, and publishing it for logical replication" break_everything "$folder" \
+        --seconds 35 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published
+    part "Asking for health under load, without faults" break_everything "$folder" --seconds 30 --rate 150 --faults none
     part "Replacing every replica under load" break_everything "$folder" --rollout sigterm --rounds 1 --rate 100 --seconds 240
 }
 
@@ -120,6 +124,8 @@ group_cluster() {
     has_root "a cluster in network namespaces" || return 0
     with_shared_servers part "Testing a cluster" swift_test --filter '^ClusterTests\.' || return
     part "Cutting the power of single nodes" break_everything "$CARAMELO_TEST_FOLDER" --cluster --faults power-cut --rate 50
+    part "Restarting the nodes in turn" break_everything "$CARAMELO_TEST_FOLDER" --cluster --faults rabbitmq-stopped --rate 50 \
+        --seconds 75
 }
 
 group_updates() { test_updates "$CARAMELO_TEST_FOLDER/chaos"; }
@@ -154,13 +160,29 @@ group_package() {
     # Not in memory: a root folder needs devices and programs.
     local debian=$local/debian mirror
     has_root "the Debian package" || return 0
-    rm -rf --one-file-system "$local/package" "$debian"
-    part "Building the package" env -u CARAMELO_OPTIMISED_BYTES "$root/dev" package
+    rm -rf --one-file-system "$debian"
+    part "Building the package" build_package
     # shellcheck disable=SC2016 # apt reads it.
     mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' | grep -m1 '/debian/*$')
     part "Making an empty Debian" debootstrap --variant=minbase "$(. /etc/os-release && echo "$VERSION_CODENAME")" "$debian" "$mirror"
     part "Installing, using and removing the package" Tests/Checks/Package/check "$debian" "$local"/package/*.deb
     rm -rf --one-file-system "$debian"
+}
+
+group_shipped() {
+    # Not in memory, where programs may not be executable.
+    local folder=$local/shipped releases=(bookworm forky) build release
+    has_root "the C libraries of other Debian releases" || return 0
+    if [[ $(. /etc/os-release && echo "$VERSION_CODENAME") != bookworm ]]; then
+        say "unsupported: the C libraries of bookworm: programs must be built on bookworm" | tee -a "$skips"
+        releases=(forky)
+    fi
+    rm -rf "$folder"
+    for build in release packaged; do
+        part "Building the $build programs" "build_${build}_programs" "$folder/$build"
+        for release in "${releases[@]}"; do test_shipped "$folder/$build" "$release" || return; done
+    done
+    rm -rf "$folder"
 }
 
 group_containers() { part "Building the image, and running docker-compose.yml" Tests/Checks/Containers/check; }
