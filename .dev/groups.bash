@@ -72,8 +72,8 @@ group_faults() {
     part "Failing over to PostgreSQL's standby, and cutting replicas off" break_everything "$folder" --seconds 21 --rate 50 \
         --faults postgres-failover,cut-off
     part "Refusing events, dumping the database, and publishing it for logical replication" break_everything "$folder" \
-        --seconds 35 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published
-    part "Asking for health under load, without faults" break_everything "$folder" --seconds 30 --rate 150 --faults none
+        --seconds 40 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published
+    part "Asking for health under load, without faults" break_everything "$folder" --seconds 25 --rate 150 --faults none
     part "Replacing every replica under load" break_everything "$folder" --rollout sigterm --rounds 1 --rate 100 --seconds 240
 }
 
@@ -124,8 +124,7 @@ group_cluster() {
     has_root "a cluster in network namespaces" || return 0
     with_shared_servers part "Testing a cluster" swift_test --filter '^ClusterTests\.' || return
     part "Cutting the power of single nodes" break_everything "$CARAMELO_TEST_FOLDER" --cluster --faults power-cut --rate 50
-    part "Restarting the nodes in turn" break_everything "$CARAMELO_TEST_FOLDER" --cluster --faults rabbitmq-stopped --rate 50 \
-        --seconds 75
+    part "Restarting the nodes in turn" break_everything "$CARAMELO_TEST_FOLDER" --cluster --faults rabbitmq-stopped --rate 50
 }
 
 group_updates() { test_updates "$CARAMELO_TEST_FOLDER/chaos"; }
