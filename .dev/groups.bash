@@ -50,7 +50,9 @@ group_quick() {
 }
 
 test_parts_and_services() {
-    part "Testing the parts" swift_test --quiet --skip '^IntegrationTests\.|WholeSystemTests|^BenchTests\.BenchTests|^ClusterTests\.'
+    part "Testing the parts" swift_test --quiet --skip '^(Integration|Cluster|SMTP)Tests\.|WholeSystemTests|^BenchTests\.BenchTests'
+    # These tests count connections. Beside tests that occupy all threads, libcurl could close a connection as idle.
+    part "Testing the SMTP client" swift_test --quiet --filter '^SMTPTests\.'
     part "Testing the services, and sending random commands" swift_test --filter "$(tests_in Quick)" --filter WholeSystemTests
 }
 
