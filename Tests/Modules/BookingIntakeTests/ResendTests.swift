@@ -20,7 +20,9 @@ struct ResendTests {
             let verdicts = try await intake.handle([command, retried, request.command("booking.resend")])
             #expect(try verdicts.map { try $0.answer() } == [.done, .done, .done])
             let mails = try verdicts.flatMap(\.messages).bodies("mail.requested", as: MailRequest.self)
-            let booking = try await intake.booking(request)
+            var booking = try await intake.booking(request)
+            // The points belong to the former address.
+            booking.loyaltyPoints = nil
             #expect(mails.map(\.booking) == [booking, booking, booking] && booking.email == "new@example.com")
             #expect(mails[0].id == mails[1].id && mails[0].id != mails[2].id)
         }
