@@ -44,6 +44,8 @@ struct StoredBookings {
     /// Takes the schema back to that of release 0.2, so that booking-intake has to migrate it.
     func makeOld() async throws {
         try await execute(
+            "DROP TABLE refused_keys, refused_events, repeatable_commands",
+            "ALTER TABLE checkpoints DROP is_only_row", "ALTER TABLE bookings DROP expires_ms",
             "DROP TABLE booking_changes, commands, changes, logins, comments, forgotten, inbox, leases, drains, mails",
             "ALTER TABLE bookings DROP name_revision, DROP email_revision, DROP flight_revision, DROP reads_spellings",
             "ALTER TABLE groups DROP reads_spellings", "DROP TABLE erasures",
