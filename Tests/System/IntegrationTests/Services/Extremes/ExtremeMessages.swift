@@ -7,6 +7,8 @@ struct ExtremeMessage {
     /// The number in its ids.
     let serial: Int
     var body: String
+    /// Whether the seed has chosen its fields.
+    let isRandom: Bool
 
     /// The first text of a field at any depth, as it is written in JSON.
     subscript(field: String) -> String? {
@@ -75,16 +77,20 @@ struct ExtremeMessages {
             throw TestFailure("\(key) has no example, or no schema")
         }
         let fields = Set(properties.keys).union(examples.flatMap(\.keys)).sorted()
+        // The largest example has the most values, and no empty list that leaves a message without an effect.
+        let bySize = try examples.map { ($0, try JSONSerialization.data(withJSONObject: $0).count) }
+            .sorted { $0.1 > $1.1 }.map(\.0)
         var templates = examples
         for field in fields {
-            let example = random.one(of: examples.filter { $0[field] != nil }) ?? first
+            let example = bySize.first { $0[field] != nil } ?? bySize[0]
             templates += Self.marked(example[field] ?? "").map { example.merging([field: $0]) { $1 } }
         }
+        let firstRandom = templates.count
         for _ in fields {
             let several = fields.filter { _ in random.happens(40) }.map { ($0, Self.mark as Any) }
             templates.append((random.one(of: examples) ?? first).merging(several) { $1 })
         }
-        return try templates.flatMap { template in
+        return try templates.enumerated().flatMap { index, template in
             let text = String(
                 decoding: try JSONSerialization.data(withJSONObject: template, options: .sortedKeys), as: UTF8.self)
             let parts = text.components(separatedBy: "\"\(Self.mark)\"")
@@ -92,7 +98,7 @@ struct ExtremeMessages {
             return (parts.count > 1 ? Self.values : [""]).map { value in
                 serial += 1
                 let body = parts.map { $0.joined(separator: "\(serial)") }.joined(separator: value)
-                return ExtremeMessage(serial: serial, body: body)
+                return ExtremeMessage(serial: serial, body: body, isRandom: index >= firstRandom)
             }
         }
     }

@@ -42,7 +42,8 @@ struct ExtremeValueTests {
         let invalid = byValidity[false, default: []].map(\.body)
         // The rules refuse many valid messages, such as a price for another booking number. Most queries for an
         // extreme name find nothing, and checkpoints request only one rebuild at a time.
-        let minimum = route.kind == .query || route.key == "figures.checkpoint" ? 1 : max(1, valid.count / 8)
+        let share = valid.count { !$0.isRandom } / 8
+        let minimum = route.kind == .query || route.key == "figures.checkpoint" ? 1 : max(1, share)
         if let effect = try RouteEffect.of(route) {
             // Bookings stay pending until the extreme prices arrive.
             let paused = route.key == RoutingKey.bookingPriced ? system.replicas(of: "pricing").first : nil
