@@ -1,21 +1,26 @@
 # Writes the generated files, and checks that they are up to date. The generators are in .dev/generate.
 
-readonly ROUTES=Shared/AsyncAPI/routes.json
+# What caramelo-routes prints. Each table is stored as Shared/AsyncAPI/NAME.json.
+readonly CONTRACT_TABLES=(routes topology)
 
 generate_command() {
-    local routes
+    local table file json
     read_flags generate '' "$@"
     setup python3-yaml python3-venv
     step "Building the table of routes"
     # With the settings of `./dev test`, so that neither command makes the other recompile the contract.
     CARAMELO_OPTIMISED_BYTES=1 run compile --product caramelo-routes
     step "Generating"
-    routes=$(.build/debug/caramelo-routes)
-    if [[ $routes != "$(<"$ROUTES")" ]]; then
-        say "$routes" >"$ROUTES"
-        say "wrote $ROUTES"
-    fi
-    # In this order: the chart renders the definitions and the lists.
+    for table in "${CONTRACT_TABLES[@]}"; do
+        file=Shared/AsyncAPI/$table.json
+        json=$(.build/debug/caramelo-routes "$table")
+        if [[ ! -f $file || $json != "$(<"$file")" ]]; then
+            say "$json" >"$file"
+            say "wrote $file"
+        fi
+    done
+    # The order matters: the definitions and the lists are derived from the AsyncAPI documents, and the chart renders both.
+    .dev/generate/asyncapi.py
     .dev/generate/definitions.py
     .dev/generate/lists.py
     .dev/generate/manifests.py
@@ -25,12 +30,14 @@ generate_command() {
 
 # Fails if a generated file is stale. The group `chart` checks what manifests.py writes, because that needs Helm.
 check_generated() {
-    local status=0 generator
-    if ! "$CARAMELO_TEST_BINARIES/caramelo-routes" | cmp -s - "$ROUTES"; then
-        say "stale: $ROUTES"
-        status=1
-    fi
-    for generator in definitions lists messages; do
+    local status=0 table generator
+    for table in "${CONTRACT_TABLES[@]}"; do
+        if ! "$CARAMELO_TEST_BINARIES/caramelo-routes" "$table" | cmp -s - "Shared/AsyncAPI/$table.json"; then
+            say "stale: Shared/AsyncAPI/$table.json"
+            status=1
+        fi
+    done
+    for generator in asyncapi definitions lists messages; do
         ".dev/generate/$generator.py" --check || status=1
     done
     ((status == 0)) || say "Error: generated files are stale; run ./dev generate"

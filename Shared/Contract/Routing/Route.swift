@@ -21,6 +21,23 @@ package struct Route: Sendable {
     package struct Named: Sendable {
         package let queue: String
         package let senders: [Sender]
+        /// How this form behaves differently from the plain key, in Markdown.
+        package let details: String
+    }
+
+    /// What the AsyncAPI document and the manual say about a message. The message's JSON Schema describes the fields.
+    package struct Documentation: Sendable {
+        package let title: String
+        /// One sentence, for lists of messages.
+        package let summary: String
+        /// The rules that a sender or listener must know, in Markdown.
+        package var details: String?
+        /// The service that publishes an event.
+        package var publisher: String?
+        /// The exchange on which other programs publish or receive the message.
+        package var exchange = Exchange.bookings
+        /// Marks a route that has senders as internal: see ``Route/isInternal``.
+        var isInternal = false
     }
 
     package let key: String
@@ -31,8 +48,18 @@ package struct Route: Sendable {
     /// Who may send ``key``. Empty for messages between our services.
     package let senders: [Sender]
     package let named: Named?
+    package let documentation: Documentation
     /// What is wrong with a body; empty if it is valid.
     package let problems: @Sendable ([UInt8]) -> [Problem]
+
+    /// Whether only Caramelo's own programs use the message, so that it may change in any release.
+    package var isInternal: Bool { documentation.isInternal || (senders.isEmpty && kind != .event) }
+}
+
+extension [Route.Sender] {
+    static let everybody = Route.Sender.allCases
+    static let upstreamAndOperator: Self = [.upstream, .operator]
+    static let publisherAndOperator: Self = [.publisher, .operator]
 }
 
 /// A route with the reader of its message, so that the compiler checks the type of its handler.
@@ -46,14 +73,16 @@ package struct TypedRoute<Message: Sendable>: Sendable {
         _ kind: Route.Kind, _ key: String, _ read: @escaping @Sendable ([UInt8]) throws -> Message,
         to queues: String...,
         from senders: [Route.Sender] = [], named: Route.Named? = nil,
-        problems: @escaping @Sendable (Message) -> [Problem] = { _ in [] }
+        problems: @escaping @Sendable (Message) -> [Problem] = { _ in [] },
+        documentation: Route.Documentation
     ) {
         let read: @Sendable ([UInt8]) throws(CommandError) -> Message = { body throws(CommandError) in
             do { return try read(body) } catch { throw CommandError(error) }
         }
         self.read = read
         route = Route(
-            key: key, kind: kind, type: Message.self, queues: queues, senders: senders, named: named
+            key: key, kind: kind, type: Message.self, queues: queues, senders: senders, named: named,
+            documentation: documentation
         ) { body in
             do throws(CommandError) {
                 let message = try read(body)

@@ -1,12 +1,4 @@
 extension RouteTable {
-    package static let routes = RouteTable()
-
-    /// All routes. They are the table's properties, so a new one needs no second list.
-    package static let all: [Route] =
-        Mirror(reflecting: routes).children.compactMap { ($0.value as? any AnyTypedRoute)?.route }
-        + LetterOperation.allCases.map { route(of: $0).route }
-        + HealthReporter.allCases.map { route(of: $0).route }
-
     private static let byKey = Dictionary(uniqueKeysWithValues: all.map { ($0.key, $0) })
 
     /// The route of a key, and the publisher that the key names, if it has that form.

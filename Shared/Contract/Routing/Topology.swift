@@ -61,25 +61,15 @@ public struct Topology: Sendable {
 
     private static let quorum: [String: QueueArgument] = ["x-queue-type": .text("quorum")]
 
-    /// The queues that may lose no message, even one that crashes its consumer. Each has a quarantine.
-    private static let guardedQueues = [
-        QueueName.requests, QueueName.groups, QueueName.records, QueueName.prices, QueueName.changes,
-        QueueName.aftersales, QueueName.changedBookings, QueueName.mails, QueueName.resends,
-        QueueName.accepted, QueueName.candies, QueueName.figures, QueueName.notifications, QueueName.settled,
-        QueueName.checkpoints, QueueName.replays, QueueName.refusedEvents,
-    ]
+    private static let guardedQueues = ServiceQueue.names(of: .guarded)
 
     private static let workQueues: [DeclaredQueue] =
-        (guardedQueues + guardedQueues.map(QueueName.quarantine) + [QueueName.deadLetters, QueueName.letterReplays])
+        (guardedQueues + guardedQueues.map(QueueName.quarantine) + ServiceQueue.names(of: .unguarded))
         .map { DeclaredQueue(name: $0, arguments: quorum) }
-        + [DeclaredQueue(name: QueueName.deadLetterStore, arguments: ["x-queue-type": .text("stream")])]
+        + ServiceQueue.names(of: .stream).map { DeclaredQueue(name: $0, arguments: ["x-queue-type": .text("stream")]) }
 
     private static let queryQueues: [DeclaredQueue] =
-        ([
-            QueueName.intakeQueries, QueueName.aftersalesQueries, QueueName.lists, QueueName.quotes, QueueName.reports,
-            QueueName.forecasts, QueueName.searches,
-            QueueName.letterOperations, QueueName.questions,
-        ] + HealthReporter.allCases.map(QueueName.health)).map {
+        ServiceQueue.names(of: .query).map {
             DeclaredQueue(name: $0, arguments: quorum.merging(["x-message-ttl": .int(queryTimeToLive)]) { $1 })
         }
 

@@ -1,24 +1,26 @@
-// Prints the table of routes as JSON, for what is generated from it: see `./dev generate`.
+// Prints the route table or the topology as JSON, which is the input of the generators: see `./dev generate`.
 import CarameloContract
+import Glibc
 
-struct Line: Encodable {
-    struct Named: Encodable {
-        let queue: String
-        let senders: [String]
-    }
-
-    let key: String
-    let kind: String
-    let type: String
-    let queues: [String]
-    let senders: [String]
-    let named: Named?
+/// A JSON array with one element on each line, which keeps diffs small.
+func jsonArray(_ rows: [some Encodable]) -> String {
+    "[\n" + rows.map { "  " + String(decoding: JSON.encode($0), as: UTF8.self) }.joined(separator: ",\n") + "\n]"
 }
 
-let lines = RouteTable.all.map { route in
-    Line(
-        key: route.key, kind: route.kind.rawValue, type: "\(route.type)", queues: route.queues,
-        senders: route.senders.map(\.rawValue),
-        named: route.named.map { Line.Named(queue: $0.queue, senders: $0.senders.map(\.rawValue)) })
+switch CommandLine.arguments.dropFirst() {
+case [], ["routes"]:
+    print(jsonArray(RouteTable.all.map(RouteRow.init)))
+case ["topology"]:
+    let topology = Topology(ladder: RetryLadder(fast: false))
+    print(
+        """
+        {"exchanges": \(jsonArray(topology.exchanges.map(ExchangeRow.init))),
+        "queues": \(jsonArray(ServiceQueue.all.map(QueueRow.init))),
+        "arguments": \(jsonArray(topology.queues.flatMap(ArgumentRow.rows))),
+        "bindings": \(jsonArray(topology.bindings.map(BindingRow.init))),
+        "retries": \(jsonArray([false, true].flatMap(RetryRow.rows)))}
+        """)
+default:
+    print("usage: caramelo-routes [routes | topology]")
+    exit(64)
 }
-print("[\n" + lines.map { "  " + String(decoding: JSON.encode($0), as: UTF8.self) }.joined(separator: ",\n") + "\n]")

@@ -1,0 +1,1 @@
+"""The sections of the AsyncAPI documents, which asyncapi.py assembles."""

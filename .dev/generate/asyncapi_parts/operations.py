@@ -1,0 +1,48 @@
+"""The operations of asyncapi.yaml. Internal messages have none."""
+
+from .sources import BASE, ROUTES, Node, channel_id, delivery_kind, identifier, named_channel_id, ref
+
+
+def _operation(action: str, channel: str, routes: list[Node], summary: str, details: str | None = None) -> Node:
+    return {
+        "action": action,
+        "channel": ref(f"#/channels/{channel}"),
+        "summary": summary,
+        **({"description": details} if details else {}),
+        "messages": [ref(f"#/channels/{channel}/messages/{identifier(route['key'])}") for route in routes],
+        "bindings": ref(f"common.yaml#/operationBindings/{delivery_kind(routes[0])}"),
+    }
+
+
+def _send(channel: str, routes: list[Node], summary: str, details: str | None = None) -> Node:
+    return _operation("send", channel, routes, summary, details) | {"x-service": routes[0]["publisher"]}
+
+
+def _receive(channel: str, route: Node, summary: str, details: str | None) -> Node:
+    operation = _operation("receive", channel, [route], summary, details)
+    operation["reply"] = {
+        "address": ref("common.yaml#/replyTo"),
+        "channel": ref("#/channels/replies"),
+        "messages": [ref(f"#/channels/replies/messages/{identifier(route['key'], 'answer')}")],
+    }
+    if route["key"].startswith("dead-letter."):
+        operation["x-service"] = "dead-letter"
+    return operation
+
+
+def generate() -> Node:
+    operations: Node = {}
+    for route in ROUTES:
+        if route["internal"]:
+            continue
+        key, summary, details = route["key"], route["summary"], route.get("details")
+        if route["kind"] == "event":
+            operations[identifier("send", key)] = _send(channel_id(route), [route], summary, details)
+        else:
+            operations[identifier("receive", key)] = _receive(channel_id(route), route, summary, details)
+        if named := route.get("named"):
+            channel = named_channel_id(route)
+            summary = f"Like `{key}`, but limited to one publisher's bookings."
+            operations[identifier("receive", channel)] = _receive(channel, route, summary, named["details"])
+    operations |= BASE["operations"]
+    return operations

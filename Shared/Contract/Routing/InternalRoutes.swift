@@ -1,0 +1,67 @@
+/// The section of ``RouteTable`` for the messages that only the services send to each other.
+package struct InternalRoutes: Sendable {
+    package let quoteFared = TypedRoute(
+        .query, RoutingKey.quoteFared, QuoteFared.decodeInRange, to: QueueName.quotes,
+        documentation: .init(
+            title: "Quote with its fare",
+            summary: """
+                From booking-intake to pricing: a quote without a flight, with the fare and taxes of its destination.
+                """))
+
+    package let customerForgotten = TypedRoute(
+        .command, RoutingKey.customerForgotten, CustomerForgotten.decodeInRange, to: QueueName.letterOperations,
+        documentation: .init(
+            title: "Person erased", summary: "From booking-intake to dead-letter, which replies to customer.forget."))
+
+    package let mailRequested = TypedRoute(
+        .command, RoutingKey.mailRequested, MailRequest.decodeInRange, to: QueueName.resends,
+        documentation: .init(
+            title: "Mail requested", summary: "From booking-intake to notifier: mail a booking again."))
+
+    package let mailReported = TypedRoute(
+        .command, RoutingKey.mailReported, MailReports.decodeInRange, to: QueueName.mails,
+        documentation: .init(
+            title: "Mails reported",
+            summary: """
+                From notifier to booking-intake: mails that were sent or not, for the history of their bookings.
+                """))
+
+    package let eventRefused = TypedRoute(
+        .command, RoutingKey.eventRefused, RefusedEvent.decodeInRange, to: QueueName.refusedEvents,
+        documentation: .init(
+            title: "Event refused",
+            summary: "From any service to booking-intake: an event that a listener's queue has refused."))
+
+    package let figuresSettled = TypedRoute(
+        .command, RoutingKey.figuresSettled, FiguresCheckpoint.decodeInRange, to: QueueName.settled,
+        QueueName.checkpoints,
+        documentation: .init(
+            title: "Settled",
+            summary: "From booking-intake to stats and candy-accounting: how many bookings are decided."))
+
+    package let figuresCheckpoint = TypedRoute(
+        .command, RoutingKey.figuresCheckpoint, FiguresCheckpoint.decodeInRange, to: QueueName.checkpoints,
+        documentation: .init(
+            title: "Checkpoint",
+            summary: "From candy-accounting to stats: how many bookings are decided, and who gets candies."))
+
+    package let figuresReplay = TypedRoute(
+        .command, RoutingKey.figuresReplay, RebuildRequest.read, to: QueueName.replays,
+        documentation: .init(
+            title: "Rebuild",
+            summary: """
+                From stats to booking-intake: bookings to be counted again. booking-intake also publishes it, for the \
+                rest.
+                """))
+
+    package let bookingReplayed = TypedRoute(
+        .command, RoutingKey.bookingReplayed, RebuildBookings.read, to: QueueName.figures, QueueName.candies,
+        documentation: .init(
+            title: "Bookings replayed",
+            summary: "From booking-intake to stats and candy-accounting: decided bookings, to be counted again."))
+
+    package let candyReplayed = TypedRoute(
+        .command, RoutingKey.candyReplayed, RebuildCandies.read, to: QueueName.figures,
+        documentation: .init(
+            title: "Candies replayed", summary: "From candy-accounting to stats: candies, to be counted again."))
+}
