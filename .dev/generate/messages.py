@@ -1,13 +1,12 @@
 #!/usr/bin/python3
 """Writes the manual's list of messages, and a page for each, from Shared/AsyncAPI.
 
-Keys, queues and senders come from routes.json, the texts from the AsyncAPI document, fields from schemas/, and bodies from
-examples/. It needs Debian's python3-yaml.
+Keys, queues, senders and descriptions come from routes.json, fields from schemas/, and bodies from examples/.
+It needs Debian's python3-yaml.
 """
 
 import argparse
 import functools
-import importlib
 import json
 import pathlib
 import re
@@ -15,16 +14,15 @@ import sys
 from collections.abc import Iterator
 from typing import Any
 
-# Imported by name, because mypy refuses the statement `import yaml` where the stubs are not installed.
-yaml = importlib.import_module("yaml")
+sys.dont_write_bytecode = True
 
-Node = dict[str, Any]
+from asyncapi_parts import codes  # noqa: E402
+from asyncapi_parts.sources import FOLDER, OUTCOMES, ROUTES, Node  # noqa: E402
+from output import ROOT  # noqa: E402
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-SOURCE = ROOT / "Shared" / "AsyncAPI"
 INDEX = ROOT / "docs" / "reference" / "messages.md"
 PAGES = INDEX.with_suffix("")
-NOTICE = "<!-- Generated from Shared/AsyncAPI by ./dev generate. Edit the sources, not this file. -->"
+NOTICE = "<!-- Generated from the route table and Shared/AsyncAPI by ./dev generate. Edit the sources, not this file. -->"
 INTRODUCTION = """\
 Commands and queries go to the exchange `bookings`, with the routing key below. [Publishing](../integrating/publishing.md)
 has the rules for all of them.
@@ -37,8 +35,7 @@ SECTIONS = ["Commands", "Queries", "Events", "Dead letters", "Between the servic
 
 @functools.cache
 def load(path: pathlib.Path) -> Any:
-    text = path.read_text(encoding="utf-8")
-    return json.loads(text) if path.suffix == ".json" else yaml.safe_load(text)
+    return json.loads(path.read_text(encoding="utf-8"))
 
 
 def code(names: list[Any]) -> str:
@@ -62,7 +59,7 @@ def inlined(schema: Any, file: str) -> Any:
     if "$ref" not in schema:
         return own
     name, _, pointer = schema["$ref"].partition("#")
-    target = load(SOURCE / "schemas" / (name or file))
+    target = load(FOLDER / "schemas" / (name or file))
     for step in pointer.split("/")[1:]:
         target = target[step]
     return inlined(target, name or file) | own
@@ -123,7 +120,7 @@ def example(name: str, schemas: list[Node]) -> str:
     """An example of a message, as a block of code: a short one that shows as many of its fields as possible."""
     known = {field for schema in schemas for field in schema.get("properties", {})}
     pattern = re.compile(re.escape(name) + r"\.[^.]+\.json")
-    bodies = [load(path) for path in sorted((SOURCE / "examples").iterdir()) if pattern.fullmatch(path.name)]
+    bodies = [load(path) for path in sorted((FOLDER / "examples").iterdir()) if pattern.fullmatch(path.name)]
     bodies = [body for body in bodies if body.get("ok") is not False]
     if not bodies:
         sys.exit(f"Shared/AsyncAPI/examples has no example of {name} that is not a refusal")
@@ -136,75 +133,28 @@ def example(name: str, schemas: list[Node]) -> str:
     return f"```json\n{json.dumps(max(bodies, key=merit), indent=2, ensure_ascii=False)}\n```"
 
 
-class Contract:
-    """The routes, with what the AsyncAPI document says about them."""
+def section_of(route: Node) -> str:
+    if route["internal"]:
+        return "Between the services"
+    if route["key"].startswith("dead-letter."):
+        return "Dead letters"
+    return {"command": "Commands", "query": "Queries", "event": "Events"}[route["kind"]]
 
-    def __init__(self) -> None:
-        self.routes: list[Node] = load(SOURCE / "routes.json")
-        self.document: Node = load(SOURCE / "asyncapi.yaml")
-        self.channels: Node = load(SOURCE / "channels.yaml")
-        self.messages: Node = load(SOURCE / "requests.yaml") | load(SOURCE / "events.yaml")
 
-    def message(self, key: str) -> tuple[str, Node]:
-        """The name of a message in the document, and its definition."""
-        for name, message in self.messages.items():
-            if message["name"] == key:
-                return name, message
-        sys.exit(f"{key} has a route, but neither requests.yaml nor events.yaml has the message")
+def key_rows(route: Node) -> list[list[str]]:
+    """Routing key, senders and queues, for each form of a route's key."""
+    def senders(names: list[str]) -> str:
+        service: str = route.get("publisher", "the services")
+        return ", ".join("publishers" if name == "publisher" else f"`{name}`" for name in names) or service
 
-    def channels_of(self, key: str) -> Node:
-        """The channels that carry a message, but for those with a publisher's name."""
-        name, _ = self.message(key)
-        return {
-            title: channel for title, channel in self.channels.items()
-            if name in channel.get("messages", {}) and channel["address"] != f"{key}.*"
-        }
-
-    def operation(self, key: str) -> Node:
-        """The first operation on a message. An internal message has none, so its channel stands in."""
-        name, message = self.message(key)
-        channels = self.channels_of(key)
-        wanted = {f"#/channels/{title}/messages/{name}" for title in channels}
-        for operation in self.document["operations"].values():
-            if any(reference["$ref"] in wanted for reference in operation["messages"]):
-                return dict(operation)
-        return {"summary": next((channel["description"] for channel in channels.values()), message["summary"])}
-
-    def exchanges(self, key: str) -> list[str]:
-        """The exchanges at which other systems get an event."""
-        channels = [channel for channel in self.channels_of(key).values() if not channel.get("x-internal")]
-        # A channel of `bookings` has only a reference to that exchange.
-        return [channel["bindings"].get("amqp", {}).get("exchange", {}).get("name", "bookings") for channel in channels]
-
-    def section(self, route: Node) -> str:
-        if self.message(route["key"])[1].get("x-internal"):
-            return "Between the services"
-        if route["key"].startswith("dead-letter."):
-            return "Dead letters"
-        return {"command": "Commands", "query": "Queries", "event": "Events"}[route["kind"]]
-
-    def ways(self, route: Node) -> list[list[str]]:
-        """Routing key, senders and queues, for each form of a route's key."""
-        def senders(names: list[str]) -> str:
-            service = self.operation(route["key"]).get("x-service", "the services")
-            return ", ".join("publishers" if name == "publisher" else f"`{name}`" for name in names) or service
-
-        ways = [[f"`{route['key']}`", senders(route["senders"]), code(route["queues"]) or "none of Caramelo's"]]
-        if named := route.get("named"):
-            ways.append([f"`{route['key']}.NAME`", senders(named["senders"]), code([named["queue"]])])
-        return ways
-
-    def codes(self) -> str:
-        """The table of codes in the document's description, which must have every code of the schemas."""
-        lines = [line for line in self.document["info"]["description"].splitlines() if line.startswith("|")]
-        for name in load(SOURCE / "schemas" / "common.json")["$defs"]["code"]["enum"]:
-            if not any(line.startswith(f"| `{name}` |") for line in lines):
-                sys.exit(f"the table of codes in asyncapi.yaml lacks {name}")
-        return "\n".join(lines)
+    rows = [[f"`{route['key']}`", senders(route["senders"]), code(route["queues"]) or "none of Caramelo's"]]
+    if named := route.get("named"):
+        rows.append([f"`{route['key']}.NAME`", senders(named["senders"]), code([named["queue"]])])
+    return rows
 
 
 def reply_part(key: str) -> list[str]:
-    if not (SOURCE / "schemas" / f"{key}.answer.json").exists():
+    if not (FOLDER / "schemas" / f"{key}.answer.json").exists():
         return []
     forms = [form for form in alternatives(schema_of(f"{key}.answer")) if not is_refusal(form)]
     parts = ["## Reply", example(f"{key}.answer", forms)]
@@ -219,34 +169,37 @@ def reply_part(key: str) -> list[str]:
     return [*parts, 'A refusal has `"ok": false` and [a code](../messages.md#codes).']
 
 
-def page(contract: Contract, route: Node) -> list[str]:
+def page(route: Node) -> list[str]:
     key = route["key"]
-    operation, schema = contract.operation(key), schema_of(key)
-    parts = [f"# {key}", operation["summary"]]
-    if contract.section(route) == "Between the services":
+    schema = schema_of(key)
+    parts = [f"# {key}", route["summary"]]
+    if route["internal"]:
         parts.append("This message is internal, and may change with any release.")
-    parts += [example(key, [schema]), table(["routing key", "who may send it", "queue"], contract.ways(route))]
+    parts += [example(key, [schema]), table(["routing key", "who may send it", "queue"], key_rows(route))]
     if route["kind"] == "event":
-        parts.append(f"[Listen to it](../../integrating/listening.md) at {code(contract.exchanges(key))}.")
-    if description := operation.get("description"):
-        parts.append(description.strip())
+        exchanges = f"`{route['exchange']}`" + (" or `booking_outcomes`" if route in OUTCOMES else "")
+        parts.append(f"To [receive this event](../../integrating/listening.md), bind a queue to {exchanges}.")
+    if details := route.get("details"):
+        parts.append(details)
+    if named := route.get("named"):
+        parts.append(f"`{key}.NAME` applies only to the bookings of the publisher NAME. {named['details']}")
     parts += ["## Fields", fields(schema), *reply_part(key)]
     return [*parts, f"[JSON Schema](../../../Shared/AsyncAPI/schemas/{key}.json) · [All messages](../messages.md)"]
 
 
-def index(contract: Contract) -> list[str]:
+def index() -> list[str]:
     parts = ["# Messages", INTRODUCTION]
     for section in SECTIONS:
         rows = []
-        for route in contract.routes:
-            if contract.section(route) != section:
+        for route in ROUTES:
+            if section_of(route) != section:
                 continue
             link = f"({PAGES.name}/{route['key']}.md)"
-            summaries = [contract.operation(route["key"])["summary"], "The same, for one publisher."]
-            for (key, senders, queues), summary in zip(contract.ways(route), summaries):
+            summaries = [route["summary"], "The same, for one publisher."]
+            for (key, senders, queues), summary in zip(key_rows(route), summaries):
                 rows.append([f"[{key}]{link}", summary, senders, queues])
         parts += [f"## {section}", table(["routing key", "what it is", "who may send it", "queue"], rows)]
-    return [*parts, "## Codes", 'A refusal is `{"ok": false}` with one of these as its `code`.', contract.codes()]
+    return [*parts, "## Codes", 'A refusal is `{"ok": false}` with one of these as its `code`.', codes.table()]
 
 
 def main() -> int:
@@ -254,8 +207,7 @@ def main() -> int:
     parser.add_argument("--check", action="store_true", help="write nothing, and fail if a page is stale")
     is_check = parser.parse_args().check
 
-    contract = Contract()
-    pages = {INDEX: index(contract)} | {PAGES / f"{route['key']}.md": page(contract, route) for route in contract.routes}
+    pages = {INDEX: index()} | {PAGES / f"{route['key']}.md": page(route) for route in ROUTES}
     wanted = {path: "\n\n".join([NOTICE, *parts]) + "\n" for path, parts in pages.items()}
     present = {path: path.read_text(encoding="utf-8") for path in [INDEX, *PAGES.glob("*.md")] if path.exists()}
     stale = sorted(path for path in wanted.keys() | present.keys() if wanted.get(path) != present.get(path))

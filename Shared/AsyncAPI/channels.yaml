@@ -494,10 +494,6 @@ eventBundles:
     message, or a lone event as it is. A `booking.rejected` has no `destination` here unless that is registered. Messages
     that are published to `booking_notifications` without a routing key come here, too. So do the messages for `booking_outcomes`,
     by `{publisher}.{status}`.'
-  parameters:
-    event:
-      enum: [booking.accepted, booking.priced, booking.confirmed, booking.rejected, booking.cancelled, booking.recorded, candy.accounted,
-        customer.registered]
   messages:
     eventBundle: {$ref: events.yaml#/eventBundle}
   x-internal: true
@@ -507,6 +503,10 @@ eventBundles:
       exchange: {name: event_bundles, type: topic, durable: true, autoDelete: false, vhost: /}
       bindingVersion: 0.3.0
   x-bound-to: {booking_notifications: ''}
+  parameters:
+    event:
+      enum: [booking.accepted, booking.priced, booking.confirmed, booking.rejected, booking.cancelled, booking.changed, booking.recorded,
+        candy.accounted, customer.registered]
 customerEvents:
   address: customer.registered
   description: New e-mail addresses, each at least once. Bind a durable queue of your own.

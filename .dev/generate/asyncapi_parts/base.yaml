@@ -39,25 +39,6 @@ document:
       replayed dead letter comes late. Events may come in any order: `change` tells which is the latest.
 
       A command or query that is refused gets the reply `{"ok": false, "code", "detail", "problems"}`:
-
-      | code | meaning | in replies to |
-      |---|---|---|
-      | `invalid_request` | the body breaks a rule; `problems` says what is wrong with each field | all |
-      | `not_found` | there is no such booking, group, customer, destination, flight or letter | queries, and commands about bookings or dead letters |
-      | `not_confirmed` | the booking was rejected. For a change or comment it may also be cancelled; a change of the flight also gets it for a record. For `booking.resend` it is pending, a record, or has no address | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend` |
-      | `unknown_destination` | the destination is not registered | `flight.schedule`, `query.quote` |
-      | `unknown_flight` | the flight is not scheduled | `booking.change`, `flight.cancel` |
-      | `flight_cancelled` | the flight was cancelled | `booking.change`, `flight.schedule`, `flight.cancel` (for `move_to`) |
-      | `wrong_destination` | the other flight goes elsewhere | `booking.change`, `flight.cancel` |
-      | `flight_departed` | the booking's flight, the flight to cancel, or the other flight has departed; or a new departure needs `force` | `booking.change`, `flight.cancel`, `flight.schedule`; `booking.cancel` and `booking.group_cancel` with a publisher's name |
-      | `flight_full` | the other flight has no free seat | `booking.change` |
-      | `seats_below_taken` | more seats are taken than the flight would have | `flight.schedule` |
-      | `seats_taken` | the flight would go to another destination, while seats are taken | `flight.schedule` |
-      | `request_id_reused` | the id is known with other contents, or as another publisher's verified or erased booking; or it is twice in a group | `booking.request`, `booking.group`, `booking.record` |
-      | `erased` | `customer.forget` has emptied the booking, which takes no name, address or comment again, and gets no mail | `booking.change`, `booking.comment`, `booking.resend` |
-      | `not_understood` | no query answers the question; `suggestions` has some that can be answered | `query.ask` |
-      | `unavailable` | the publisher has no statistics of its own; or there are too many questions, or a service that they need is unavailable | `query.report.*`, `query.ask` |
-      | `wrong_state` | a letter, action or replay is not in a state in which this can be done | `dead-letter.…` |
   defaultContentType: application/json
 
   servers:
@@ -81,6 +62,36 @@ document:
     schemas:
       deadLetterLine:
         $ref: schemas/dead-letter.line.json
+
+# The meaning of each refusal code, for the table at the end of the description above.
+codes:
+  invalid_request: The body is invalid. `problems` describes the error in each field.
+  not_found: The booking, group, customer, destination, flight or dead letter does not exist.
+  not_confirmed: >-
+    The booking was rejected. A change or comment also gets this code for a cancelled booking, and a change of the
+    flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking is pending, was
+    backfilled, or has no e-mail address.
+  unknown_destination: The destination is not registered.
+  unknown_flight: The flight is not scheduled.
+  flight_cancelled: The flight was cancelled. For `flight.cancel`, this is the flight in `move_to`.
+  wrong_destination: The new flight goes to a different destination.
+  flight_departed: >-
+    The booking's flight, the flight to cancel, or the new flight has departed, or a new departure time requires
+    `force`. The cancellation of a booking or group gets this code only if its key has a publisher's name.
+  flight_full: The new flight has no free seat.
+  seats_below_taken: The new number of seats is less than the number of seats taken.
+  seats_taken: The flight's destination cannot change, because seats are taken.
+  request_id_reused: >-
+    The id was already used with different contents, belongs to another publisher's verified or erased booking, or
+    occurs twice in a group.
+  erased: >-
+    `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address or
+    comment, and no mail is sent for it.
+  not_understood: No query answers the question. `suggestions` lists questions that can be answered.
+  unavailable: >-
+    No separate statistics are kept for the publisher, too many questions are in progress, or a service that the
+    question needs is unavailable.
+  wrong_state: The state of the dead letter, action or replay does not allow the operation.
 
 # common.yaml: the parts that many messages, channels and operations share.
 common:
@@ -137,17 +148,6 @@ exchanges:
       A second copy of the events, for Caramelo's own services: all events that one batch of work led to in one message, or a lone
       event as it is. A `booking.rejected` has no `destination` here unless that is registered. Messages that are published to
       `booking_notifications` without a routing key come here, too. So do the messages for `booking_outcomes`, by `{publisher}.{status}`.
-    parameters:
-      event:
-        enum:
-          - booking.accepted
-          - booking.priced
-          - booking.confirmed
-          - booking.rejected
-          - booking.cancelled
-          - booking.recorded
-          - candy.accounted
-          - customer.registered
     messages:
       eventBundle: {$ref: 'events.yaml#/eventBundle'}
     x-internal: true
@@ -195,16 +195,6 @@ messages:
     headers: {$ref: schemas/dead-letter.headers.json}
     x-amqp-properties: {$ref: 'schemas/properties.json#/$defs/dead_letter'}
 operations:
-  sendBookingOutcome:
-    action: send
-    channel: {$ref: '#/channels/bookingOutcomes'}
-    summary: The outcome of a publisher's request, or a cancellation.
-    messages:
-      - {$ref: '#/channels/bookingOutcomes/messages/bookingConfirmed'}
-      - {$ref: '#/channels/bookingOutcomes/messages/bookingRejected'}
-      - {$ref: '#/channels/bookingOutcomes/messages/bookingCancelled'}
-    bindings: {$ref: 'common.yaml#/operationBindings/event'}
-    x-service: booking-intake
   sendDeadLetter:
     action: send
     channel: {$ref: '#/channels/deadLetters'}

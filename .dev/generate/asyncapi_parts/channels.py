@@ -35,6 +35,8 @@ def _exchange_channels() -> Node:
     channels["bookingNotifications"]["parameters"] = {"event": {"enum": outcomes}}
     channels["bookingOutcomes"]["parameters"]["status"] = {"enum": [key.removeprefix("booking.") for key in outcomes]}
     channels["bookingOutcomes"]["messages"] = references(OUTCOMES)
+    bundled = [route["key"] for route in ROUTES if route["kind"] == "event" and route["queues"]]
+    channels["eventBundles"]["parameters"] = {"event": {"enum": bundled}}
     return channels
 
 

@@ -1,6 +1,6 @@
 """The operations of asyncapi.yaml. Internal messages have none."""
 
-from .sources import BASE, ROUTES, Node, channel_id, delivery_kind, identifier, named_channel_id, ref
+from .sources import BASE, OUTCOMES, ROUTES, Node, channel_id, delivery_kind, identifier, named_channel_id, ref
 
 
 def _operation(action: str, channel: str, routes: list[Node], summary: str, details: str | None = None) -> Node:
@@ -44,5 +44,7 @@ def generate() -> Node:
             channel = named_channel_id(route)
             summary = f"Like `{key}`, but limited to one publisher's bookings."
             operations[identifier("receive", channel)] = _receive(channel, route, summary, named["details"])
+    operations["sendBookingOutcome"] = _send(
+        "bookingOutcomes", OUTCOMES, "A publisher's booking was confirmed, rejected, cancelled or changed.")
     operations |= BASE["operations"]
     return operations

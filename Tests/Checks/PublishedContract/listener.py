@@ -2,17 +2,11 @@
 
 import calendar
 import json
-import re
 import secrets
 import time
 
 import pika
 
-COMMANDS = ("booking.request", "booking.cancel", "booking.change", "booking.comment", "booking.group", "booking.group_cancel",
-            "booking.record", "booking.resend", "customer.forget", "destination.set", "flight.cancel", "flight.schedule")
-# Internal messages. Unlike events they may differ when they are published again.
-BETWEEN_SERVICES = ("quote.fared", "figures.settled", "figures.checkpoint", "figures.replay", "booking.replayed",
-                    "candy.replayed", "customer.forgotten", "mail.requested", "mail.reported")
 PERSISTENT = pika.spec.PERSISTENT_DELIVERY_MODE
 
 
@@ -36,6 +30,12 @@ class Listener:
             for channel, binding in amqp if "exchange" in binding and "x-bound-to" not in channel
             for message in channel["messages"].values()
         }
+        routes = contract.files["routes.json"]
+        # The commands and queries that other programs send, and those that also have the form KEY.PUBLISHER.
+        self.request_keys = {route["key"] for route in routes if route["senders"]}
+        self.named_keys = {route["key"] for route in routes if "named" in route}
+        # Unlike events, messages between the services may differ when they are published again.
+        self.service_keys = {route["key"] for route in routes if route["internal"]} - self.request_keys
         self.seen: dict = {}
         self.answers: dict = {}
         self.letters: dict = {}
@@ -57,14 +57,18 @@ class Listener:
         self.channel.basic_consume(queue, handle, auto_ack=True)
         return queue
 
+    def _plain_key(self, routing_key) -> str:
+        """The routing key without a publisher's name."""
+        key = routing_key.rpartition(".")[0]
+        return key if key in self.named_keys else routing_key
+
     # --- sending
 
     def publish(self, routing_key, body, answered=True, message_id=None) -> str:
         """Publishes a command or query, and returns its correlation id."""
         token = secrets.token_hex(8)
         trace = f"00-{secrets.token_hex(16)}-{token}-01"
-        # A publisher's own queries are answered like all others.
-        self.sent[token] = (re.sub(r"^(query\.(?!health\.)\w+)\..*", r"\1", routing_key), trace)
+        self.sent[token] = (self._plain_key(routing_key), trace)
         properties = pika.BasicProperties(
             content_type="application/json", delivery_mode=PERSISTENT, message_id=message_id or token, type=routing_key,
             app_id="contract-check", timestamp=int(time.time()), correlation_id=token,
@@ -111,7 +115,7 @@ class Listener:
             self._dead_letter(method, properties, body)
         elif method.exchange == "event_bundles" and method.routing_key.startswith("bundled."):
             self._bundle(method.routing_key.removeprefix("bundled."), from_json(body))
-        elif method.routing_key in COMMANDS or re.match(r"query\.|dead-letter\.\w+$", method.routing_key):
+        elif self._plain_key(method.routing_key) in self.request_keys:
             pass  # Published by this check.
         else:
             name, event = properties.type, from_json(body)
@@ -124,7 +128,7 @@ class Listener:
             if not self.report.equal(self.exchange_of.get(name), place, f"{what} belongs there"):
                 return
             self.report.equal(method.routing_key, key, f"{what}: routing key")
-            if name in BETWEEN_SERVICES:
+            if name in self.service_keys:
                 self.between[name] = event
                 errors = self.contract.errors(event, name, strict=True)
                 self.report.expect(not errors, what, "; ".join(errors))

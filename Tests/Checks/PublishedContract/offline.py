@@ -4,7 +4,7 @@ import re
 
 import jsonschema
 
-import routing
+import codes
 from contract import ANNOTATIONS, CHANNEL_FILES, ROOT
 
 # The fields of AsyncAPI 3.0's objects that the document uses. `x-…` is allowed everywhere.
@@ -39,7 +39,7 @@ def check(contract, report) -> None:
         ("the document has AsyncAPI 3.0's structure", _structure),
         ("channels, exchanges and queues fit together", _channels),
         ("names are those of the code", _code),
-        ("bindings, channels and operations agree with the table of routes", routing.check),
+        ("reasons and codes in the schemas and the manual are those of the code", codes.check),
         ("examples are valid", _examples),
         ("invalid examples are invalid in the expected fields", _invalid_examples),
     ):
@@ -240,11 +240,9 @@ def _code(contract, report) -> None:
     report.equal(exchanges, constants("Exchange"), "exchanges")
     queues = {channel["address"] for channel in channels.values() if "x-queue" in channel and "{" not in channel["address"]}
     # The code derives a key and a queue from each service that tells its health.
-    cases = re.search(r"enum HealthReporter\b[^{]*{(.*?)\n\n", text, re.DOTALL)[1]
-    reporters = [value or name for name, value in re.findall(r'case (\w+)(?: = "(.*)")?', cases)]
+    reporters = codes.cases("Queries/Health", "HealthReporter")
     report.equal(queues, constants("QueueName") | {f"{service}.health" for service in reporters}, "queues")
-    operations = re.search(r"enum LetterOperation\b[^{]*{(.*?)\n    ///[^\n]*\n    public var", text, re.DOTALL)
-    letters = {f"dead-letter.{case}" for case in re.findall(r"case (\w+)", operations[1])}
+    letters = {f"dead-letter.{case}" for case in codes.cases("DeadLetters/LetterOperation", "LetterOperation")}
     keys = constants("RoutingKey") | letters | {f"query.health.{service}" for service in reporters}
     types = {message["name"] for message in contract.messages().values()}
     report.equal({name for name in types if not name.endswith(".answer")} - {"dead.letter", "bundle"}, keys, "routing keys")

@@ -204,6 +204,7 @@ class Scenario:
         self._expect("booking.change", {**booking, "flight_id": self._name("ending")}, "a cancelled flight", ok=False,
                      code="flight_cancelled")
         late = {**self.booking, "request_id": self._name("late"), "destination": "Cali", "flight_id": self._name("ending")}
+        self._expect("query.quote", late, "a cancelled flight", reason="flight_cancelled")
         self._expect("booking.request", late, "a cancelled flight", status="rejected", reason="flight_cancelled")
         person, upcoming = {"email": f"{self.run_id}.moved@example.com"}, [booking["request_id"]]
         self._expect("customer.forget", {**person, "preview": True}, "a preview", ok=True, bookings=1, upcoming=upcoming)

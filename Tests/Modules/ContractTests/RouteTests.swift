@@ -18,6 +18,13 @@ struct RouteTests {
         }
     }
 
+    @Test("names the publishing service of every event, and of no other message")
+    func publishers() {
+        for route in RouteTable.all {
+            #expect((route.documentation.publisher != nil) == (route.kind == .event), "\(route.key)")
+        }
+    }
+
     @Test("has the keys that the client uses for each type")
     func clientKeys() {
         // The client has methods of their own for these, or only our programs send them.

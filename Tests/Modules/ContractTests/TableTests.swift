@@ -8,23 +8,23 @@ import Testing
 @Suite struct TableTests {
     private static let folder = projectFile("Shared/AsyncAPI")
 
-    private static let tables: [String: any FieldTable.Type] = [
-        "booking.request": BookingRequest.self, "booking.change": BookingChange.self,
-        "booking.comment": BookingComment.self, "booking.group_cancel": GroupCancel.self,
-        "customer.forget": CustomerForget.self, "destination.set": DestinationSet.self,
-        "flight.cancel": FlightCancel.self, "flight.schedule": FlightSchedule.self, "query.advice": AdviceQuery.self,
-        "query.ask": AskQuery.self, "query.booking": BookingQuery.self, "query.bookings": BookingsQuery.self,
-        "query.changes": ChangesQuery.self, "query.comments": CommentsQuery.self, "query.customer": CustomerQuery.self,
-        "query.destination": DestinationQuery.self, "query.destinations": DestinationsQuery.self,
-        "query.flight": FlightQuery.self, "query.flights": FlightsQuery.self, "query.forecast": ForecastQuery.self,
-        "query.passengers": PassengersQuery.self, "query.report": ReportQuery.self, "query.settled": SettledQuery.self,
-        "booking.resend": BookingResend.self, "query.find": FindQuery.self, "query.history": HistoryQuery.self,
-    ]
+    /// The routes whose type has a table of exactly their fields. The operations on dead letters and `query.opinions`
+    /// use only a part of their type, and `query.quote` validates more fields than it keeps.
+    private static let keys = RouteTable.all
+        .filter { $0.type is any FieldTable.Type && $0.type != LetterQuestion.self }
+        .map(\.key)
+        .filter { $0 != RoutingKey.queryOpinions && $0 != RoutingKey.queryQuote }
 
-    @Test("a table has the fields of its schema and of its type, and writes what it has read", arguments: tables.keys)
+    @Test("a table has the fields of its schema and of its type, and writes what it has read", arguments: keys)
     func agrees(message: String) throws {
-        let type: any FieldTable.Type = try #require(Self.tables[message])
+        let type: any FieldTable.Type = try #require(RouteTable.find(message)?.route.type as? any FieldTable.Type)
         try check(type, message)
+    }
+
+    /// The route's type is ``ReceivedRequest``, which has no table because it also holds invalid requests.
+    @Test("the table of booking.request agrees with its schema")
+    func request() throws {
+        try check(BookingRequest.self, RoutingKey.bookingRequest)
     }
 
     private func check<Message: FieldTable>(_ type: Message.Type, _ message: String) throws {
