@@ -25,10 +25,10 @@ PAGES = INDEX.with_suffix("")
 NOTICE = "<!-- Generated from the route table and Shared/AsyncAPI by ./dev generate. Edit the sources, not this file. -->"
 INTRODUCTION = """\
 Commands and queries go to the exchange `bookings`, with the routing key below. [Publishing](../integrating/publishing.md)
-has the rules for all of them.
+describes the rules that apply to all messages.
 
-The senders are [users of the broker](../operating/broker-users.md): `operator`, `upstream`, and each publisher's own.
-A key that ends in `.NAME` has a publisher's name there, and is about that publisher's bookings only."""
+The senders are [users of the broker](../operating/broker-users.md): `operator`, `upstream`, and one user per publisher.
+In a key that ends in `.NAME`, NAME is a publisher's name, and the message applies only to that publisher's bookings."""
 MAX_EXAMPLE_LINES = 120
 SECTIONS = ["Commands", "Queries", "Events", "Dead letters", "Between the services"]
 
@@ -113,7 +113,7 @@ def field_rows(schema: Node, prefix: str = "") -> Iterator[list[str]]:
 
 def fields(schema: Node) -> str:
     rows = list(field_rows(schema))
-    return table(["field", "type", "required", "meaning"], rows) if rows else "It has no fields."
+    return table(["field", "type", "required", "meaning"], rows) if rows else "The message has no fields."
 
 
 def example(name: str, schemas: list[Node]) -> str:
@@ -161,10 +161,10 @@ def reply_part(key: str) -> list[str]:
     # A form with the title of another message has a page of its own.
     events = [form for form in forms if not form.get("title", ".answer").endswith(".answer")]
     if events:
-        parts.append("It is one of " + ", ".join(f"[`{form['title']}`]({form['title']}.md)" for form in events) + ".")
+        parts.append("The reply is one of " + ", ".join(f"[`{form['title']}`]({form['title']}.md)" for form in events) + ".")
     for number, form in enumerate(form for form in forms if form not in events):
         if events or number > 0:
-            parts.append(f"Or it has these fields. {form.get('description', '')}".strip())
+            parts.append(f"Alternatively, the reply has the following fields. {form.get('description', '')}".strip())
         parts.append(fields(form))
     return [*parts, 'A refusal has `"ok": false` and [a code](../messages.md#codes).']
 
@@ -175,7 +175,7 @@ def page(route: Node) -> list[str]:
     parts = [f"# {key}", route["summary"]]
     if route["internal"]:
         parts.append("This message is internal, and may change with any release.")
-    parts += [example(key, [schema]), table(["routing key", "who may send it", "queue"], key_rows(route))]
+    parts += [example(key, [schema]), table(["routing key", "senders", "queue"], key_rows(route))]
     if route["kind"] == "event":
         exchanges = f"`{route['exchange']}`" + (" or `booking_outcomes`" if route in OUTCOMES else "")
         parts.append(f"To [receive this event](../../integrating/listening.md), bind a queue to {exchanges}.")
@@ -195,11 +195,11 @@ def index() -> list[str]:
             if section_of(route) != section:
                 continue
             link = f"({PAGES.name}/{route['key']}.md)"
-            summaries = [route["summary"], "The same, for one publisher."]
+            summaries = [route["summary"], "As above, but limited to one publisher's bookings."]
             for (key, senders, queues), summary in zip(key_rows(route), summaries):
                 rows.append([f"[{key}]{link}", summary, senders, queues])
-        parts += [f"## {section}", table(["routing key", "what it is", "who may send it", "queue"], rows)]
-    return [*parts, "## Codes", 'A refusal is `{"ok": false}` with one of these as its `code`.', codes.table()]
+        parts += [f"## {section}", table(["routing key", "purpose", "senders", "queue"], rows)]
+    return [*parts, "## Codes", 'A refusal is `{"ok": false}` with one of these values as its `code`.', codes.table()]
 
 
 def main() -> int:

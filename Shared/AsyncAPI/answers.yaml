@@ -2,7 +2,7 @@
 bookingRequestAnswer:
   name: booking.request.answer
   title: Reply to booking.request
-  summary: On reply_to of a booking.request.
+  summary: Sent to the `reply_to` queue of `booking.request`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -13,7 +13,7 @@ bookingRequestAnswer:
 bookingCancelAnswer:
   name: booking.cancel.answer
   title: Reply to booking.cancel
-  summary: On reply_to of a booking.cancel.
+  summary: Sent to the `reply_to` queue of `booking.cancel`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -24,7 +24,7 @@ bookingCancelAnswer:
 bookingGroupAnswer:
   name: booking.group.answer
   title: Reply to booking.group
-  summary: On reply_to of a booking.group.
+  summary: Sent to the `reply_to` queue of `booking.group`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -35,7 +35,7 @@ bookingGroupAnswer:
 bookingGroupCancelAnswer:
   name: booking.group_cancel.answer
   title: Reply to booking.group_cancel
-  summary: On reply_to of a booking.group_cancel.
+  summary: Sent to the `reply_to` queue of `booking.group_cancel`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -46,7 +46,7 @@ bookingGroupCancelAnswer:
 bookingChangeAnswer:
   name: booking.change.answer
   title: Reply to booking.change
-  summary: On reply_to of a booking.change.
+  summary: Sent to the `reply_to` queue of `booking.change`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -57,7 +57,7 @@ bookingChangeAnswer:
 bookingCommentAnswer:
   name: booking.comment.answer
   title: Reply to booking.comment
-  summary: On reply_to of a booking.comment.
+  summary: Sent to the `reply_to` queue of `booking.comment`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -68,7 +68,7 @@ bookingCommentAnswer:
 bookingRecordAnswer:
   name: booking.record.answer
   title: Reply to booking.record
-  summary: On reply_to of a booking.record.
+  summary: Sent to the `reply_to` queue of `booking.record`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -79,7 +79,7 @@ bookingRecordAnswer:
 destinationSetAnswer:
   name: destination.set.answer
   title: Reply to destination.set
-  summary: On reply_to of a destination.set.
+  summary: Sent to the `reply_to` queue of `destination.set`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -90,7 +90,7 @@ destinationSetAnswer:
 flightScheduleAnswer:
   name: flight.schedule.answer
   title: Reply to flight.schedule
-  summary: On reply_to of a flight.schedule.
+  summary: Sent to the `reply_to` queue of `flight.schedule`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -101,7 +101,7 @@ flightScheduleAnswer:
 flightCancelAnswer:
   name: flight.cancel.answer
   title: Reply to flight.cancel
-  summary: On reply_to of a flight.cancel.
+  summary: Sent to the `reply_to` queue of `flight.cancel`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -112,7 +112,7 @@ flightCancelAnswer:
 customerForgetAnswer:
   name: customer.forget.answer
   title: Reply to customer.forget
-  summary: On reply_to of a customer.forget.
+  summary: Sent to the `reply_to` queue of `customer.forget`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -123,7 +123,7 @@ customerForgetAnswer:
 bookingResendAnswer:
   name: booking.resend.answer
   title: Reply to booking.resend
-  summary: On reply_to of a booking.resend.
+  summary: Sent to the `reply_to` queue of `booking.resend`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -134,7 +134,7 @@ bookingResendAnswer:
 queryBookingAnswer:
   name: query.booking.answer
   title: Reply to query.booking
-  summary: On reply_to of a query.booking.
+  summary: Sent to the `reply_to` queue of `query.booking`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -145,7 +145,7 @@ queryBookingAnswer:
 queryBookingsAnswer:
   name: query.bookings.answer
   title: Reply to query.bookings
-  summary: On reply_to of a query.bookings.
+  summary: Sent to the `reply_to` queue of `query.bookings`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -156,7 +156,7 @@ queryBookingsAnswer:
 queryReportAnswer:
   name: query.report.answer
   title: Reply to query.report
-  summary: On reply_to of a query.report.
+  summary: Sent to the `reply_to` queue of `query.report`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -167,7 +167,7 @@ queryReportAnswer:
 queryQuoteAnswer:
   name: query.quote.answer
   title: Reply to query.quote
-  summary: On reply_to of a query.quote.
+  summary: Sent to the `reply_to` queue of `query.quote`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -178,7 +178,7 @@ queryQuoteAnswer:
 queryDestinationAnswer:
   name: query.destination.answer
   title: Reply to query.destination
-  summary: On reply_to of a query.destination.
+  summary: Sent to the `reply_to` queue of `query.destination`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -189,7 +189,7 @@ queryDestinationAnswer:
 queryDestinationsAnswer:
   name: query.destinations.answer
   title: Reply to query.destinations
-  summary: On reply_to of a query.destinations.
+  summary: Sent to the `reply_to` queue of `query.destinations`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -200,7 +200,7 @@ queryDestinationsAnswer:
 queryFlightAnswer:
   name: query.flight.answer
   title: Reply to query.flight
-  summary: On reply_to of a query.flight.
+  summary: Sent to the `reply_to` queue of `query.flight`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -211,7 +211,7 @@ queryFlightAnswer:
 queryFlightsAnswer:
   name: query.flights.answer
   title: Reply to query.flights
-  summary: On reply_to of a query.flights.
+  summary: Sent to the `reply_to` queue of `query.flights`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -222,7 +222,7 @@ queryFlightsAnswer:
 queryCustomerAnswer:
   name: query.customer.answer
   title: Reply to query.customer
-  summary: On reply_to of a query.customer.
+  summary: Sent to the `reply_to` queue of `query.customer`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -233,7 +233,7 @@ queryCustomerAnswer:
 querySettledAnswer:
   name: query.settled.answer
   title: Reply to query.settled
-  summary: On reply_to of a query.settled.
+  summary: Sent to the `reply_to` queue of `query.settled`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -245,7 +245,7 @@ querySettledAnswer:
 queryAlikeAnswer:
   name: query.alike.answer
   title: Reply to query.alike
-  summary: On reply_to of a query.alike.
+  summary: Sent to the `reply_to` queue of `query.alike`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -257,7 +257,7 @@ queryAlikeAnswer:
 queryForecastAnswer:
   name: query.forecast.answer
   title: Reply to query.forecast
-  summary: On reply_to of a query.forecast.
+  summary: Sent to the `reply_to` queue of `query.forecast`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -268,7 +268,7 @@ queryForecastAnswer:
 queryAdviceAnswer:
   name: query.advice.answer
   title: Reply to query.advice
-  summary: On reply_to of a query.advice.
+  summary: Sent to the `reply_to` queue of `query.advice`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -279,7 +279,7 @@ queryAdviceAnswer:
 queryAskAnswer:
   name: query.ask.answer
   title: Reply to query.ask
-  summary: On reply_to of a query.ask.
+  summary: Sent to the `reply_to` queue of `query.ask`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -290,7 +290,7 @@ queryAskAnswer:
 queryPassengersAnswer:
   name: query.passengers.answer
   title: Reply to query.passengers
-  summary: On reply_to of a query.passengers.
+  summary: Sent to the `reply_to` queue of `query.passengers`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -301,7 +301,7 @@ queryPassengersAnswer:
 queryFindAnswer:
   name: query.find.answer
   title: Reply to query.find
-  summary: On reply_to of a query.find.
+  summary: Sent to the `reply_to` queue of `query.find`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -312,7 +312,7 @@ queryFindAnswer:
 queryHistoryAnswer:
   name: query.history.answer
   title: Reply to query.history
-  summary: On reply_to of a query.history.
+  summary: Sent to the `reply_to` queue of `query.history`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -323,7 +323,7 @@ queryHistoryAnswer:
 queryChangesAnswer:
   name: query.changes.answer
   title: Reply to query.changes
-  summary: On reply_to of a query.changes.
+  summary: Sent to the `reply_to` queue of `query.changes`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -334,7 +334,7 @@ queryChangesAnswer:
 queryCommentsAnswer:
   name: query.comments.answer
   title: Reply to query.comments
-  summary: On reply_to of a query.comments.
+  summary: Sent to the `reply_to` queue of `query.comments`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -345,7 +345,7 @@ queryCommentsAnswer:
 queryOpinionsAnswer:
   name: query.opinions.answer
   title: Reply to query.opinions
-  summary: On reply_to of a query.opinions.
+  summary: Sent to the `reply_to` queue of `query.opinions`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -357,7 +357,7 @@ queryOpinionsAnswer:
 deadLetterListAnswer:
   name: dead-letter.list.answer
   title: Reply to dead-letter.list
-  summary: On reply_to of a dead-letter.list.
+  summary: Sent to the `reply_to` queue of `dead-letter.list`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -368,7 +368,7 @@ deadLetterListAnswer:
 deadLetterSummaryAnswer:
   name: dead-letter.summary.answer
   title: Reply to dead-letter.summary
-  summary: On reply_to of a dead-letter.summary.
+  summary: Sent to the `reply_to` queue of `dead-letter.summary`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -379,7 +379,7 @@ deadLetterSummaryAnswer:
 deadLetterShowAnswer:
   name: dead-letter.show.answer
   title: Reply to dead-letter.show
-  summary: On reply_to of a dead-letter.show.
+  summary: Sent to the `reply_to` queue of `dead-letter.show`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -390,7 +390,7 @@ deadLetterShowAnswer:
 deadLetterExportAnswer:
   name: dead-letter.export.answer
   title: Reply to dead-letter.export
-  summary: On reply_to of a dead-letter.export.
+  summary: Sent to the `reply_to` queue of `dead-letter.export`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -401,7 +401,7 @@ deadLetterExportAnswer:
 deadLetterReplayAnswer:
   name: dead-letter.replay.answer
   title: Reply to dead-letter.replay
-  summary: On reply_to of a dead-letter.replay.
+  summary: Sent to the `reply_to` queue of `dead-letter.replay`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -412,7 +412,7 @@ deadLetterReplayAnswer:
 deadLetterReplaysAnswer:
   name: dead-letter.replays.answer
   title: Reply to dead-letter.replays
-  summary: On reply_to of a dead-letter.replays.
+  summary: Sent to the `reply_to` queue of `dead-letter.replays`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -423,7 +423,7 @@ deadLetterReplaysAnswer:
 deadLetterPauseAnswer:
   name: dead-letter.pause.answer
   title: Reply to dead-letter.pause
-  summary: On reply_to of a dead-letter.pause.
+  summary: Sent to the `reply_to` queue of `dead-letter.pause`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -434,7 +434,7 @@ deadLetterPauseAnswer:
 deadLetterResumeAnswer:
   name: dead-letter.resume.answer
   title: Reply to dead-letter.resume
-  summary: On reply_to of a dead-letter.resume.
+  summary: Sent to the `reply_to` queue of `dead-letter.resume`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -445,7 +445,7 @@ deadLetterResumeAnswer:
 deadLetterEditAnswer:
   name: dead-letter.edit.answer
   title: Reply to dead-letter.edit
-  summary: On reply_to of a dead-letter.edit.
+  summary: Sent to the `reply_to` queue of `dead-letter.edit`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -456,7 +456,7 @@ deadLetterEditAnswer:
 deadLetterDiscardAnswer:
   name: dead-letter.discard.answer
   title: Reply to dead-letter.discard
-  summary: On reply_to of a dead-letter.discard.
+  summary: Sent to the `reply_to` queue of `dead-letter.discard`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -467,7 +467,7 @@ deadLetterDiscardAnswer:
 deadLetterUndoAnswer:
   name: dead-letter.undo.answer
   title: Reply to dead-letter.undo
-  summary: On reply_to of a dead-letter.undo.
+  summary: Sent to the `reply_to` queue of `dead-letter.undo`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -478,7 +478,7 @@ deadLetterUndoAnswer:
 queryHealthBookingIntakeAnswer:
   name: query.health.booking-intake.answer
   title: Reply to query.health.booking-intake
-  summary: On reply_to of a query.health.booking-intake.
+  summary: Sent to the `reply_to` queue of `query.health.booking-intake`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -490,7 +490,7 @@ queryHealthBookingIntakeAnswer:
 queryHealthStatsAnswer:
   name: query.health.stats.answer
   title: Reply to query.health.stats
-  summary: On reply_to of a query.health.stats.
+  summary: Sent to the `reply_to` queue of `query.health.stats`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -502,7 +502,7 @@ queryHealthStatsAnswer:
 queryHealthNotifierAnswer:
   name: query.health.notifier.answer
   title: Reply to query.health.notifier
-  summary: On reply_to of a query.health.notifier.
+  summary: Sent to the `reply_to` queue of `query.health.notifier`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -514,7 +514,7 @@ queryHealthNotifierAnswer:
 queryHealthDeadLetterAnswer:
   name: query.health.dead-letter.answer
   title: Reply to query.health.dead-letter
-  summary: On reply_to of a query.health.dead-letter.
+  summary: Sent to the `reply_to` queue of `query.health.dead-letter`.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}

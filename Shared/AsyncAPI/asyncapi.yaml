@@ -4,37 +4,41 @@ info:
   title: Caramelo
   version: 1.0.0
   description: |
-    Flight bookings over RabbitMQ (AMQP 0-9-1): publish `booking.request`, listen to `booking_notifications`. This
-    contract changes only by additions; channels and messages marked `x-internal` may change.
+    Flight bookings over RabbitMQ (AMQP 0-9-1): publish `booking.request`, and consume the outcome from
+    `booking_notifications`. Releases only add to this contract, except that channels and messages marked `x-internal`
+    may change. The queues are internal: always publish to an exchange.
 
-    The manual has the rules, in the folder `docs/integrating`:
+    The manual describes the rules, in the folder `docs/integrating`:
 
-    - `publishing.md`: bodies, exactly once, deduplication by `request_id`, replies, timeouts and dead letters;
-    - `bookings.md`: outcomes, the price and loyalty points;
-    - `listening.md`: events, and `shop.md`: the publisher of a request.
+    - `publishing.md`: bodies, exactly-once processing, deduplication by `request_id`, replies, timeouts and dead letters
+    - `bookings.md`: outcomes, prices and loyalty points
+    - `listening.md`: events
+    - `shop.md`: the publisher of a request
 
-    `schemas/` has a JSON Schema (draft 2020-12) and `examples/` two or more bodies of each message. A schema's `$id` is
-    only a name: there is nothing to download. AMQP properties, for which AsyncAPI has no place, are in
-    `x-amqp-properties`.
+    For each message, `schemas/` contains a JSON Schema (draft 2020-12), and `examples/` contains at least two bodies. A
+    schema's `$id` is only an identifier, and cannot be downloaded. Two extensions hold what AsyncAPI cannot express:
+    `x-amqp-properties` has a message's AMQP properties, and `x-queue` has a queue's arguments, bindings and consumer.
 
-    **Names.** A name that differs from a field's only in letter case and the separators `_`, `-`, `.` and space
-    (`flightId`, `HasPet`, `move-to`) is that field, unless the field is there as well. Two such names with different
-    values make the field invalid. Other fields have no effect, and a command's `{"ok": true}` names them in `ignored`.
-    The schemas have the usual spelling only.
+    **Field names.** A name that differs from a field's name only in letter case and the separators `_`, `-`, `.` and
+    space (`flightId`, `HasPet`, `move-to`) is accepted for that field, unless the exact name is also present. Two such
+    variants with different values make the field invalid. Unknown fields have no effect, and a command's
+    `{"ok": true}` reply lists them in `ignored`. The schemas show only the standard spelling.
 
-    **Packaging.** A command or query that its sender's library has packed is read as what it contains: gzip, deflate,
-    JSON within a JSON text, an envelope of MassTransit, CloudEvents or NestJS, a task of Celery, a Buffer of Node.js, and
-    a text or binary value of AMQP 1.0. So are kombu's typed values. The query `[]` is `{}`.
+    **Packaging.** If the sender's library has wrapped a command or query, Caramelo unwraps it. The supported forms are
+    gzip, deflate, JSON inside a JSON string, MassTransit, CloudEvents and NestJS envelopes, Celery tasks, Node.js
+    Buffers, AMQP 1.0 string and binary values, and kombu's typed values. The query body `[]` is treated as `{}`.
 
-    **Dry runs.** `preview` and `dry_run` are one field. A command or request that sets it to true never takes effect. If
-    the command has no preview, it is refused with `invalid_request`, has no outcome, and uses up no id.
+    **Dry runs.** `preview` and `dry_run` are two names for the same field. A command or request that sets the field to
+    true never takes effect. A command that does not support previews is refused with `invalid_request`; it has no
+    outcome, and its id remains unused.
 
-    **Order.** Commands about one booking that were published on one channel take effect in that order, and so do those
-    that set one flight or one destination. A command about a booking whose request still waits, or is pending, waits for
-    its outcome. A cancellation without a publisher's name in its key and a change or comment may pass each other, and a
-    replayed dead letter comes late. Events may come in any order: `change` tells which is the latest.
+    **Ordering.** Commands about the same booking that are published on the same channel take effect in publishing
+    order. The same applies to commands that set the same flight or destination. If a booking's request is still queued
+    or pending, a command about the booking waits for the outcome. There are two exceptions: a cancellation without a
+    publisher's name in its key is not ordered relative to changes and comments, and a replayed dead letter arrives
+    late. Events can arrive in any order; the field `change` identifies the latest version of a booking.
 
-    A command or query that is refused gets the reply `{"ok": false, "code", "detail", "problems"}`:
+    A refused command or query gets the reply `{"ok": false, "code", "detail", "problems"}`:
 
     | code | meaning | in replies to |
     |---|---|---|
@@ -61,17 +65,17 @@ servers:
     pathname: /{vhost}
     protocol: amqp
     protocolVersion: 0.9.1
-    description: RabbitMQ. Every service declares all exchanges and queues below; a client need not.
+    description: RabbitMQ. Every service declares all exchanges and queues below, so clients do not have to.
     variables:
       host: {default: 127.0.0.1}
       port: {default: '5672'}
-      vhost: {default: '', description: Percent-encoded; none is the vhost `/`.}
+      vhost: {default: '', description: Percent-encoded. An empty value means the vhost `/`.}
     security:
     - {$ref: '#/components/securitySchemes/user'}
 components:
   securitySchemes:
-    user: {type: userPassword, description: 'A user of RabbitMQ with the right to write to `bookings`, and to declare and
-        bind queues of their own.'}
+    user: {type: userPassword, description: 'A RabbitMQ user with permission to write to `bookings`, and to declare and bind
+        its own queues.'}
   schemas:
     deadLetterLine: {$ref: schemas/dead-letter.line.json}
 channels:
@@ -193,24 +197,27 @@ operations:
     channel: {$ref: '#/channels/bookingRequest'}
     summary: Request a booking.
     description: |-
-      Stored once by its `request_id`, priced, then confirmed or rejected. With `reply_to` the final outcome
-      comes there, too; there is no reply while it is pending, except to a duplicate (its `status` is then
-      `pending`). Without a usable `request_id` there is no outcome: it is a dead letter, and the reply is
-      `invalid_request`. Another request under a known id is answered `request_id_reused`; without `reply_to`
-      it is a dead letter. A duplicate may have another `expires_at`. The reasons of a rejection, of which the
-      first that applies is given:
+      The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
+      is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
+      duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`.
+
+      A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
+      `invalid_request`. A different request with a known id is refused with `request_id_reused`, or becomes a
+      dead letter if it has no `reply_to`.
+
+      A rejection reports the first of these reasons that applies:
 
       | reason | the request |
       |---|---|
-      | `invalid_request` | breaks a rule of the schema; `problems` says what is wrong, and these fields are left out |
-      | `expired` | came after its `expires_at` |
+      | `invalid_request` | violates the schema; `problems` lists the fields, and the outcome omits them |
+      | `expired` | arrived after its `expires_at` |
       | `unknown_destination` | names a destination that is not registered |
       | `unknown_flight` | names a flight that is not scheduled |
       | `flight_cancelled` | names a flight that was cancelled |
-      | `wrong_destination` | names a flight that goes elsewhere |
+      | `wrong_destination` | names a flight to a different destination |
       | `flight_departed` | names a flight that has departed |
       | `flight_full` | names a flight without a free seat |
-      | `group` | is of a group in which another one can't be booked |
+      | `group` | belongs to a group in which another request cannot be booked |
     messages:
     - {$ref: '#/channels/bookingRequest/messages/bookingRequest'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -224,12 +231,15 @@ operations:
     channel: {$ref: '#/channels/bookingCancel'}
     summary: Cancel a booking.
     description: |-
-      - Confirmed: cancelled; its seat is free again, and the statistics lose exactly what it had added.
-      - Pending: remembered, and cancelled as soon as it is confirmed; the reply is `{"ok": true}`.
-      - Cancelled already: `{"ok": true}`.
-      - Rejected: `not_confirmed`.
-      - Unknown: `not_found` after 36 s, or later if a request that was published before it may still be
-        waiting.
+      The result depends on the booking's status:
+
+      - Confirmed: the booking is cancelled, its seat is released, and its amounts are subtracted from the
+        statistics.
+      - Pending: the reply is `{"ok": true}`, and the booking is cancelled as soon as it is confirmed.
+      - Already cancelled: the reply is `{"ok": true}`.
+      - Rejected: the command is refused with `not_confirmed`.
+      - Unknown: the command is refused with `not_found` after 36 s, or later if a request that was published
+        earlier may still be in the queue.
     messages:
     - {$ref: '#/channels/bookingCancel/messages/bookingCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -242,7 +252,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/bookingOwnCancel'}
     summary: Like `booking.cancel`, but limited to one publisher's bookings.
-    description: A booking of others is `not_found`. After the departure it is refused with `flight_departed`.
+    description: Other bookings get `not_found`. After departure, the reply is `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnCancel/messages/bookingCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -254,16 +264,18 @@ operations:
   receiveBookingGroup:
     action: receive
     channel: {$ref: '#/channels/bookingGroup'}
-    summary: Book all of several requests, or none.
+    summary: 'Book several requests together: either all of them or none.'
     description: |-
-      Such as a family on one flight. One transaction decides and takes the seats, in the order of the list.
-      If one can't be booked, all are rejected, the others with the reason `group`. From then on its bookings
-      are priced, confirmed, published and cancelled singly, each with `group_id` in its outcome. With
-      `reply_to` the reply comes when all are decided.
+      A typical group is a family on one flight. A single transaction checks the requests and takes the seats,
+      in list order. If one request cannot be booked, all are rejected, and the other requests get the reason
+      `group`. After that, each booking is priced, confirmed, published and cancelled individually, and its
+      outcome includes the `group_id`. If `reply_to` is set, the reply is sent when all bookings have an
+      outcome.
 
-      The same group again books nothing more, and gets the group as it then is. A known or repeated
-      `request_id` or `group_id` (`request_id_reused`) or an unusable one (`invalid_request`) refuses the
-      group, and nothing is stored. A refused group without `reply_to` goes to dead letters.
+      Sending the same group again creates no further bookings, and returns the group's current state. The
+      group is refused, and nothing is stored, if a `request_id` or the `group_id` is already in use or
+      repeated (`request_id_reused`) or is unusable (`invalid_request`). A refused group without `reply_to`
+      becomes a dead letter.
     messages:
     - {$ref: '#/channels/bookingGroup/messages/bookingGroup'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -276,7 +288,9 @@ operations:
     action: receive
     channel: {$ref: '#/channels/bookingGroupCancel'}
     summary: Cancel all bookings of a group.
-    description: In one transaction, each as by `booking.cancel`. `not_confirmed` if the group was rejected.
+    description: |-
+      A single transaction cancels each booking as `booking.cancel` would. If the group was rejected, the
+      command is refused with `not_confirmed`.
     messages:
     - {$ref: '#/channels/bookingGroupCancel/messages/bookingGroupCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -289,7 +303,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/bookingOwnGroupCancel'}
     summary: Like `booking.group_cancel`, but limited to one publisher's bookings.
-    description: A booking of others is `not_found`. After the departure it is refused with `flight_departed`.
+    description: Other groups get `not_found`. After departure, the reply is `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnGroupCancel/messages/bookingGroupCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -303,16 +317,18 @@ operations:
     channel: {$ref: '#/channels/bookingChange'}
     summary: Correct a confirmed booking.
     description: |-
-      The name, the address, or the flight, which must go to the same destination. Number, price, points and
-      day of sale stay. A change to the present values is ok, and publishes no event. Whatever would cost
-      something else is cancelled and booked anew: such fields are named in `ignored` where they differ from
-      the booking's. A booking that has flown gets no other flight. A new address that SMTP can't carry, such
-      as `ana@example,com`, is refused with `invalid_request`.
+      The command changes the passenger's name, the e-mail address or the flight. A new flight must go to the
+      same destination, and the flight cannot be changed after departure. The booking number, price, loyalty
+      points and date of sale stay the same. A change to the current values succeeds, but publishes no event.
+      An address that SMTP cannot carry, such as `ana@example,com`, is refused with `invalid_request`.
 
-      `revision` counts for each field by itself, so a late change still sets what no later one has set. A
-      change with the `message_id` and the contents of one that has taken effect, however it is packed, is
-      answered `{"ok": true, "repeated": true}` and does nothing. A refused change that is sent again under
-      its `message_id` sets only the fields that no later change has set.
+      To change a field that affects the price, cancel the booking and book again. The reply lists such fields
+      in `ignored` if they differ from the booking's values.
+
+      `revision` is tracked per field, so a delayed change still sets the fields that no newer change has set.
+      A change with the same `message_id` and contents as an applied change is a duplicate, regardless of its
+      packaging: it has no effect, and the reply is `{"ok": true, "repeated": true}`. If a refused change is
+      sent again with its `message_id`, it sets only the fields that no later change has set.
     messages:
     - {$ref: '#/channels/bookingChange/messages/bookingChange'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -325,9 +341,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/bookingOwnChange'}
     summary: Like `booking.change`, but limited to one publisher's bookings.
-    description: |-
-      A booking of others is `not_found`. After the departure another name is refused with `flight_departed`,
-      too.
+    description: Other bookings get `not_found`. After departure, a new name also gets `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnChange/messages/bookingChange'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -339,11 +353,11 @@ operations:
   receiveBookingComment:
     action: receive
     channel: {$ref: '#/channels/bookingComment'}
-    summary: Keep what a passenger writes.
+    summary: Store a passenger's comment.
     description: |-
-      About a confirmed booking, or one that the airline has cancelled. The latest text for each booking
-      counts. A comment that is sent again under its `message_id` does not replace a later comment: the reply
-      has `"superseded": true`.
+      The booking must be confirmed, or cancelled by the airline. A new comment replaces the booking's
+      previous comment. A comment that is sent again with the same `message_id` does not replace a later
+      comment: the reply contains `"superseded": true`.
     messages:
     - {$ref: '#/channels/bookingComment/messages/bookingComment'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -356,7 +370,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/bookingOwnComment'}
     summary: Like `booking.comment`, but limited to one publisher's bookings.
-    description: A booking of others is `not_found`.
+    description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/bookingOwnComment/messages/bookingComment'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -370,11 +384,13 @@ operations:
     channel: {$ref: '#/channels/bookingRecord'}
     summary: Backfill a booking that another system has confirmed.
     description: |-
-      For operators, so that reports and forecasts begin with history. It is stored once as confirmed, with
-      these amounts, and counted on the day of `confirmed_at`, candies included. Its customer counts as
-      registered, without points. It takes no seat, nobody is notified, and its destination need not be
-      registered. `booking.cancel` takes back its statistics only. An invalid one without `reply_to` goes to
-      dead letters.
+      Operators use this command to give reports and forecasts historical data. The booking is stored once as
+      confirmed, with the given amounts. The statistics count the booking and its candies on the day of
+      `confirmed_at`. The customer counts as registered, but earns no loyalty points.
+
+      The booking takes no seat, nobody is notified, and the destination need not be registered.
+      `booking.cancel` only subtracts the booking from the statistics. An invalid command without `reply_to`
+      becomes a dead letter.
     messages:
     - {$ref: '#/channels/bookingRecord/messages/bookingRecord'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -388,14 +404,16 @@ operations:
     channel: {$ref: '#/channels/destinationSet'}
     summary: Register or change a destination.
     description: |-
-      If `revision` is not greater than the stored one, nothing changes, and the reply is `{"ok": true,
-      "superseded": true}`; without `revision` a redelivered older change can win. After `{"ok": true}` every
-      later acceptance uses the new fare and taxes. Without `reply_to`, an invalid command goes to dead
-      letters, and so does the stored revision with other values (`revision_reused`).
+      If `revision` is not greater than the stored revision, nothing changes, and the reply is `{"ok": true,
+      "superseded": true}`. Without `revision`, a redelivered older command can overwrite a newer command.
+      Every request that is accepted after the reply `{"ok": true}` uses the new fare and taxes.
 
-      A new database has San Andrés, Cartagena, Bogotá, Medellín, Cali, Santa Marta and Leticia.
+      A command without `reply_to` becomes a dead letter if it is invalid, or if it repeats the stored
+      revision with different values (`revision_reused`).
 
-      Bookings to one whose name begins with `caramelo-test-` count only in the reports of that destination.
+      A new database contains San Andrés, Cartagena, Bogotá, Medellín, Cali, Santa Marta and Leticia. Bookings
+      to a destination whose name begins with `caramelo-test-` are counted only in reports for that
+      destination.
     messages:
     - {$ref: '#/channels/destinationSet/messages/destinationSet'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -409,13 +427,17 @@ operations:
     channel: {$ref: '#/channels/flightSchedule'}
     summary: Register or change a flight.
     description: |-
-      `revision` as in `destination.set`. Fewer seats than are taken is `seats_below_taken`, a destination
-      that is not registered `unknown_destination`, and another destination while seats are taken
-      `seats_taken`, so that nobody is flown to another place than they booked. After `{"ok": true}` every
-      later acceptance uses the new values. An invalid one without `reply_to` goes to dead letters.
+      `revision` works as in `destination.set`. Every request that is accepted after the reply `{"ok": true}`
+      uses the new values. An invalid command without `reply_to` becomes a dead letter. The command is refused
+      in these cases:
 
-      Moving a flight with passengers by more than a day from the past to the future, or back, is refused with
-      `flight_departed`, unless the command has `"force": true`.
+      - `seats_below_taken`: the flight would have fewer seats than are taken.
+      - `unknown_destination`: the destination is not registered.
+      - `seats_taken`: the destination would change while seats are taken, so passengers would fly to a place
+        that they did not book.
+      - `flight_cancelled`: the flight was cancelled.
+      - `flight_departed`: a flight with passengers would move by more than a day from the past to the future,
+        or the reverse. `"force": true` overrides this check.
     messages:
     - {$ref: '#/channels/flightSchedule/messages/flightSchedule'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -429,12 +451,14 @@ operations:
     channel: {$ref: '#/channels/flightCancel'}
     summary: Cancel a flight.
     description: |-
-      For operators. In one transaction its bookings move to `move_to` as far as that has seats, in the order
-      of their numbers, groups together or not at all; all others are cancelled, and undecided ones rejected.
-      Up to nine bookings under one e-mail address stay together like a group where one of them is a child's.
-      With `preview` or `dry_run` the reply says what would happen. The same command again moves and cancels
-      nothing. A flight that has left is refused with `flight_departed`, unless the command has `"force":
-      true`.
+      A single transaction moves the flight's bookings to the flight `move_to`, in order of booking number,
+      while seats are available. The remaining bookings are cancelled, or rejected if they are still pending.
+      A group moves together or not at all. Up to nine bookings with the same e-mail address are treated as a
+      group if one of the passengers is a child.
+
+      With `preview` or `dry_run`, the reply only reports what would happen. Repeating the command has no
+      further effect. If the flight has departed, the command is refused with `flight_departed`, unless it
+      contains `"force": true`.
     messages:
     - {$ref: '#/channels/flightCancel/messages/flightCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -448,13 +472,14 @@ operations:
     channel: {$ref: '#/channels/customerForget'}
     summary: Erase a person's data (GDPR).
     description: |-
-      For operators. Names, addresses and comments of the decided bookings are erased. Numbers, amounts and
-      dates stay, so the statistics don't change. `letters` lists the dead letters that are about these
-      bookings or have the address; an operator decides about them.
+      The command erases names, e-mail addresses and comments from the person's bookings that have an outcome.
+      Booking numbers, amounts and dates are kept, so the statistics do not change. If only a former address
+      of a booking matches, only that address is erased.
 
-      Where only a former address of a booking matches, only that address is erased. `upcoming` lists the
-      erased bookings whose flights are still to come, and `pending` the undecided ones, which stay. With
-      `preview` or `dry_run` the reply says what would happen.
+      In the reply, `upcoming` lists the erased bookings whose flights have not departed, and `pending` lists
+      the pending bookings, which are not erased. `letters` lists the dead letters that concern the erased
+      bookings or contain the address; an operator must decide what to do with them. With `preview` or
+      `dry_run`, the reply only reports what would happen.
     messages:
     - {$ref: '#/channels/customerForget/messages/customerForget'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -466,11 +491,11 @@ operations:
   receiveBookingResend:
     action: receive
     channel: {$ref: '#/channels/bookingResend'}
-    summary: Mail a booking again.
+    summary: Send a booking's mail again.
     description: |-
-      For operators. The mail shows the booking as it is now, and goes to its present address. `{"ok": true}`
-      means that the mail is on its way; `query.history` tells what has become of it. Cancelled and rejected
-      bookings get their mail, too.
+      The mail shows the booking's current state, and goes to its current address. The command also works for
+      cancelled and rejected bookings. The reply `{"ok": true}` means that the mail is queued; `query.history`
+      shows whether it was sent.
     messages:
     - {$ref: '#/channels/bookingResend/messages/bookingResend'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -482,10 +507,10 @@ operations:
   receiveQueryBooking:
     action: receive
     channel: {$ref: '#/channels/queryBooking'}
-    summary: One booking.
+    summary: Get a booking.
     description: |-
-      The booking as it is now, with the fields of its outcome and the present `departs_at`; or its `status`
-      `pending`; `not_found`.
+      The reply is the booking's current state: the fields of its outcome with the current `departs_at`, or
+      the `status` `pending`. An unknown booking gets `not_found`.
     messages:
     - {$ref: '#/channels/queryBooking/messages/queryBooking'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -498,7 +523,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryOwnBooking'}
     summary: Like `query.booking`, but limited to one publisher's bookings.
-    description: A booking of others is `not_found`.
+    description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/queryOwnBooking/messages/queryBooking'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -510,10 +535,10 @@ operations:
   receiveQueryBookings:
     action: receive
     channel: {$ref: '#/channels/queryBookings'}
-    summary: Bookings by number.
+    summary: List bookings by booking number.
     description: |-
-      Ask again with `next` as `after` until there is no `next`. Days are those of the request in
-      `REPORT_TIME_ZONE`.
+      To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
+      `next`. `from` and `to` select by the date of the request in `REPORT_TIME_ZONE`.
     messages:
     - {$ref: '#/channels/queryBookings/messages/queryBookings'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -526,7 +551,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryOwnBookings'}
     summary: Like `query.bookings`, but limited to one publisher's bookings.
-    description: As `query.bookings`.
+    description: The name in the key overrides any publisher in the body.
     messages:
     - {$ref: '#/channels/queryOwnBookings/messages/queryBookings'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -538,13 +563,14 @@ operations:
   receiveQueryReport:
     action: receive
     channel: {$ref: '#/channels/queryReport'}
-    summary: The statistics.
+    summary: Get the statistics.
     description: |-
-      A day is that of the outcome in `REPORT_TIME_ZONE` (America/Bogota); a cancellation reduces the day of
-      the confirmation. A rejected request counts for its destination only if that is registered. While
-      statistics are being rebuilt the report says `"rebuilding": true`.
+      A booking is counted on the date of its outcome in `REPORT_TIME_ZONE` (by default America/Bogota). A
+      cancellation is subtracted from the date of the confirmation. A rejected request is counted for its
+      destination only if the destination is registered. While the statistics are being rebuilt, the report
+      contains `"rebuilding": true`.
 
-      `sold` and `refunded` are for accounts: neither changes when the time is over.
+      `sold` and `refunded` are intended for accounting: neither value changes after the period has ended.
     messages:
     - {$ref: '#/channels/queryReport/messages/queryReport'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -557,9 +583,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryOwnReport'}
     summary: Like `query.report`, but limited to one publisher's bookings.
-    description: |-
-      As `query.report`. The first 1,000 publishers have statistics of their own; for others it is
-      `unavailable`.
+    description: Separate statistics exist for the first 1,000 publishers. Others get `unavailable`.
     messages:
     - {$ref: '#/channels/queryOwnReport/messages/queryReport'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -571,10 +595,11 @@ operations:
   receiveQueryQuote:
     action: receive
     channel: {$ref: '#/channels/queryQuote'}
-    summary: What a booking would cost.
+    summary: Get the price of a booking without making it.
     description: |-
-      At the fare and taxes in force now; books nothing. With a `flight_id` the reply repeats it, and has a
-      `reason` if the flight can't be booked now. `unknown_destination`.
+      The quote uses the current fare and taxes. If the query has a `flight_id`, the reply repeats the id, and
+      includes a `reason` if the flight cannot be booked now. An unregistered destination gets
+      `unknown_destination`.
     messages:
     - {$ref: '#/channels/queryQuote/messages/queryQuote'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -586,8 +611,8 @@ operations:
   receiveQueryDestination:
     action: receive
     channel: {$ref: '#/channels/queryDestination'}
-    summary: The fare and taxes of one destination.
-    description: In force now; `not_found`.
+    summary: Get the current fare and taxes of a destination.
+    description: An unregistered destination gets `not_found`.
     messages:
     - {$ref: '#/channels/queryDestination/messages/queryDestination'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -599,7 +624,7 @@ operations:
   receiveQueryDestinations:
     action: receive
     channel: {$ref: '#/channels/queryDestinations'}
-    summary: The fare and taxes of every destination.
+    summary: List all destinations with their fares and taxes.
     messages:
     - {$ref: '#/channels/queryDestinations/messages/queryDestinations'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -611,8 +636,8 @@ operations:
   receiveQueryFlight:
     action: receive
     channel: {$ref: '#/channels/queryFlight'}
-    summary: One flight.
-    description: With `seats` and `seats_taken`; `not_found`.
+    summary: Get a flight.
+    description: The reply includes `seats` and `seats_taken`. An unknown flight gets `not_found`.
     messages:
     - {$ref: '#/channels/queryFlight/messages/queryFlight'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -624,8 +649,10 @@ operations:
   receiveQueryFlights:
     action: receive
     channel: {$ref: '#/channels/queryFlights'}
-    summary: Flights by departure.
-    description: Ask again with `next` as `after` until there is no `next`. Days are those of `REPORT_TIME_ZONE`.
+    summary: List flights by departure time.
+    description: |-
+      To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
+      `next`. `from` and `to` are dates in `REPORT_TIME_ZONE`.
     messages:
     - {$ref: '#/channels/queryFlights/messages/queryFlights'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -637,8 +664,8 @@ operations:
   receiveQueryCustomer:
     action: receive
     channel: {$ref: '#/channels/queryCustomer'}
-    summary: One customer.
-    description: '`not_found` before the first confirmed booking of the address.'
+    summary: Get a customer's loyalty points and number of bookings.
+    description: An e-mail address that has never had a confirmed booking gets `not_found`.
     messages:
     - {$ref: '#/channels/queryCustomer/messages/queryCustomer'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -650,10 +677,11 @@ operations:
   receiveQueryForecast:
     action: receive
     channel: {$ref: '#/channels/queryForecast'}
-    summary: The bookings that are expected.
+    summary: Get a forecast of bookings.
     description: |-
-      It begins with today (in `REPORT_TIME_ZONE`), whose count so far is not used; the history ends
-      yesterday. The total is forecast from the summed counts, so the destinations need not add up to it.
+      The forecast starts today (in `REPORT_TIME_ZONE`), and is based on the bookings up to yesterday. The
+      total is forecast separately from the summed counts, so the destinations' forecasts need not add up to
+      the total.
     messages:
     - {$ref: '#/channels/queryForecast/messages/queryForecast'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -665,8 +693,8 @@ operations:
   receiveQueryAdvice:
     action: receive
     channel: {$ref: '#/channels/queryAdvice'}
-    summary: Candies to buy, and fares to change.
-    description: 'Nothing of it is carried out by itself: `destination.set` changes a fare.'
+    summary: Get recommendations for candy purchases and fare changes.
+    description: No recommendation is applied automatically. Use `destination.set` to change a fare.
     messages:
     - {$ref: '#/channels/queryAdvice/messages/queryAdvice'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -678,12 +706,15 @@ operations:
   receiveQueryAsk:
     action: receive
     channel: {$ref: '#/channels/queryAsk'}
-    summary: A question in Spanish or English, in own words.
+    summary: Ask a question in plain Spanish or English.
     description: |-
-      Every number in `answer` stands in `facts` or in the question. Nothing is ever changed by a question.
-      `understood` is the question that was answered. `not_understood` names the words that stand in the way,
-      and has `suggestions`. `unavailable` means that too many ask at a time or a service that it needs is
-      unavailable. It needs the service assistant, which is optional.
+      This query requires the optional service assistant. A question never changes any data. Every number in
+      `answer` also appears in `facts` or in the question. `understood` restates the question that was
+      answered.
+
+      The refusal `not_understood` lists the words that were not understood, and includes `suggestions`. The
+      refusal `unavailable` means that too many questions are in progress, or that a required service is
+      unavailable.
     messages:
     - {$ref: '#/channels/queryAsk/messages/queryAsk'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -695,10 +726,10 @@ operations:
   receiveQueryPassengers:
     action: receive
     channel: {$ref: '#/channels/queryPassengers'}
-    summary: Who has a seat on a flight.
+    summary: List the passengers of a flight.
     description: |-
-      For operators; by booking number, in pages. With `lost_seat` it lists whom the flight's cancellation has
-      left without a booking.
+      The list is paginated and sorted by booking number. With `lost_seat`, it contains the passengers who
+      lost their booking when the flight was cancelled.
     messages:
     - {$ref: '#/channels/queryPassengers/messages/queryPassengers'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -710,13 +741,14 @@ operations:
   receiveQueryFind:
     action: receive
     channel: {$ref: '#/channels/queryFind'}
-    summary: Bookings by number, id, address or name.
+    summary: Search for bookings by number, id, e-mail address or name.
     description: |-
-      For operators; the latest first, in pages. The words of a name, or their beginnings, may have any order,
-      letter case and accents.
+      Results are paginated, newest first. A name matches by whole words or word prefixes, regardless of word
+      order, letter case and accents.
 
-      Bookings with that number or id come on the first page. Names have no index: a page has what a scan from
-      the latest booking backwards finds in half a second, so it may be empty although it has a `next`.
+      Bookings with a matching number or id are on the first page. Names are not indexed: each page contains
+      the matches from half a second of scanning, from newer to older bookings. A page can therefore be empty
+      and still have a `next`.
     messages:
     - {$ref: '#/channels/queryFind/messages/queryFind'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -728,10 +760,10 @@ operations:
   receiveQueryHistory:
     action: receive
     channel: {$ref: '#/channels/queryHistory'}
-    summary: What has happened to a booking.
+    summary: Get the history of a booking.
     description: |-
-      For operators; the oldest step first, in pages. The reply about a pending booking says what it waits
-      for.
+      The steps are paginated, oldest first. For a pending booking, the reply also says what the booking is
+      waiting for.
     messages:
     - {$ref: '#/channels/queryHistory/messages/queryHistory'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -744,7 +776,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryOwnHistory'}
     summary: Like `query.history`, but limited to one publisher's bookings.
-    description: A booking of others is `not_found`.
+    description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/queryOwnHistory/messages/queryHistory'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -756,8 +788,8 @@ operations:
   receiveQueryChanges:
     action: receive
     channel: {$ref: '#/channels/queryChanges'}
-    summary: Who has changed which fare, departure or number of seats.
-    description: For operators; of a `destination` or a `flight_id`, latest first, in pages.
+    summary: List who changed fares, departure times and seat counts.
+    description: The changes to a `destination` or a `flight_id` are paginated, newest first.
     messages:
     - {$ref: '#/channels/queryChanges/messages/queryChanges'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -769,8 +801,10 @@ operations:
   receiveQueryComments:
     action: receive
     channel: {$ref: '#/channels/queryComments'}
-    summary: What passengers write.
-    description: 'For operators; latest first, in pages. One comment in four is misread: sums are more reliable.'
+    summary: List passengers' comments.
+    description: |-
+      Comments are paginated, newest first. The automatic classification is wrong for one comment in four, so
+      totals are more reliable than individual results.
     messages:
     - {$ref: '#/channels/queryComments/messages/queryComments'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -782,8 +816,8 @@ operations:
   sendBookingAccepted:
     action: send
     channel: {$ref: '#/channels/bookingAccepted'}
-    summary: A request is stored and pending.
-    description: Not for a request that is rejected at once.
+    summary: A request was stored and is pending.
+    description: This event is not published for a request that is rejected immediately.
     messages:
     - {$ref: '#/channels/bookingAccepted/messages/bookingAccepted'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -791,7 +825,7 @@ operations:
   sendBookingPriced:
     action: send
     channel: {$ref: '#/channels/bookingPriced'}
-    summary: An accepted request has its price.
+    summary: An accepted request was priced.
     messages:
     - {$ref: '#/channels/bookingPriced/messages/bookingPriced'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -799,7 +833,8 @@ operations:
   sendBookingConfirmed:
     action: send
     channel: {$ref: '#/channels/bookingNotifications'}
-    summary: A booking is confirmed.
+    summary: A booking was confirmed.
+    description: This event is the final outcome of the request.
     messages:
     - {$ref: '#/channels/bookingNotifications/messages/bookingConfirmed'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -807,7 +842,8 @@ operations:
   sendBookingRejected:
     action: send
     channel: {$ref: '#/channels/bookingNotifications'}
-    summary: A request is rejected.
+    summary: A request was rejected.
+    description: This event is the final outcome of the request.
     messages:
     - {$ref: '#/channels/bookingNotifications/messages/bookingRejected'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -815,7 +851,7 @@ operations:
   sendBookingCancelled:
     action: send
     channel: {$ref: '#/channels/bookingNotifications'}
-    summary: A confirmed booking is cancelled.
+    summary: A confirmed booking was cancelled.
     messages:
     - {$ref: '#/channels/bookingNotifications/messages/bookingCancelled'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -823,7 +859,8 @@ operations:
   sendBookingChanged:
     action: send
     channel: {$ref: '#/channels/bookingNotifications'}
-    summary: A confirmed booking has another name, address, flight or departure.
+    summary: The name, e-mail address, flight or departure time of a confirmed booking changed.
+    description: A booking can change any number of times.
     messages:
     - {$ref: '#/channels/bookingNotifications/messages/bookingChanged'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -831,7 +868,7 @@ operations:
   sendBookingRecorded:
     action: send
     channel: {$ref: '#/channels/bookingRecorded'}
-    summary: A booking was brought in from another system, or cancelled after that.
+    summary: A booking from another system was backfilled, or such a booking was cancelled.
     messages:
     - {$ref: '#/channels/bookingRecorded/messages/bookingRecorded'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -839,8 +876,8 @@ operations:
   sendCandyAccounted:
     action: send
     channel: {$ref: '#/channels/candyAccounted'}
-    summary: A confirmed booking gets candies.
-    description: For passengers younger than `CANDY_MAX_AGE` (12).
+    summary: Candies were allocated to a confirmed booking.
+    description: Only passengers younger than `CANDY_MAX_AGE` (by default 12) get candies.
     messages:
     - {$ref: '#/channels/candyAccounted/messages/candyAccounted'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -848,7 +885,7 @@ operations:
   sendCustomerRegistered:
     action: send
     channel: {$ref: '#/channels/customerEvents'}
-    summary: An e-mail address has its first confirmed booking.
+    summary: The first booking for an e-mail address was confirmed.
     messages:
     - {$ref: '#/channels/customerEvents/messages/customerRegistered'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -856,7 +893,7 @@ operations:
   sendLoyaltyAwarded:
     action: send
     channel: {$ref: '#/channels/loyaltyAwarded'}
-    summary: A confirmed booking brings points.
+    summary: A confirmed booking earned loyalty points.
     messages:
     - {$ref: '#/channels/loyaltyAwarded/messages/loyaltyAwarded'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -864,8 +901,8 @@ operations:
   sendDeadLetterGroupOpened:
     action: send
     channel: {$ref: '#/channels/deadLetterGroupOpened'}
-    summary: Dead letters of a new kind came.
-    description: Use it to alert people.
+    summary: A dead letter arrived with a kind of error that no other unresolved letter has.
+    description: The event is published at least once. Use it to alert operators.
     messages:
     - {$ref: '#/channels/deadLetterGroupOpened/messages/deadLetterGroupOpened'}
     bindings: {$ref: common.yaml#/operationBindings/event}
@@ -873,7 +910,7 @@ operations:
   receiveDeadLetterList:
     action: receive
     channel: {$ref: '#/channels/deadLetterList'}
-    summary: The selected letters, latest first, in pages.
+    summary: List the selected dead letters, newest first, in pages.
     messages:
     - {$ref: '#/channels/deadLetterList/messages/deadLetterList'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -886,7 +923,8 @@ operations:
   receiveDeadLetterSummary:
     action: receive
     channel: {$ref: '#/channels/deadLetterSummary'}
-    summary: Letters grouped by service, reason and kind of error. Errors that only differ in numbers and ids are of one kind.
+    summary: Group dead letters by service, reason and kind of error.
+    description: Errors that differ only in numbers and ids are of the same kind.
     messages:
     - {$ref: '#/channels/deadLetterSummary/messages/deadLetterSummary'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -899,7 +937,7 @@ operations:
   receiveDeadLetterShow:
     action: receive
     channel: {$ref: '#/channels/deadLetterShow'}
-    summary: One letter with all that is known about it.
+    summary: Get a dead letter with all its details.
     messages:
     - {$ref: '#/channels/deadLetterShow/messages/deadLetterShow'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -912,7 +950,7 @@ operations:
   receiveDeadLetterExport:
     action: receive
     channel: {$ref: '#/channels/deadLetterExport'}
-    summary: Letters whole, as JSON lines, a piece at a time.
+    summary: Export complete dead letters as JSON Lines, in chunks.
     messages:
     - {$ref: '#/channels/deadLetterExport/messages/deadLetterExport'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -925,11 +963,12 @@ operations:
   receiveDeadLetterReplay:
     action: receive
     channel: {$ref: '#/channels/deadLetterReplay'}
-    summary: Sends letters back to the queues they came from, with their ids.
+    summary: Send dead letters back to their original queues, with their original ids.
     description: |-
-      By default it sends 1, then 2, 5, 20, 100 and 500 at a time, each step after all letters before took
-      effect. A letter that fails again becomes a dead letter at once. Like every change of letters it is
-      done once for each `message_id`.
+      By default, the replay sends batches of 1, 2, 5, 20, 100 and then 500 letters. Each batch starts
+      after all earlier letters were processed successfully. A message that fails again becomes a dead
+      letter immediately. Like every command that changes dead letters, this command is deduplicated by
+      `message_id`.
     messages:
     - {$ref: '#/channels/deadLetterReplay/messages/deadLetterReplay'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -942,7 +981,7 @@ operations:
   receiveDeadLetterReplays:
     action: receive
     channel: {$ref: '#/channels/deadLetterReplays'}
-    summary: The latest 50 replays, the latest first, or one.
+    summary: List the latest 50 replays, newest first, or get a single replay.
     messages:
     - {$ref: '#/channels/deadLetterReplays/messages/deadLetterReplays'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -955,7 +994,8 @@ operations:
   receiveDeadLetterPause:
     action: receive
     channel: {$ref: '#/channels/deadLetterPause'}
-    summary: Stops a replay. Results of letters that were sent still count.
+    summary: Pause a replay.
+    description: The results of letters that were already sent are still recorded.
     messages:
     - {$ref: '#/channels/deadLetterPause/messages/deadLetterPause'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -968,7 +1008,7 @@ operations:
   receiveDeadLetterResume:
     action: receive
     channel: {$ref: '#/channels/deadLetterResume'}
-    summary: Continues a stopped replay, with few letters first.
+    summary: Resume a paused replay, starting with a small batch.
     messages:
     - {$ref: '#/channels/deadLetterResume/messages/deadLetterResume'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -981,8 +1021,8 @@ operations:
   receiveDeadLetterEdit:
     action: receive
     channel: {$ref: '#/channels/deadLetterEdit'}
-    summary: Gives an open letter another body, or changes the bodies of all open letters of a selection; the originals are
-      kept.
+    summary: Replace the body of an open dead letter, or transform all selected open letters.
+    description: The original bodies are kept.
     messages:
     - {$ref: '#/channels/deadLetterEdit/messages/deadLetterEdit'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -995,7 +1035,7 @@ operations:
   receiveDeadLetterDiscard:
     action: receive
     channel: {$ref: '#/channels/deadLetterDiscard'}
-    summary: Marks open letters as not needed.
+    summary: Mark open dead letters as no longer needed.
     messages:
     - {$ref: '#/channels/deadLetterDiscard/messages/deadLetterDiscard'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -1008,7 +1048,7 @@ operations:
   receiveDeadLetterUndo:
     action: receive
     channel: {$ref: '#/channels/deadLetterUndo'}
-    summary: Undoes a discard or an edit.
+    summary: Undo a discard or an edit.
     messages:
     - {$ref: '#/channels/deadLetterUndo/messages/deadLetterUndo'}
     bindings: {$ref: common.yaml#/operationBindings/query}

@@ -20,7 +20,7 @@ bookingOwnCancel:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingGroup:
   address: booking.group
-  description: Book all of several requests, or none.
+  description: 'Book several requests together: either all of them or none.'
   messages:
     bookingGroup: {$ref: requests.yaml#/bookingGroup}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -52,7 +52,7 @@ bookingOwnChange:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingComment:
   address: booking.comment
-  description: Keep what a passenger writes.
+  description: Store a passenger's comment.
   messages:
     bookingComment: {$ref: requests.yaml#/bookingComment}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -95,13 +95,13 @@ customerForget:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingResend:
   address: booking.resend
-  description: Mail a booking again.
+  description: Send a booking's mail again.
   messages:
     bookingResend: {$ref: requests.yaml#/bookingResend}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryBooking:
   address: query.booking
-  description: One booking.
+  description: Get a booking.
   messages:
     queryBooking: {$ref: requests.yaml#/queryBooking}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -114,7 +114,7 @@ queryOwnBooking:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryBookings:
   address: query.bookings
-  description: Bookings by number.
+  description: List bookings by booking number.
   messages:
     queryBookings: {$ref: requests.yaml#/queryBookings}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -127,7 +127,7 @@ queryOwnBookings:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryReport:
   address: query.report
-  description: The statistics.
+  description: Get the statistics.
   messages:
     queryReport: {$ref: requests.yaml#/queryReport}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -140,87 +140,87 @@ queryOwnReport:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryQuote:
   address: query.quote
-  description: What a booking would cost.
+  description: Get the price of a booking without making it.
   messages:
     queryQuote: {$ref: requests.yaml#/queryQuote}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryDestination:
   address: query.destination
-  description: The fare and taxes of one destination.
+  description: Get the current fare and taxes of a destination.
   messages:
     queryDestination: {$ref: requests.yaml#/queryDestination}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryDestinations:
   address: query.destinations
-  description: The fare and taxes of every destination.
+  description: List all destinations with their fares and taxes.
   messages:
     queryDestinations: {$ref: requests.yaml#/queryDestinations}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryFlight:
   address: query.flight
-  description: One flight.
+  description: Get a flight.
   messages:
     queryFlight: {$ref: requests.yaml#/queryFlight}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryFlights:
   address: query.flights
-  description: Flights by departure.
+  description: List flights by departure time.
   messages:
     queryFlights: {$ref: requests.yaml#/queryFlights}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryCustomer:
   address: query.customer
-  description: One customer.
+  description: Get a customer's loyalty points and number of bookings.
   messages:
     queryCustomer: {$ref: requests.yaml#/queryCustomer}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 querySettled:
   address: query.settled
-  description: 'From stats verify to booking-intake: how many bookings are decided.'
+  description: 'From `stats verify` to booking-intake: count the bookings that have an outcome.'
   messages:
     querySettled: {$ref: requests.yaml#/querySettled}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 queryAlike:
   address: query.alike
-  description: 'From bookings import to booking-intake: which rows look like bookings that are there already.'
+  description: 'From `bookings import` to booking-intake: find rows that resemble stored bookings.'
   messages:
     queryAlike: {$ref: requests.yaml#/queryAlike}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 queryForecast:
   address: query.forecast
-  description: The bookings that are expected.
+  description: Get a forecast of bookings.
   messages:
     queryForecast: {$ref: requests.yaml#/queryForecast}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryAdvice:
   address: query.advice
-  description: Candies to buy, and fares to change.
+  description: Get recommendations for candy purchases and fare changes.
   messages:
     queryAdvice: {$ref: requests.yaml#/queryAdvice}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryAsk:
   address: query.ask
-  description: A question in Spanish or English, in own words.
+  description: Ask a question in plain Spanish or English.
   messages:
     queryAsk: {$ref: requests.yaml#/queryAsk}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryPassengers:
   address: query.passengers
-  description: Who has a seat on a flight.
+  description: List the passengers of a flight.
   messages:
     queryPassengers: {$ref: requests.yaml#/queryPassengers}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryFind:
   address: query.find
-  description: Bookings by number, id, address or name.
+  description: Search for bookings by number, id, e-mail address or name.
   messages:
     queryFind: {$ref: requests.yaml#/queryFind}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryHistory:
   address: query.history
-  description: What has happened to a booking.
+  description: Get the history of a booking.
   messages:
     queryHistory: {$ref: requests.yaml#/queryHistory}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -233,83 +233,83 @@ queryOwnHistory:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryChanges:
   address: query.changes
-  description: Who has changed which fare, departure or number of seats.
+  description: List who changed fares, departure times and seat counts.
   messages:
     queryChanges: {$ref: requests.yaml#/queryChanges}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryComments:
   address: query.comments
-  description: What passengers write.
+  description: List passengers' comments.
   messages:
     queryComments: {$ref: requests.yaml#/queryComments}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOpinions:
   address: query.opinions
-  description: 'From stats to booking-intake: the statistics of the comments for a report.'
+  description: 'From stats to booking-intake: get the comment statistics for a report.'
   messages:
     queryOpinions: {$ref: requests.yaml#/queryOpinions}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 bookingAccepted:
   address: booking.accepted
-  description: A request is stored and pending.
+  description: A request was stored and is pending.
   messages:
     bookingAccepted: {$ref: events.yaml#/bookingAccepted}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingPriced:
   address: booking.priced
-  description: An accepted request has its price.
+  description: An accepted request was priced.
   messages:
     bookingPriced: {$ref: events.yaml#/bookingPriced}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingRecorded:
   address: booking.recorded
-  description: A booking was brought in from another system, or cancelled after that.
+  description: A booking from another system was backfilled, or such a booking was cancelled.
   messages:
     bookingRecorded: {$ref: events.yaml#/bookingRecorded}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 candyAccounted:
   address: candy.accounted
-  description: A confirmed booking gets candies.
+  description: Candies were allocated to a confirmed booking.
   messages:
     candyAccounted: {$ref: events.yaml#/candyAccounted}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 loyaltyAwarded:
   address: loyalty.awarded
-  description: A confirmed booking brings points.
+  description: A confirmed booking earned loyalty points.
   messages:
     loyaltyAwarded: {$ref: events.yaml#/loyaltyAwarded}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterGroupOpened:
   address: dead-letter.group.opened
-  description: Dead letters of a new kind came.
+  description: A dead letter arrived with a kind of error that no other unresolved letter has.
   messages:
     deadLetterGroupOpened: {$ref: events.yaml#/deadLetterGroupOpened}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 quoteFared:
   address: quote.fared
-  description: 'From booking-intake to pricing: a quote without a flight, with the fare and taxes of its destination.'
+  description: 'From booking-intake to pricing: a quote without a flight, with the fare and taxes to apply.'
   messages:
     quoteFared: {$ref: events.yaml#/quoteFared}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 customerForgotten:
   address: customer.forgotten
-  description: From booking-intake to dead-letter, which replies to customer.forget.
+  description: 'From booking-intake to dead-letter: find the person''s letters and reply to `customer.forget`.'
   messages:
     customerForgotten: {$ref: events.yaml#/customerForgotten}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 mailRequested:
   address: mail.requested
-  description: 'From booking-intake to notifier: mail a booking again.'
+  description: 'From booking-intake to notifier: send a booking''s mail again.'
   messages:
     mailRequested: {$ref: events.yaml#/mailRequested}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 mailReported:
   address: mail.reported
-  description: 'From notifier to booking-intake: mails that were sent or not, for the history of their bookings.'
+  description: 'From notifier to booking-intake: the delivery results of mails, for the booking history.'
   messages:
     mailReported: {$ref: events.yaml#/mailReported}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -323,131 +323,130 @@ eventRefused:
   x-internal: true
 figuresSettled:
   address: figures.settled
-  description: 'From booking-intake to stats and candy-accounting: how many bookings are decided.'
+  description: 'From booking-intake to stats and candy-accounting: the number of bookings with an outcome.'
   messages:
     figuresSettled: {$ref: events.yaml#/figuresSettled}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 figuresCheckpoint:
   address: figures.checkpoint
-  description: 'From candy-accounting to stats: how many bookings are decided, and who gets candies.'
+  description: 'From candy-accounting to stats: `figures.settled` with the age limit for candies.'
   messages:
     figuresCheckpoint: {$ref: events.yaml#/figuresCheckpoint}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 figuresReplay:
   address: figures.replay
-  description: 'From stats to booking-intake: bookings to be counted again. booking-intake also publishes it, for the rest.'
+  description: 'From stats to booking-intake: replay bookings to rebuild the statistics.'
   messages:
     figuresReplay: {$ref: events.yaml#/figuresReplay}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 bookingReplayed:
   address: booking.replayed
-  description: 'From booking-intake to stats and candy-accounting: decided bookings, to be counted again.'
+  description: 'From booking-intake to stats and candy-accounting: outcomes for rebuilding the statistics.'
   messages:
     bookingReplayed: {$ref: events.yaml#/bookingReplayed}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 candyReplayed:
   address: candy.replayed
-  description: 'From candy-accounting to stats: candies, to be counted again.'
+  description: 'From candy-accounting to stats: candies for rebuilding the statistics.'
   messages:
     candyReplayed: {$ref: events.yaml#/candyReplayed}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 deadLetterList:
   address: dead-letter.list
-  description: The selected letters, latest first, in pages.
+  description: List the selected dead letters, newest first, in pages.
   messages:
     deadLetterList: {$ref: requests.yaml#/deadLetterList}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterSummary:
   address: dead-letter.summary
-  description: Letters grouped by service, reason and kind of error. Errors that only differ in numbers and ids are of one
-    kind.
+  description: Group dead letters by service, reason and kind of error.
   messages:
     deadLetterSummary: {$ref: requests.yaml#/deadLetterSummary}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterShow:
   address: dead-letter.show
-  description: One letter with all that is known about it.
+  description: Get a dead letter with all its details.
   messages:
     deadLetterShow: {$ref: requests.yaml#/deadLetterShow}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterExport:
   address: dead-letter.export
-  description: Letters whole, as JSON lines, a piece at a time.
+  description: Export complete dead letters as JSON Lines, in chunks.
   messages:
     deadLetterExport: {$ref: requests.yaml#/deadLetterExport}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterReplay:
   address: dead-letter.replay
-  description: Sends letters back to the queues they came from, with their ids.
+  description: Send dead letters back to their original queues, with their original ids.
   messages:
     deadLetterReplay: {$ref: requests.yaml#/deadLetterReplay}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterReplays:
   address: dead-letter.replays
-  description: The latest 50 replays, the latest first, or one.
+  description: List the latest 50 replays, newest first, or get a single replay.
   messages:
     deadLetterReplays: {$ref: requests.yaml#/deadLetterReplays}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterPause:
   address: dead-letter.pause
-  description: Stops a replay. Results of letters that were sent still count.
+  description: Pause a replay.
   messages:
     deadLetterPause: {$ref: requests.yaml#/deadLetterPause}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterResume:
   address: dead-letter.resume
-  description: Continues a stopped replay, with few letters first.
+  description: Resume a paused replay, starting with a small batch.
   messages:
     deadLetterResume: {$ref: requests.yaml#/deadLetterResume}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterEdit:
   address: dead-letter.edit
-  description: Gives an open letter another body, or changes the bodies of all open letters of a selection; the originals
-    are kept.
+  description: Replace the body of an open dead letter, or transform all selected open letters.
   messages:
     deadLetterEdit: {$ref: requests.yaml#/deadLetterEdit}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterDiscard:
   address: dead-letter.discard
-  description: Marks open letters as not needed.
+  description: Mark open dead letters as no longer needed.
   messages:
     deadLetterDiscard: {$ref: requests.yaml#/deadLetterDiscard}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 deadLetterUndo:
   address: dead-letter.undo
-  description: Undoes a discard or an edit.
+  description: Undo a discard or an edit.
   messages:
     deadLetterUndo: {$ref: requests.yaml#/deadLetterUndo}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryHealthBookingIntake:
   address: query.health.booking-intake
-  description: 'From bookings health to booking-intake: PostgreSQL, pending bookings, waiting commands and the queues.'
+  description: 'From `bookings health` to booking-intake: get the state of PostgreSQL, pending bookings, waiting commands
+    and the queues.'
   messages:
     queryHealthBookingIntake: {$ref: requests.yaml#/queryHealthBookingIntake}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 queryHealthStats:
   address: query.health.stats
-  description: 'From bookings health to stats: Redis and the queues.'
+  description: 'From `bookings health` to stats: get the state of Redis and the queues.'
   messages:
     queryHealthStats: {$ref: requests.yaml#/queryHealthStats}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 queryHealthNotifier:
   address: query.health.notifier
-  description: 'From bookings health to notifier: the mail server and the queues.'
+  description: 'From `bookings health` to notifier: get the state of the mail server and the queues.'
   messages:
     queryHealthNotifier: {$ref: requests.yaml#/queryHealthNotifier}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
 queryHealthDeadLetter:
   address: query.health.dead-letter
-  description: 'From bookings health to dead-letter: its store, open letters and the queues.'
+  description: 'From `bookings health` to dead-letter: get the state of its store, open letters and the queues.'
   messages:
     queryHealthDeadLetter: {$ref: requests.yaml#/queryHealthDeadLetter}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -471,8 +470,8 @@ bookingNotifications:
       enum: [booking.confirmed, booking.rejected, booking.cancelled, booking.changed]
 bookingOutcomes:
   address: '{publisher}.{status}'
-  description: The messages of `booking_notifications` by publisher and status, such as `shop-7.confirmed`, so that each publisher
-    can be given its own and no others.
+  description: The messages of `booking_notifications`, routed by publisher and status, such as `shop-7.confirmed`. This allows
+    each publisher to be restricted to its own outcomes.
   parameters:
     publisher: {description: The publisher of the request.}
     status:
@@ -490,10 +489,10 @@ bookingOutcomes:
     bookingChanged: {$ref: events.yaml#/bookingChanged}
 eventBundles:
   address: bundled.{event}
-  description: 'A second copy of the events, for Caramelo''s own services: all events that one batch of work led to in one
-    message, or a lone event as it is. A `booking.rejected` has no `destination` here unless that is registered. Messages
-    that are published to `booking_notifications` without a routing key come here, too. So do the messages for `booking_outcomes`,
-    by `{publisher}.{status}`.'
+  description: A second copy of the events, for Caramelo's own services. The events from one batch of work are bundled in
+    one message; a single event is sent unwrapped. Here, `booking.rejected` includes `destination` only if the destination
+    is registered. The exchange also receives messages that are published to `booking_notifications` without a routing key,
+    and the messages for `booking_outcomes`, with the key `{publisher}.{status}`.
   messages:
     eventBundle: {$ref: events.yaml#/eventBundle}
   x-internal: true

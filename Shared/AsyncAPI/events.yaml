@@ -2,7 +2,7 @@
 bookingAccepted:
   name: booking.accepted
   title: Booking accepted
-  summary: A request is stored and pending.
+  summary: A request was stored and is pending.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -13,7 +13,7 @@ bookingAccepted:
 bookingPriced:
   name: booking.priced
   title: Booking priced
-  summary: An accepted request has its price.
+  summary: An accepted request was priced.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -24,7 +24,7 @@ bookingPriced:
 bookingConfirmed:
   name: booking.confirmed
   title: Booking confirmed
-  summary: A booking is confirmed.
+  summary: A booking was confirmed.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -35,7 +35,7 @@ bookingConfirmed:
 bookingRejected:
   name: booking.rejected
   title: Booking rejected
-  summary: A request is rejected.
+  summary: A request was rejected.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -46,7 +46,7 @@ bookingRejected:
 bookingCancelled:
   name: booking.cancelled
   title: Booking cancelled
-  summary: A confirmed booking is cancelled.
+  summary: A confirmed booking was cancelled.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -57,7 +57,7 @@ bookingCancelled:
 bookingChanged:
   name: booking.changed
   title: Booking changed
-  summary: A confirmed booking has another name, address, flight or departure.
+  summary: The name, e-mail address, flight or departure time of a confirmed booking changed.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -68,7 +68,7 @@ bookingChanged:
 bookingRecorded:
   name: booking.recorded
   title: Booking recorded
-  summary: A booking was brought in from another system, or cancelled after that.
+  summary: A booking from another system was backfilled, or such a booking was cancelled.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -79,7 +79,7 @@ bookingRecorded:
 candyAccounted:
   name: candy.accounted
   title: Candies accounted
-  summary: A confirmed booking gets candies.
+  summary: Candies were allocated to a confirmed booking.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -90,7 +90,7 @@ candyAccounted:
 customerRegistered:
   name: customer.registered
   title: Customer registered
-  summary: An e-mail address has its first confirmed booking.
+  summary: The first booking for an e-mail address was confirmed.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -101,7 +101,7 @@ customerRegistered:
 loyaltyAwarded:
   name: loyalty.awarded
   title: Loyalty points awarded
-  summary: A confirmed booking brings points.
+  summary: A confirmed booking earned loyalty points.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -111,8 +111,8 @@ loyaltyAwarded:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/event}
 deadLetterGroupOpened:
   name: dead-letter.group.opened
-  title: Dead letters of a new kind
-  summary: Dead letters of a new kind came.
+  title: Dead letter group opened
+  summary: A dead letter arrived with a kind of error that no other unresolved letter has.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -123,7 +123,7 @@ deadLetterGroupOpened:
 quoteFared:
   name: quote.fared
   title: Quote with its fare
-  summary: 'From booking-intake to pricing: a quote without a flight, with the fare and taxes of its destination.'
+  summary: 'From booking-intake to pricing: a quote without a flight, with the fare and taxes to apply.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -134,8 +134,8 @@ quoteFared:
   x-internal: true
 customerForgotten:
   name: customer.forgotten
-  title: Person erased
-  summary: From booking-intake to dead-letter, which replies to customer.forget.
+  title: Personal data erased
+  summary: 'From booking-intake to dead-letter: find the person''s letters and reply to `customer.forget`.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -147,7 +147,7 @@ customerForgotten:
 mailRequested:
   name: mail.requested
   title: Mail requested
-  summary: 'From booking-intake to notifier: mail a booking again.'
+  summary: 'From booking-intake to notifier: send a booking''s mail again.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -159,7 +159,7 @@ mailRequested:
 mailReported:
   name: mail.reported
   title: Mails reported
-  summary: 'From notifier to booking-intake: mails that were sent or not, for the history of their bookings.'
+  summary: 'From notifier to booking-intake: the delivery results of mails, for the booking history.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -182,8 +182,8 @@ eventRefused:
   x-internal: true
 figuresSettled:
   name: figures.settled
-  title: Settled
-  summary: 'From booking-intake to stats and candy-accounting: how many bookings are decided.'
+  title: Settled bookings
+  summary: 'From booking-intake to stats and candy-accounting: the number of bookings with an outcome.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -195,7 +195,7 @@ figuresSettled:
 figuresCheckpoint:
   name: figures.checkpoint
   title: Checkpoint
-  summary: 'From candy-accounting to stats: how many bookings are decided, and who gets candies.'
+  summary: 'From candy-accounting to stats: `figures.settled` with the age limit for candies.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -206,8 +206,8 @@ figuresCheckpoint:
   x-internal: true
 figuresReplay:
   name: figures.replay
-  title: Rebuild
-  summary: 'From stats to booking-intake: bookings to be counted again. booking-intake also publishes it, for the rest.'
+  title: Rebuild request
+  summary: 'From stats to booking-intake: replay bookings to rebuild the statistics.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -219,7 +219,7 @@ figuresReplay:
 bookingReplayed:
   name: booking.replayed
   title: Bookings replayed
-  summary: 'From booking-intake to stats and candy-accounting: decided bookings, to be counted again.'
+  summary: 'From booking-intake to stats and candy-accounting: outcomes for rebuilding the statistics.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -231,7 +231,7 @@ bookingReplayed:
 candyReplayed:
   name: candy.replayed
   title: Candies replayed
-  summary: 'From candy-accounting to stats: candies, to be counted again.'
+  summary: 'From candy-accounting to stats: candies for rebuilding the statistics.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -243,7 +243,7 @@ candyReplayed:
 eventBundle:
   name: bundle
   title: Bundle of events
-  summary: Events of one kind together.
+  summary: Several events of the same type in one message.
   contentType: application/json
   headers: {$ref: schemas/headers.json}
   payload: {$ref: schemas/bundle.json}
@@ -252,7 +252,7 @@ eventBundle:
 deadLetter:
   name: dead.letter
   title: Dead letter
-  summary: 'A message that could not be processed: its bytes and headers, and why, where and when.'
+  summary: 'A message that could not be processed: its original body and headers, with the reason, place and time of the failure.'
   contentType: application/json
   headers: {$ref: schemas/dead-letter.headers.json}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/dead_letter}

@@ -23,8 +23,8 @@ bookingCancel:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
 bookingGroup:
   name: booking.group
-  title: Group
-  summary: Book all of several requests, or none.
+  title: Group booking
+  summary: 'Book several requests together: either all of them or none.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -34,7 +34,7 @@ bookingGroup:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
 bookingGroupCancel:
   name: booking.group_cancel
-  title: Cancellation of a group
+  title: Group cancellation
   summary: Cancel all bookings of a group.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
@@ -45,7 +45,7 @@ bookingGroupCancel:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
 bookingChange:
   name: booking.change
-  title: Change of a booking
+  title: Booking change
   summary: Correct a confirmed booking.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
@@ -57,7 +57,7 @@ bookingChange:
 bookingComment:
   name: booking.comment
   title: Comment
-  summary: Keep what a passenger writes.
+  summary: Store a passenger's comment.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -67,7 +67,7 @@ bookingComment:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
 bookingRecord:
   name: booking.record
-  title: Record of a booking
+  title: Backfilled booking
   summary: Backfill a booking that another system has confirmed.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
@@ -100,7 +100,7 @@ flightSchedule:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
 flightCancel:
   name: flight.cancel
-  title: End of a flight
+  title: Flight cancellation
   summary: Cancel a flight.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
@@ -111,7 +111,7 @@ flightCancel:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
 customerForget:
   name: customer.forget
-  title: Erasure of a person
+  title: Erasure of personal data
   summary: Erase a person's data (GDPR).
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
@@ -122,8 +122,8 @@ customerForget:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
 bookingResend:
   name: booking.resend
-  title: Request for a mail
-  summary: Mail a booking again.
+  title: Resend request
+  summary: Send a booking's mail again.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -133,8 +133,8 @@ bookingResend:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
 queryBooking:
   name: query.booking
-  title: Query of a booking
-  summary: One booking.
+  title: Booking query
+  summary: Get a booking.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -144,8 +144,8 @@ queryBooking:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryBookings:
   name: query.bookings
-  title: Query of bookings
-  summary: Bookings by number.
+  title: Booking list query
+  summary: List bookings by booking number.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -155,8 +155,8 @@ queryBookings:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryReport:
   name: query.report
-  title: Query of a report
-  summary: The statistics.
+  title: Report query
+  summary: Get the statistics.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -166,8 +166,8 @@ queryReport:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryQuote:
   name: query.quote
-  title: Query of a quote
-  summary: What a booking would cost.
+  title: Quote query
+  summary: Get the price of a booking without making it.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -177,8 +177,8 @@ queryQuote:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryDestination:
   name: query.destination
-  title: Query of a destination
-  summary: The fare and taxes of one destination.
+  title: Destination query
+  summary: Get the current fare and taxes of a destination.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -188,8 +188,8 @@ queryDestination:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryDestinations:
   name: query.destinations
-  title: Query of all destinations
-  summary: The fare and taxes of every destination.
+  title: Destination list query
+  summary: List all destinations with their fares and taxes.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -199,8 +199,8 @@ queryDestinations:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryFlight:
   name: query.flight
-  title: Query of a flight
-  summary: One flight.
+  title: Flight query
+  summary: Get a flight.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -210,8 +210,8 @@ queryFlight:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryFlights:
   name: query.flights
-  title: Query of flights
-  summary: Flights by departure.
+  title: Flight list query
+  summary: List flights by departure time.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -221,8 +221,8 @@ queryFlights:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryCustomer:
   name: query.customer
-  title: Query of a customer
-  summary: One customer.
+  title: Customer query
+  summary: Get a customer's loyalty points and number of bookings.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -232,8 +232,8 @@ queryCustomer:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 querySettled:
   name: query.settled
-  title: Query of what is settled
-  summary: 'From stats verify to booking-intake: how many bookings are decided.'
+  title: Settled bookings query
+  summary: 'From `stats verify` to booking-intake: count the bookings that have an outcome.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -244,8 +244,8 @@ querySettled:
   x-internal: true
 queryAlike:
   name: query.alike
-  title: Query of bookings that rows look like
-  summary: 'From bookings import to booking-intake: which rows look like bookings that are there already.'
+  title: Similar bookings query
+  summary: 'From `bookings import` to booking-intake: find rows that resemble stored bookings.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -256,8 +256,8 @@ queryAlike:
   x-internal: true
 queryForecast:
   name: query.forecast
-  title: Query of a forecast
-  summary: The bookings that are expected.
+  title: Forecast query
+  summary: Get a forecast of bookings.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -267,8 +267,8 @@ queryForecast:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryAdvice:
   name: query.advice
-  title: Query of advice
-  summary: Candies to buy, and fares to change.
+  title: Advice query
+  summary: Get recommendations for candy purchases and fare changes.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -278,8 +278,8 @@ queryAdvice:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryAsk:
   name: query.ask
-  title: Question in own words
-  summary: A question in Spanish or English, in own words.
+  title: Natural-language question
+  summary: Ask a question in plain Spanish or English.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -289,8 +289,8 @@ queryAsk:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryPassengers:
   name: query.passengers
-  title: Query of passengers
-  summary: Who has a seat on a flight.
+  title: Passenger list query
+  summary: List the passengers of a flight.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -300,8 +300,8 @@ queryPassengers:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryFind:
   name: query.find
-  title: Search for bookings
-  summary: Bookings by number, id, address or name.
+  title: Booking search
+  summary: Search for bookings by number, id, e-mail address or name.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -311,8 +311,8 @@ queryFind:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryHistory:
   name: query.history
-  title: Query of a booking's history
-  summary: What has happened to a booking.
+  title: Booking history query
+  summary: Get the history of a booking.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -322,8 +322,8 @@ queryHistory:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryChanges:
   name: query.changes
-  title: Query of changes
-  summary: Who has changed which fare, departure or number of seats.
+  title: Audit log query
+  summary: List who changed fares, departure times and seat counts.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -333,8 +333,8 @@ queryChanges:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryComments:
   name: query.comments
-  title: Query of comments
-  summary: What passengers write.
+  title: Comment list query
+  summary: List passengers' comments.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -344,8 +344,8 @@ queryComments:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryOpinions:
   name: query.opinions
-  title: Query of the statistics of comments
-  summary: 'From stats to booking-intake: the statistics of the comments for a report.'
+  title: Comment statistics query
+  summary: 'From stats to booking-intake: get the comment statistics for a report.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -356,8 +356,8 @@ queryOpinions:
   x-internal: true
 deadLetterList:
   name: dead-letter.list
-  title: Letters
-  summary: The selected letters, latest first, in pages.
+  title: Dead letter list
+  summary: List the selected dead letters, newest first, in pages.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -367,8 +367,8 @@ deadLetterList:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 deadLetterSummary:
   name: dead-letter.summary
-  title: Groups of letters
-  summary: Letters grouped by service, reason and kind of error. Errors that only differ in numbers and ids are of one kind.
+  title: Dead letter summary
+  summary: Group dead letters by service, reason and kind of error.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -378,8 +378,8 @@ deadLetterSummary:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 deadLetterShow:
   name: dead-letter.show
-  title: A letter
-  summary: One letter with all that is known about it.
+  title: Dead letter details
+  summary: Get a dead letter with all its details.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -389,8 +389,8 @@ deadLetterShow:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 deadLetterExport:
   name: dead-letter.export
-  title: Letters whole
-  summary: Letters whole, as JSON lines, a piece at a time.
+  title: Dead letter export
+  summary: Export complete dead letters as JSON Lines, in chunks.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -401,7 +401,7 @@ deadLetterExport:
 deadLetterReplay:
   name: dead-letter.replay
   title: Replay
-  summary: Sends letters back to the queues they came from, with their ids.
+  summary: Send dead letters back to their original queues, with their original ids.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -411,8 +411,8 @@ deadLetterReplay:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 deadLetterReplays:
   name: dead-letter.replays
-  title: Replays
-  summary: The latest 50 replays, the latest first, or one.
+  title: Replay list
+  summary: List the latest 50 replays, newest first, or get a single replay.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -422,8 +422,8 @@ deadLetterReplays:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 deadLetterPause:
   name: dead-letter.pause
-  title: Stop of a replay
-  summary: Stops a replay. Results of letters that were sent still count.
+  title: Replay pause
+  summary: Pause a replay.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -433,8 +433,8 @@ deadLetterPause:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 deadLetterResume:
   name: dead-letter.resume
-  title: Resumption of a replay
-  summary: Continues a stopped replay, with few letters first.
+  title: Replay resumption
+  summary: Resume a paused replay, starting with a small batch.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -444,9 +444,8 @@ deadLetterResume:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 deadLetterEdit:
   name: dead-letter.edit
-  title: Edit of a letter
-  summary: Gives an open letter another body, or changes the bodies of all open letters of a selection; the originals are
-    kept.
+  title: Dead letter edit
+  summary: Replace the body of an open dead letter, or transform all selected open letters.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -457,7 +456,7 @@ deadLetterEdit:
 deadLetterDiscard:
   name: dead-letter.discard
   title: Discard
-  summary: Marks open letters as not needed.
+  summary: Mark open dead letters as no longer needed.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -468,7 +467,7 @@ deadLetterDiscard:
 deadLetterUndo:
   name: dead-letter.undo
   title: Undo
-  summary: Undoes a discard or an edit.
+  summary: Undo a discard or an edit.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -478,8 +477,9 @@ deadLetterUndo:
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
 queryHealthBookingIntake:
   name: query.health.booking-intake
-  title: Query of the health of booking-intake
-  summary: 'From bookings health to booking-intake: PostgreSQL, pending bookings, waiting commands and the queues.'
+  title: Health query for booking-intake
+  summary: 'From `bookings health` to booking-intake: get the state of PostgreSQL, pending bookings, waiting commands and
+    the queues.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -490,8 +490,8 @@ queryHealthBookingIntake:
   x-internal: true
 queryHealthStats:
   name: query.health.stats
-  title: Query of the health of stats
-  summary: 'From bookings health to stats: Redis and the queues.'
+  title: Health query for stats
+  summary: 'From `bookings health` to stats: get the state of Redis and the queues.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -502,8 +502,8 @@ queryHealthStats:
   x-internal: true
 queryHealthNotifier:
   name: query.health.notifier
-  title: Query of the health of notifier
-  summary: 'From bookings health to notifier: the mail server and the queues.'
+  title: Health query for notifier
+  summary: 'From `bookings health` to notifier: get the state of the mail server and the queues.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}
@@ -514,8 +514,8 @@ queryHealthNotifier:
   x-internal: true
 queryHealthDeadLetter:
   name: query.health.dead-letter
-  title: Query of the health of dead-letter
-  summary: 'From bookings health to dead-letter: its store, open letters and the queues.'
+  title: Health query for dead-letter
+  summary: 'From `bookings health` to dead-letter: get the state of its store, open letters and the queues.'
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}

@@ -8,37 +8,41 @@ document:
     title: Caramelo
     version: 1.0.0
     description: |
-      Flight bookings over RabbitMQ (AMQP 0-9-1): publish `booking.request`, listen to `booking_notifications`. This
-      contract changes only by additions; channels and messages marked `x-internal` may change.
+      Flight bookings over RabbitMQ (AMQP 0-9-1): publish `booking.request`, and consume the outcome from
+      `booking_notifications`. Releases only add to this contract, except that channels and messages marked `x-internal`
+      may change. The queues are internal: always publish to an exchange.
 
-      The manual has the rules, in the folder `docs/integrating`:
+      The manual describes the rules, in the folder `docs/integrating`:
 
-      - `publishing.md`: bodies, exactly once, deduplication by `request_id`, replies, timeouts and dead letters;
-      - `bookings.md`: outcomes, the price and loyalty points;
-      - `listening.md`: events, and `shop.md`: the publisher of a request.
+      - `publishing.md`: bodies, exactly-once processing, deduplication by `request_id`, replies, timeouts and dead letters
+      - `bookings.md`: outcomes, prices and loyalty points
+      - `listening.md`: events
+      - `shop.md`: the publisher of a request
 
-      `schemas/` has a JSON Schema (draft 2020-12) and `examples/` two or more bodies of each message. A schema's `$id` is
-      only a name: there is nothing to download. AMQP properties, for which AsyncAPI has no place, are in
-      `x-amqp-properties`.
+      For each message, `schemas/` contains a JSON Schema (draft 2020-12), and `examples/` contains at least two bodies. A
+      schema's `$id` is only an identifier, and cannot be downloaded. Two extensions hold what AsyncAPI cannot express:
+      `x-amqp-properties` has a message's AMQP properties, and `x-queue` has a queue's arguments, bindings and consumer.
 
-      **Names.** A name that differs from a field's only in letter case and the separators `_`, `-`, `.` and space
-      (`flightId`, `HasPet`, `move-to`) is that field, unless the field is there as well. Two such names with different
-      values make the field invalid. Other fields have no effect, and a command's `{"ok": true}` names them in `ignored`.
-      The schemas have the usual spelling only.
+      **Field names.** A name that differs from a field's name only in letter case and the separators `_`, `-`, `.` and
+      space (`flightId`, `HasPet`, `move-to`) is accepted for that field, unless the exact name is also present. Two such
+      variants with different values make the field invalid. Unknown fields have no effect, and a command's
+      `{"ok": true}` reply lists them in `ignored`. The schemas show only the standard spelling.
 
-      **Packaging.** A command or query that its sender's library has packed is read as what it contains: gzip, deflate,
-      JSON within a JSON text, an envelope of MassTransit, CloudEvents or NestJS, a task of Celery, a Buffer of Node.js, and
-      a text or binary value of AMQP 1.0. So are kombu's typed values. The query `[]` is `{}`.
+      **Packaging.** If the sender's library has wrapped a command or query, Caramelo unwraps it. The supported forms are
+      gzip, deflate, JSON inside a JSON string, MassTransit, CloudEvents and NestJS envelopes, Celery tasks, Node.js
+      Buffers, AMQP 1.0 string and binary values, and kombu's typed values. The query body `[]` is treated as `{}`.
 
-      **Dry runs.** `preview` and `dry_run` are one field. A command or request that sets it to true never takes effect. If
-      the command has no preview, it is refused with `invalid_request`, has no outcome, and uses up no id.
+      **Dry runs.** `preview` and `dry_run` are two names for the same field. A command or request that sets the field to
+      true never takes effect. A command that does not support previews is refused with `invalid_request`; it has no
+      outcome, and its id remains unused.
 
-      **Order.** Commands about one booking that were published on one channel take effect in that order, and so do those
-      that set one flight or one destination. A command about a booking whose request still waits, or is pending, waits for
-      its outcome. A cancellation without a publisher's name in its key and a change or comment may pass each other, and a
-      replayed dead letter comes late. Events may come in any order: `change` tells which is the latest.
+      **Ordering.** Commands about the same booking that are published on the same channel take effect in publishing
+      order. The same applies to commands that set the same flight or destination. If a booking's request is still queued
+      or pending, a command about the booking waits for the outcome. There are two exceptions: a cancellation without a
+      publisher's name in its key is not ordered relative to changes and comments, and a replayed dead letter arrives
+      late. Events can arrive in any order; the field `change` identifies the latest version of a booking.
 
-      A command or query that is refused gets the reply `{"ok": false, "code", "detail", "problems"}`:
+      A refused command or query gets the reply `{"ok": false, "code", "detail", "problems"}`:
   defaultContentType: application/json
 
   servers:
@@ -47,18 +51,18 @@ document:
       pathname: /{vhost}
       protocol: amqp
       protocolVersion: 0.9.1
-      description: RabbitMQ. Every service declares all exchanges and queues below; a client need not.
+      description: RabbitMQ. Every service declares all exchanges and queues below, so clients do not have to.
       variables:
         host: {default: 127.0.0.1}
         port: {default: '5672'}
-        vhost: {default: '', description: 'Percent-encoded; none is the vhost `/`.'}
+        vhost: {default: '', description: 'Percent-encoded. An empty value means the vhost `/`.'}
       security:
         - $ref: '#/components/securitySchemes/user'
   components:
     securitySchemes:
       user:
         type: userPassword
-        description: A user of RabbitMQ with the right to write to `bookings`, and to declare and bind queues of their own.
+        description: A RabbitMQ user with permission to write to `bookings`, and to declare and bind its own queues.
     schemas:
       deadLetterLine:
         $ref: schemas/dead-letter.line.json
@@ -119,7 +123,7 @@ common:
         ack: true
         bindingVersion: 0.3.0
         x-publishers: {mandatory: true}
-    # Not mandatory, since perhaps nobody else listens.
+    # Not mandatory, because an event may have no listener.
     event:
       amqp:
         deliveryMode: 2
@@ -138,16 +142,17 @@ exchanges:
   booking_outcomes:
     address: '{publisher}.{status}'
     description: >-
-      The messages of `booking_notifications` by publisher and status, such as `shop-7.confirmed`, so that each publisher can be given
-      its own and no others.
+      The messages of `booking_notifications`, routed by publisher and status, such as `shop-7.confirmed`. This allows
+      each publisher to be restricted to its own outcomes.
     parameters:
       publisher: {description: The publisher of the request.}
   event_bundles:
     address: 'bundled.{event}'
     description: >-
-      A second copy of the events, for Caramelo's own services: all events that one batch of work led to in one message, or a lone
-      event as it is. A `booking.rejected` has no `destination` here unless that is registered. Messages that are published to
-      `booking_notifications` without a routing key come here, too. So do the messages for `booking_outcomes`, by `{publisher}.{status}`.
+      A second copy of the events, for Caramelo's own services. The events from one batch of work are bundled in one
+      message; a single event is sent unwrapped. Here, `booking.rejected` includes `destination` only if the destination
+      is registered. The exchange also receives messages that are published to `booking_notifications` without a routing
+      key, and the messages for `booking_outcomes`, with the key `{publisher}.{status}`.
     messages:
       eventBundle: {$ref: 'events.yaml#/eventBundle'}
     x-internal: true
@@ -167,21 +172,22 @@ replies:
   description: The queue that the message named in `reply_to`; replies come through the default exchange.
 
 quarantines: >-
-  Messages that came back from the queue's consumers three times or more. A separate process handles them: up to 64 together at
-  first, each alone from its second start on. A message that ends the process at four starts goes to dead letters. No exchange
-  is bound to it: the services publish to it by its name.
+  Messages that a queue's consumers have returned three or more times. A separate process handles them, in batches of up
+  to 64 on the first attempt, and individually after that. A message that crashes the process on four attempts becomes
+  a dead letter. These queues have no bindings: the services publish to them through the default exchange.
 
 retries: >-
-  Failed messages that wait to be tried again: `x-delays` has the retry schedule, in milliseconds.
-  After the last delay a message goes to dead letters. Each delay is a queue, bound to a fanout exchange of the same name. The
-  routing key is the queue to which the default exchange returns the message afterwards.
+  Failed messages that are waiting for a retry. `x-delays` has the retry schedule in milliseconds for each value of
+  `FAST_RETRY`; a broker has the queues of only one schedule. A message that still fails after the last delay becomes a
+  dead letter. Each delay has a queue, bound to a fanout exchange of the same name. The routing key names the queue to
+  which the default exchange returns the message after the delay.
 
 # Messages and operations that have no route.
 messages:
   eventBundle:
     name: bundle
     title: Bundle of events
-    summary: Events of one kind together.
+    summary: Several events of the same type in one message.
     contentType: application/json
     headers: {$ref: schemas/headers.json}
     payload: {$ref: schemas/bundle.json}
@@ -190,7 +196,7 @@ messages:
   deadLetter:
     name: dead.letter
     title: Dead letter
-    summary: 'A message that could not be processed: its bytes and headers, and why, where and when.'
+    summary: 'A message that could not be processed: its original body and headers, with the reason, place and time of the failure.'
     contentType: application/json
     headers: {$ref: schemas/dead-letter.headers.json}
     x-amqp-properties: {$ref: 'schemas/properties.json#/$defs/dead_letter'}

@@ -33,7 +33,7 @@ def generate() -> Node:
         files[_file(route)][identifier(route["key"])] = message | internal_mark(route)
     for route in REQUESTS:
         key = route["key"]
-        reply = _message(f"{key}.answer", f"Reply to {key}", f"On reply_to of a {key}.", "answer")
+        reply = _message(f"{key}.answer", f"Reply to {key}", f"Sent to the `reply_to` queue of `{key}`.", "answer")
         files["answers.yaml"][identifier(key, "answer")] = reply | internal_mark(route)
     files["events.yaml"] |= BASE["messages"]
     return files

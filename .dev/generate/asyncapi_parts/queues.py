@@ -46,7 +46,7 @@ def _channel(address: str, description: str, facts: Node) -> Node:
 def _service_queue(name: str, description: str) -> Node:
     arguments = _arguments(name)
     if milliseconds := arguments.get("x-message-ttl"):
-        description += f" They are dropped after {milliseconds // 1000} s."
+        description += f" Messages expire after {milliseconds // 1000} s."
     consumer = "dead-letter" if name == "dead-letters" else name.partition(".")[0]
     channel = _channel(name, description, {"consumer": consumer, "arguments": arguments, "bindings": _bindings(name)})
     if routes := [route for route in ROUTES if name in (*route["queues"], route.get("named", {}).get("queue"))]:

@@ -6,24 +6,27 @@ package struct CommandRoutes: Sendable {
         documentation: .init(
             title: "Booking request", summary: "Request a booking.",
             details: """
-                Stored once by its `request_id`, priced, then confirmed or rejected. With `reply_to` the final outcome
-                comes there, too; there is no reply while it is pending, except to a duplicate (its `status` is then
-                `pending`). Without a usable `request_id` there is no outcome: it is a dead letter, and the reply is
-                `invalid_request`. Another request under a known id is answered `request_id_reused`; without `reply_to`
-                it is a dead letter. A duplicate may have another `expires_at`. The reasons of a rejection, of which the
-                first that applies is given:
+                The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
+                is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
+                duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`.
+
+                A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
+                `invalid_request`. A different request with a known id is refused with `request_id_reused`, or becomes a
+                dead letter if it has no `reply_to`.
+
+                A rejection reports the first of these reasons that applies:
 
                 | reason | the request |
                 |---|---|
-                | `invalid_request` | breaks a rule of the schema; `problems` says what is wrong, and these fields are left out |
-                | `expired` | came after its `expires_at` |
+                | `invalid_request` | violates the schema; `problems` lists the fields, and the outcome omits them |
+                | `expired` | arrived after its `expires_at` |
                 | `unknown_destination` | names a destination that is not registered |
                 | `unknown_flight` | names a flight that is not scheduled |
                 | `flight_cancelled` | names a flight that was cancelled |
-                | `wrong_destination` | names a flight that goes elsewhere |
+                | `wrong_destination` | names a flight to a different destination |
                 | `flight_departed` | names a flight that has departed |
                 | `flight_full` | names a flight without a free seat |
-                | `group` | is of a group in which another one can't be booked |
+                | `group` | belongs to a group in which another request cannot be booked |
                 """))
 
     // A cancellation shares the queue of the request that it cancels, so that it cannot overtake the request.
@@ -31,88 +34,97 @@ package struct CommandRoutes: Sendable {
         .command, RoutingKey.bookingCancel, BookingCancel.read, to: QueueName.requests, from: .upstreamAndOperator,
         named: .init(
             queue: QueueName.aftersales, senders: .everybody,
-            details: "A booking of others is `not_found`. After the departure it is refused with `flight_departed`."),
+            details: "Other bookings get `not_found`. After departure, the reply is `flight_departed`."),
         documentation: .init(
             title: "Cancellation", summary: "Cancel a booking.",
             details: """
-                - Confirmed: cancelled; its seat is free again, and the statistics lose exactly what it had added.
-                - Pending: remembered, and cancelled as soon as it is confirmed; the reply is `{"ok": true}`.
-                - Cancelled already: `{"ok": true}`.
-                - Rejected: `not_confirmed`.
-                - Unknown: `not_found` after 36 s, or later if a request that was published before it may still be
-                  waiting.
+                The result depends on the booking's status:
+
+                - Confirmed: the booking is cancelled, its seat is released, and its amounts are subtracted from the
+                  statistics.
+                - Pending: the reply is `{"ok": true}`, and the booking is cancelled as soon as it is confirmed.
+                - Already cancelled: the reply is `{"ok": true}`.
+                - Rejected: the command is refused with `not_confirmed`.
+                - Unknown: the command is refused with `not_found` after 36 s, or later if a request that was published
+                  earlier may still be in the queue.
                 """))
 
     package let bookingGroup = TypedRoute(
         .command, RoutingKey.bookingGroup, BookingGroup.read, to: QueueName.groups, from: .everybody,
         documentation: .init(
-            title: "Group", summary: "Book all of several requests, or none.",
+            title: "Group booking", summary: "Book several requests together: either all of them or none.",
             details: """
-                Such as a family on one flight. One transaction decides and takes the seats, in the order of the list.
-                If one can't be booked, all are rejected, the others with the reason `group`. From then on its bookings
-                are priced, confirmed, published and cancelled singly, each with `group_id` in its outcome. With
-                `reply_to` the reply comes when all are decided.
+                A typical group is a family on one flight. A single transaction checks the requests and takes the seats,
+                in list order. If one request cannot be booked, all are rejected, and the other requests get the reason
+                `group`. After that, each booking is priced, confirmed, published and cancelled individually, and its
+                outcome includes the `group_id`. If `reply_to` is set, the reply is sent when all bookings have an
+                outcome.
 
-                The same group again books nothing more, and gets the group as it then is. A known or repeated
-                `request_id` or `group_id` (`request_id_reused`) or an unusable one (`invalid_request`) refuses the
-                group, and nothing is stored. A refused group without `reply_to` goes to dead letters.
+                Sending the same group again creates no further bookings, and returns the group's current state. The
+                group is refused, and nothing is stored, if a `request_id` or the `group_id` is already in use or
+                repeated (`request_id_reused`) or is unusable (`invalid_request`). A refused group without `reply_to`
+                becomes a dead letter.
                 """))
 
     package let bookingGroupCancel = TypedRoute(
         .command, RoutingKey.bookingGroupCancel, GroupCancel.read, to: QueueName.groups, from: .upstreamAndOperator,
         named: .init(
             queue: QueueName.aftersales, senders: .everybody,
-            details: "A booking of others is `not_found`. After the departure it is refused with `flight_departed`."),
+            details: "Other groups get `not_found`. After departure, the reply is `flight_departed`."),
         documentation: .init(
-            title: "Cancellation of a group", summary: "Cancel all bookings of a group.",
-            details: "In one transaction, each as by `booking.cancel`. `not_confirmed` if the group was rejected."))
+            title: "Group cancellation", summary: "Cancel all bookings of a group.",
+            details: """
+                A single transaction cancels each booking as `booking.cancel` would. If the group was rejected, the
+                command is refused with `not_confirmed`.
+                """))
 
     package let bookingChange = TypedRoute(
         .command, RoutingKey.bookingChange, BookingChange.read, to: QueueName.aftersales, from: .upstreamAndOperator,
         named: .init(
             queue: QueueName.aftersales, senders: .everybody,
-            details: """
-                A booking of others is `not_found`. After the departure another name is refused with `flight_departed`,
-                too.
-                """),
+            details: "Other bookings get `not_found`. After departure, a new name also gets `flight_departed`."),
         documentation: .init(
-            title: "Change of a booking", summary: "Correct a confirmed booking.",
+            title: "Booking change", summary: "Correct a confirmed booking.",
             details: """
-                The name, the address, or the flight, which must go to the same destination. Number, price, points and
-                day of sale stay. A change to the present values is ok, and publishes no event. Whatever would cost
-                something else is cancelled and booked anew: such fields are named in `ignored` where they differ from
-                the booking's. A booking that has flown gets no other flight. A new address that SMTP can't carry, such
-                as `ana@example,com`, is refused with `invalid_request`.
+                The command changes the passenger's name, the e-mail address or the flight. A new flight must go to the
+                same destination, and the flight cannot be changed after departure. The booking number, price, loyalty
+                points and date of sale stay the same. A change to the current values succeeds, but publishes no event.
+                An address that SMTP cannot carry, such as `ana@example,com`, is refused with `invalid_request`.
 
-                `revision` counts for each field by itself, so a late change still sets what no later one has set. A
-                change with the `message_id` and the contents of one that has taken effect, however it is packed, is
-                answered `{"ok": true, "repeated": true}` and does nothing. A refused change that is sent again under
-                its `message_id` sets only the fields that no later change has set.
+                To change a field that affects the price, cancel the booking and book again. The reply lists such fields
+                in `ignored` if they differ from the booking's values.
+
+                `revision` is tracked per field, so a delayed change still sets the fields that no newer change has set.
+                A change with the same `message_id` and contents as an applied change is a duplicate, regardless of its
+                packaging: it has no effect, and the reply is `{"ok": true, "repeated": true}`. If a refused change is
+                sent again with its `message_id`, it sets only the fields that no later change has set.
                 """))
 
     package let bookingComment = TypedRoute(
         .command, RoutingKey.bookingComment, BookingComment.read, to: QueueName.aftersales, from: .upstreamAndOperator,
         named: .init(
             queue: QueueName.aftersales, senders: .everybody,
-            details: "A booking of others is `not_found`."),
+            details: "Other bookings get `not_found`."),
         documentation: .init(
-            title: "Comment", summary: "Keep what a passenger writes.",
+            title: "Comment", summary: "Store a passenger's comment.",
             details: """
-                About a confirmed booking, or one that the airline has cancelled. The latest text for each booking
-                counts. A comment that is sent again under its `message_id` does not replace a later comment: the reply
-                has `"superseded": true`.
+                The booking must be confirmed, or cancelled by the airline. A new comment replaces the booking's
+                previous comment. A comment that is sent again with the same `message_id` does not replace a later
+                comment: the reply contains `"superseded": true`.
                 """))
 
     package let bookingRecord = TypedRoute(
         .command, RoutingKey.bookingRecord, { try BookingRecord.read($0) }, to: QueueName.records, from: [.operator],
         documentation: .init(
-            title: "Record of a booking", summary: "Backfill a booking that another system has confirmed.",
+            title: "Backfilled booking", summary: "Backfill a booking that another system has confirmed.",
             details: """
-                For operators, so that reports and forecasts begin with history. It is stored once as confirmed, with
-                these amounts, and counted on the day of `confirmed_at`, candies included. Its customer counts as
-                registered, without points. It takes no seat, nobody is notified, and its destination need not be
-                registered. `booking.cancel` takes back its statistics only. An invalid one without `reply_to` goes to
-                dead letters.
+                Operators use this command to give reports and forecasts historical data. The booking is stored once as
+                confirmed, with the given amounts. The statistics count the booking and its candies on the day of
+                `confirmed_at`. The customer counts as registered, but earns no loyalty points.
+
+                The booking takes no seat, nobody is notified, and the destination need not be registered.
+                `booking.cancel` only subtracts the booking from the statistics. An invalid command without `reply_to`
+                becomes a dead letter.
                 """))
 
     package let destinationSet = TypedRoute(
@@ -120,14 +132,16 @@ package struct CommandRoutes: Sendable {
         documentation: .init(
             title: "Destination", summary: "Register or change a destination.",
             details: """
-                If `revision` is not greater than the stored one, nothing changes, and the reply is `{"ok": true,
-                "superseded": true}`; without `revision` a redelivered older change can win. After `{"ok": true}` every
-                later acceptance uses the new fare and taxes. Without `reply_to`, an invalid command goes to dead
-                letters, and so does the stored revision with other values (`revision_reused`).
+                If `revision` is not greater than the stored revision, nothing changes, and the reply is `{"ok": true,
+                "superseded": true}`. Without `revision`, a redelivered older command can overwrite a newer command.
+                Every request that is accepted after the reply `{"ok": true}` uses the new fare and taxes.
 
-                A new database has San Andrés, Cartagena, Bogotá, Medellín, Cali, Santa Marta and Leticia.
+                A command without `reply_to` becomes a dead letter if it is invalid, or if it repeats the stored
+                revision with different values (`revision_reused`).
 
-                Bookings to one whose name begins with `caramelo-test-` count only in the reports of that destination.
+                A new database contains San Andrés, Cartagena, Bogotá, Medellín, Cali, Santa Marta and Leticia. Bookings
+                to a destination whose name begins with `caramelo-test-` are counted only in reports for that
+                destination.
                 """))
 
     package let flightSchedule = TypedRoute(
@@ -135,49 +149,56 @@ package struct CommandRoutes: Sendable {
         documentation: .init(
             title: "Flight", summary: "Register or change a flight.",
             details: """
-                `revision` as in `destination.set`. Fewer seats than are taken is `seats_below_taken`, a destination
-                that is not registered `unknown_destination`, and another destination while seats are taken
-                `seats_taken`, so that nobody is flown to another place than they booked. After `{"ok": true}` every
-                later acceptance uses the new values. An invalid one without `reply_to` goes to dead letters.
+                `revision` works as in `destination.set`. Every request that is accepted after the reply `{"ok": true}`
+                uses the new values. An invalid command without `reply_to` becomes a dead letter. The command is refused
+                in these cases:
 
-                Moving a flight with passengers by more than a day from the past to the future, or back, is refused with
-                `flight_departed`, unless the command has `"force": true`.
+                - `seats_below_taken`: the flight would have fewer seats than are taken.
+                - `unknown_destination`: the destination is not registered.
+                - `seats_taken`: the destination would change while seats are taken, so passengers would fly to a place
+                  that they did not book.
+                - `flight_cancelled`: the flight was cancelled.
+                - `flight_departed`: a flight with passengers would move by more than a day from the past to the future,
+                  or the reverse. `"force": true` overrides this check.
                 """))
 
     package let flightCancel = TypedRoute(
         .command, RoutingKey.flightCancel, FlightCancel.read, to: QueueName.aftersales, from: [.operator],
         documentation: .init(
-            title: "End of a flight", summary: "Cancel a flight.",
+            title: "Flight cancellation", summary: "Cancel a flight.",
             details: """
-                For operators. In one transaction its bookings move to `move_to` as far as that has seats, in the order
-                of their numbers, groups together or not at all; all others are cancelled, and undecided ones rejected.
-                Up to nine bookings under one e-mail address stay together like a group where one of them is a child's.
-                With `preview` or `dry_run` the reply says what would happen. The same command again moves and cancels
-                nothing. A flight that has left is refused with `flight_departed`, unless the command has `"force":
-                true`.
+                A single transaction moves the flight's bookings to the flight `move_to`, in order of booking number,
+                while seats are available. The remaining bookings are cancelled, or rejected if they are still pending.
+                A group moves together or not at all. Up to nine bookings with the same e-mail address are treated as a
+                group if one of the passengers is a child.
+
+                With `preview` or `dry_run`, the reply only reports what would happen. Repeating the command has no
+                further effect. If the flight has departed, the command is refused with `flight_departed`, unless it
+                contains `"force": true`.
                 """))
 
     package let customerForget = TypedRoute(
         .command, RoutingKey.customerForget, CustomerForget.read, to: QueueName.aftersales, from: [.operator],
         documentation: .init(
-            title: "Erasure of a person", summary: "Erase a person's data (GDPR).",
+            title: "Erasure of personal data", summary: "Erase a person's data (GDPR).",
             details: """
-                For operators. Names, addresses and comments of the decided bookings are erased. Numbers, amounts and
-                dates stay, so the statistics don't change. `letters` lists the dead letters that are about these
-                bookings or have the address; an operator decides about them.
+                The command erases names, e-mail addresses and comments from the person's bookings that have an outcome.
+                Booking numbers, amounts and dates are kept, so the statistics do not change. If only a former address
+                of a booking matches, only that address is erased.
 
-                Where only a former address of a booking matches, only that address is erased. `upcoming` lists the
-                erased bookings whose flights are still to come, and `pending` the undecided ones, which stay. With
-                `preview` or `dry_run` the reply says what would happen.
+                In the reply, `upcoming` lists the erased bookings whose flights have not departed, and `pending` lists
+                the pending bookings, which are not erased. `letters` lists the dead letters that concern the erased
+                bookings or contain the address; an operator must decide what to do with them. With `preview` or
+                `dry_run`, the reply only reports what would happen.
                 """))
 
     package let bookingResend = TypedRoute(
         .command, RoutingKey.bookingResend, BookingResend.read, to: QueueName.mails, from: [.operator],
         documentation: .init(
-            title: "Request for a mail", summary: "Mail a booking again.",
+            title: "Resend request", summary: "Send a booking's mail again.",
             details: """
-                For operators. The mail shows the booking as it is now, and goes to its present address. `{"ok": true}`
-                means that the mail is on its way; `query.history` tells what has become of it. Cancelled and rejected
-                bookings get their mail, too.
+                The mail shows the booking's current state, and goes to its current address. The command also works for
+                cancelled and rejected bookings. The reply `{"ok": true}` means that the mail is queued; `query.history`
+                shows whether it was sent.
                 """))
 }

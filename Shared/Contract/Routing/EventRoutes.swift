@@ -3,74 +3,79 @@ package struct EventRoutes: Sendable {
     package let bookingAccepted = TypedRoute(
         .event, RoutingKey.bookingAccepted, decoder(BookingAccepted.self), to: QueueName.accepted,
         documentation: .init(
-            title: "Booking accepted", summary: "A request is stored and pending.",
-            details: "Not for a request that is rejected at once.",
+            title: "Booking accepted", summary: "A request was stored and is pending.",
+            details: "This event is not published for a request that is rejected immediately.",
             publisher: "booking-intake"))
 
     package let bookingPriced = TypedRoute(
         .event, RoutingKey.bookingPriced, decoder(BookingPriced.self), to: QueueName.prices,
         documentation: .init(
-            title: "Booking priced", summary: "An accepted request has its price.",
+            title: "Booking priced", summary: "An accepted request was priced.",
             publisher: "pricing"))
 
     package let bookingConfirmed = TypedRoute(
         .event, RoutingKey.bookingConfirmed, decoder(BookingOutcome.self), to: QueueName.candies, QueueName.figures,
         QueueName.notifications,
         documentation: .init(
-            title: "Booking confirmed", summary: "A booking is confirmed.",
+            title: "Booking confirmed", summary: "A booking was confirmed.",
+            details: "This event is the final outcome of the request.",
             publisher: "booking-intake", exchange: Exchange.bookingNotifications))
 
     package let bookingRejected = TypedRoute(
         .event, RoutingKey.bookingRejected, decoder(BookingOutcome.self), to: QueueName.figures,
         QueueName.notifications,
         documentation: .init(
-            title: "Booking rejected", summary: "A request is rejected.",
+            title: "Booking rejected", summary: "A request was rejected.",
+            details: "This event is the final outcome of the request.",
             publisher: "booking-intake", exchange: Exchange.bookingNotifications))
 
     package let bookingCancelled = TypedRoute(
         .event, RoutingKey.bookingCancelled, decoder(BookingOutcome.self), to: QueueName.figures,
         QueueName.notifications,
         documentation: .init(
-            title: "Booking cancelled", summary: "A confirmed booking is cancelled.",
+            title: "Booking cancelled", summary: "A confirmed booking was cancelled.",
             publisher: "booking-intake", exchange: Exchange.bookingNotifications))
 
     package let bookingChanged = TypedRoute(
         .event, RoutingKey.bookingChanged, decoder(BookingChanged.self), to: QueueName.changedBookings,
         documentation: .init(
-            title: "Booking changed", summary: "A confirmed booking has another name, address, flight or departure.",
+            title: "Booking changed",
+            summary: "The name, e-mail address, flight or departure time of a confirmed booking changed.",
+            details: "A booking can change any number of times.",
             publisher: "booking-intake", exchange: Exchange.bookingNotifications))
 
     package let bookingRecorded = TypedRoute(
         .event, RoutingKey.bookingRecorded, decoder(BookingOutcome.self), to: QueueName.candies, QueueName.figures,
         documentation: .init(
             title: "Booking recorded",
-            summary: "A booking was brought in from another system, or cancelled after that.",
+            summary: "A booking from another system was backfilled, or such a booking was cancelled.",
             publisher: "booking-intake"))
 
     package let candyAccounted = TypedRoute(
         .event, RoutingKey.candyAccounted, decoder(CandyAccounted.self), to: QueueName.figures,
         documentation: .init(
-            title: "Candies accounted", summary: "A confirmed booking gets candies.",
-            details: "For passengers younger than `CANDY_MAX_AGE` (12).",
+            title: "Candies accounted", summary: "Candies were allocated to a confirmed booking.",
+            details: "Only passengers younger than `CANDY_MAX_AGE` (by default 12) get candies.",
             publisher: "candy-accounting"))
 
     package let customerRegistered = TypedRoute(
         .event, RoutingKey.customerRegistered, decoder(CustomerRegistered.self), to: QueueName.notifications,
         documentation: .init(
-            title: "Customer registered", summary: "An e-mail address has its first confirmed booking.",
+            title: "Customer registered", summary: "The first booking for an e-mail address was confirmed.",
             publisher: "booking-intake", exchange: Exchange.customerEvents))
 
     package let loyaltyAwarded = TypedRoute(
         .event, RoutingKey.loyaltyAwarded, decoder(LoyaltyAwarded.self),
         documentation: .init(
-            title: "Loyalty points awarded", summary: "A confirmed booking brings points.",
+            title: "Loyalty points awarded", summary: "A confirmed booking earned loyalty points.",
             publisher: "booking-intake"))
 
     package let letterGroupOpened = TypedRoute(
         .event, RoutingKey.letterGroupOpened, decoder(LetterGroupOpened.self),
         documentation: .init(
-            title: "Dead letters of a new kind", summary: "Dead letters of a new kind came.",
-            details: "Use it to alert people.",
+            title: "Dead letter group opened",
+            summary: "A dead letter arrived with a kind of error that no other unresolved letter has.",
+            details: "The event is published at least once. Use it to alert operators.",
             publisher: "dead-letter"))
 }
 

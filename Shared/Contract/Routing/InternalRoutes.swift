@@ -4,27 +4,24 @@ package struct InternalRoutes: Sendable {
         .query, RoutingKey.quoteFared, QuoteFared.decodeInRange, to: QueueName.quotes,
         documentation: .init(
             title: "Quote with its fare",
-            summary: """
-                From booking-intake to pricing: a quote without a flight, with the fare and taxes of its destination.
-                """))
+            summary: "From booking-intake to pricing: a quote without a flight, with the fare and taxes to apply."))
 
     package let customerForgotten = TypedRoute(
         .command, RoutingKey.customerForgotten, CustomerForgotten.decodeInRange, to: QueueName.letterOperations,
         documentation: .init(
-            title: "Person erased", summary: "From booking-intake to dead-letter, which replies to customer.forget."))
+            title: "Personal data erased",
+            summary: "From booking-intake to dead-letter: find the person's letters and reply to `customer.forget`."))
 
     package let mailRequested = TypedRoute(
         .command, RoutingKey.mailRequested, MailRequest.decodeInRange, to: QueueName.resends,
         documentation: .init(
-            title: "Mail requested", summary: "From booking-intake to notifier: mail a booking again."))
+            title: "Mail requested", summary: "From booking-intake to notifier: send a booking's mail again."))
 
     package let mailReported = TypedRoute(
         .command, RoutingKey.mailReported, MailReports.decodeInRange, to: QueueName.mails,
         documentation: .init(
             title: "Mails reported",
-            summary: """
-                From notifier to booking-intake: mails that were sent or not, for the history of their bookings.
-                """))
+            summary: "From notifier to booking-intake: the delivery results of mails, for the booking history."))
 
     package let eventRefused = TypedRoute(
         .command, RoutingKey.eventRefused, RefusedEvent.decodeInRange, to: QueueName.refusedEvents,
@@ -36,32 +33,31 @@ package struct InternalRoutes: Sendable {
         .command, RoutingKey.figuresSettled, FiguresCheckpoint.decodeInRange, to: QueueName.settled,
         QueueName.checkpoints,
         documentation: .init(
-            title: "Settled",
-            summary: "From booking-intake to stats and candy-accounting: how many bookings are decided."))
+            title: "Settled bookings",
+            summary: "From booking-intake to stats and candy-accounting: the number of bookings with an outcome."))
 
     package let figuresCheckpoint = TypedRoute(
         .command, RoutingKey.figuresCheckpoint, FiguresCheckpoint.decodeInRange, to: QueueName.checkpoints,
         documentation: .init(
             title: "Checkpoint",
-            summary: "From candy-accounting to stats: how many bookings are decided, and who gets candies."))
+            summary: "From candy-accounting to stats: `figures.settled` with the age limit for candies."))
 
     package let figuresReplay = TypedRoute(
         .command, RoutingKey.figuresReplay, RebuildRequest.read, to: QueueName.replays,
         documentation: .init(
-            title: "Rebuild",
-            summary: """
-                From stats to booking-intake: bookings to be counted again. booking-intake also publishes it, for the \
-                rest.
-                """))
+            title: "Rebuild request",
+            summary: "From stats to booking-intake: replay bookings to rebuild the statistics.",
+            details: "booking-intake also publishes this message to itself, to continue with the remaining parts."))
 
     package let bookingReplayed = TypedRoute(
         .command, RoutingKey.bookingReplayed, RebuildBookings.read, to: QueueName.figures, QueueName.candies,
         documentation: .init(
             title: "Bookings replayed",
-            summary: "From booking-intake to stats and candy-accounting: decided bookings, to be counted again."))
+            summary: "From booking-intake to stats and candy-accounting: outcomes for rebuilding the statistics."))
 
     package let candyReplayed = TypedRoute(
         .command, RoutingKey.candyReplayed, RebuildCandies.read, to: QueueName.figures,
         documentation: .init(
-            title: "Candies replayed", summary: "From candy-accounting to stats: candies, to be counted again."))
+            title: "Candies replayed", summary: "From candy-accounting to stats: candies for rebuilding the statistics."
+        ))
 }

@@ -4,173 +4,180 @@ package struct QueryRoutes: Sendable {
         .query, RoutingKey.queryBooking, BookingQuery.read, to: QueueName.intakeQueries, from: .upstreamAndOperator,
         named: .init(
             queue: QueueName.aftersalesQueries, senders: .everybody,
-            details: "A booking of others is `not_found`."),
+            details: "Other bookings get `not_found`."),
         documentation: .init(
-            title: "Query of a booking", summary: "One booking.",
+            title: "Booking query", summary: "Get a booking.",
             details: """
-                The booking as it is now, with the fields of its outcome and the present `departs_at`; or its `status`
-                `pending`; `not_found`.
+                The reply is the booking's current state: the fields of its outcome with the current `departs_at`, or
+                the `status` `pending`. An unknown booking gets `not_found`.
                 """))
 
     package let queryBookings = TypedRoute(
         .query, RoutingKey.queryBookings, BookingsQuery.read, to: QueueName.lists, from: .upstreamAndOperator,
         named: .init(
             queue: QueueName.lists, senders: .publisherAndOperator,
-            details: "As `query.bookings`."),
+            details: "The name in the key overrides any publisher in the body."),
         documentation: .init(
-            title: "Query of bookings", summary: "Bookings by number.",
+            title: "Booking list query", summary: "List bookings by booking number.",
             details: """
-                Ask again with `next` as `after` until there is no `next`. Days are those of the request in
-                `REPORT_TIME_ZONE`.
+                To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
+                `next`. `from` and `to` select by the date of the request in `REPORT_TIME_ZONE`.
                 """))
 
     package let queryReport = TypedRoute(
         .query, RoutingKey.queryReport, ReportQuery.read, to: QueueName.reports, from: .upstreamAndOperator,
         named: .init(
             queue: QueueName.forecasts, senders: .publisherAndOperator,
-            details: """
-                As `query.report`. The first 1,000 publishers have statistics of their own; for others it is
-                `unavailable`.
-                """),
+            details: "Separate statistics exist for the first 1,000 publishers. Others get `unavailable`."),
         documentation: .init(
-            title: "Query of a report", summary: "The statistics.",
+            title: "Report query", summary: "Get the statistics.",
             details: """
-                A day is that of the outcome in `REPORT_TIME_ZONE` (America/Bogota); a cancellation reduces the day of
-                the confirmation. A rejected request counts for its destination only if that is registered. While
-                statistics are being rebuilt the report says `"rebuilding": true`.
+                A booking is counted on the date of its outcome in `REPORT_TIME_ZONE` (by default America/Bogota). A
+                cancellation is subtracted from the date of the confirmation. A rejected request is counted for its
+                destination only if the destination is registered. While the statistics are being rebuilt, the report
+                contains `"rebuilding": true`.
 
-                `sold` and `refunded` are for accounts: neither changes when the time is over.
+                `sold` and `refunded` are intended for accounting: neither value changes after the period has ended.
                 """))
 
     package let queryQuote = TypedRoute(
         .query, RoutingKey.queryQuote, QuoteRequest.read, to: QueueName.intakeQueries, from: .everybody,
         documentation: .init(
-            title: "Query of a quote", summary: "What a booking would cost.",
+            title: "Quote query", summary: "Get the price of a booking without making it.",
             details: """
-                At the fare and taxes in force now; books nothing. With a `flight_id` the reply repeats it, and has a
-                `reason` if the flight can't be booked now. `unknown_destination`.
+                The quote uses the current fare and taxes. If the query has a `flight_id`, the reply repeats the id, and
+                includes a `reason` if the flight cannot be booked now. An unregistered destination gets
+                `unknown_destination`.
                 """))
 
     package let queryDestination = TypedRoute(
         .query, RoutingKey.queryDestination, DestinationQuery.read, to: QueueName.intakeQueries, from: .everybody,
         documentation: .init(
-            title: "Query of a destination", summary: "The fare and taxes of one destination.",
-            details: "In force now; `not_found`."))
+            title: "Destination query", summary: "Get the current fare and taxes of a destination.",
+            details: "An unregistered destination gets `not_found`."))
 
     package let queryDestinations = TypedRoute(
         .query, RoutingKey.queryDestinations, DestinationsQuery.read, to: QueueName.intakeQueries, from: .everybody,
         documentation: .init(
-            title: "Query of all destinations", summary: "The fare and taxes of every destination."))
+            title: "Destination list query", summary: "List all destinations with their fares and taxes."))
 
     package let queryFlight = TypedRoute(
         .query, RoutingKey.queryFlight, FlightQuery.read, to: QueueName.intakeQueries, from: .everybody,
         documentation: .init(
-            title: "Query of a flight", summary: "One flight.",
-            details: "With `seats` and `seats_taken`; `not_found`."))
+            title: "Flight query", summary: "Get a flight.",
+            details: "The reply includes `seats` and `seats_taken`. An unknown flight gets `not_found`."))
 
     package let queryFlights = TypedRoute(
         .query, RoutingKey.queryFlights, FlightsQuery.read, to: QueueName.lists, from: .everybody,
         documentation: .init(
-            title: "Query of flights", summary: "Flights by departure.",
+            title: "Flight list query", summary: "List flights by departure time.",
             details: """
-                Ask again with `next` as `after` until there is no `next`. Days are those of `REPORT_TIME_ZONE`.
+                To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
+                `next`. `from` and `to` are dates in `REPORT_TIME_ZONE`.
                 """))
 
     package let queryCustomer = TypedRoute(
         .query, RoutingKey.queryCustomer, CustomerQuery.read, to: QueueName.intakeQueries, from: .upstreamAndOperator,
         documentation: .init(
-            title: "Query of a customer", summary: "One customer.",
-            details: "`not_found` before the first confirmed booking of the address."))
+            title: "Customer query", summary: "Get a customer's loyalty points and number of bookings.",
+            details: "An e-mail address that has never had a confirmed booking gets `not_found`."))
 
     package let querySettled = TypedRoute(
         .query, RoutingKey.querySettled, SettledQuery.read, to: QueueName.intakeQueries, from: .upstreamAndOperator,
         documentation: .init(
-            title: "Query of what is settled",
-            summary: "From stats verify to booking-intake: how many bookings are decided.", isInternal: true))
+            title: "Settled bookings query",
+            summary: "From `stats verify` to booking-intake: count the bookings that have an outcome.", isInternal: true
+        ))
 
     package let queryAlike = TypedRoute(
         .query, RoutingKey.queryAlike, AlikeQuery.read, to: QueueName.aftersalesQueries, from: .upstreamAndOperator,
         documentation: .init(
-            title: "Query of bookings that rows look like",
-            summary: "From bookings import to booking-intake: which rows look like bookings that are there already.",
+            title: "Similar bookings query",
+            summary: "From `bookings import` to booking-intake: find rows that resemble stored bookings.",
             isInternal: true))
 
     package let queryForecast = TypedRoute(
         .query, RoutingKey.queryForecast, ForecastQuery.read, to: QueueName.forecasts, from: .upstreamAndOperator,
         documentation: .init(
-            title: "Query of a forecast", summary: "The bookings that are expected.",
+            title: "Forecast query", summary: "Get a forecast of bookings.",
             details: """
-                It begins with today (in `REPORT_TIME_ZONE`), whose count so far is not used; the history ends
-                yesterday. The total is forecast from the summed counts, so the destinations need not add up to it.
+                The forecast starts today (in `REPORT_TIME_ZONE`), and is based on the bookings up to yesterday. The
+                total is forecast separately from the summed counts, so the destinations' forecasts need not add up to
+                the total.
                 """))
 
     package let queryAdvice = TypedRoute(
         .query, RoutingKey.queryAdvice, AdviceQuery.read, to: QueueName.forecasts, from: .upstreamAndOperator,
         documentation: .init(
-            title: "Query of advice", summary: "Candies to buy, and fares to change.",
-            details: "Nothing of it is carried out by itself: `destination.set` changes a fare."))
+            title: "Advice query", summary: "Get recommendations for candy purchases and fare changes.",
+            details: "No recommendation is applied automatically. Use `destination.set` to change a fare."))
 
     package let queryAsk = TypedRoute(
         .query, RoutingKey.queryAsk, AskQuery.read, to: QueueName.questions, from: .upstreamAndOperator,
         documentation: .init(
-            title: "Question in own words", summary: "A question in Spanish or English, in own words.",
+            title: "Natural-language question", summary: "Ask a question in plain Spanish or English.",
             details: """
-                Every number in `answer` stands in `facts` or in the question. Nothing is ever changed by a question.
-                `understood` is the question that was answered. `not_understood` names the words that stand in the way,
-                and has `suggestions`. `unavailable` means that too many ask at a time or a service that it needs is
-                unavailable. It needs the service assistant, which is optional.
+                This query requires the optional service assistant. A question never changes any data. Every number in
+                `answer` also appears in `facts` or in the question. `understood` restates the question that was
+                answered.
+
+                The refusal `not_understood` lists the words that were not understood, and includes `suggestions`. The
+                refusal `unavailable` means that too many questions are in progress, or that a required service is
+                unavailable.
                 """))
 
     package let queryPassengers = TypedRoute(
         .query, RoutingKey.queryPassengers, PassengersQuery.read, to: QueueName.aftersalesQueries, from: [.operator],
         documentation: .init(
-            title: "Query of passengers", summary: "Who has a seat on a flight.",
+            title: "Passenger list query", summary: "List the passengers of a flight.",
             details: """
-                For operators; by booking number, in pages. With `lost_seat` it lists whom the flight's cancellation has
-                left without a booking.
+                The list is paginated and sorted by booking number. With `lost_seat`, it contains the passengers who
+                lost their booking when the flight was cancelled.
                 """))
 
     package let queryFind = TypedRoute(
         .query, RoutingKey.queryFind, FindQuery.read, to: QueueName.searches, from: [.operator],
         documentation: .init(
-            title: "Search for bookings", summary: "Bookings by number, id, address or name.",
+            title: "Booking search", summary: "Search for bookings by number, id, e-mail address or name.",
             details: """
-                For operators; the latest first, in pages. The words of a name, or their beginnings, may have any order,
-                letter case and accents.
+                Results are paginated, newest first. A name matches by whole words or word prefixes, regardless of word
+                order, letter case and accents.
 
-                Bookings with that number or id come on the first page. Names have no index: a page has what a scan from
-                the latest booking backwards finds in half a second, so it may be empty although it has a `next`.
+                Bookings with a matching number or id are on the first page. Names are not indexed: each page contains
+                the matches from half a second of scanning, from newer to older bookings. A page can therefore be empty
+                and still have a `next`.
                 """))
 
     package let queryHistory = TypedRoute(
         .query, RoutingKey.queryHistory, HistoryQuery.read, to: QueueName.searches, from: [.operator],
         named: .init(
             queue: QueueName.searches, senders: .everybody,
-            details: "A booking of others is `not_found`."),
+            details: "Other bookings get `not_found`."),
         documentation: .init(
-            title: "Query of a booking's history", summary: "What has happened to a booking.",
+            title: "Booking history query", summary: "Get the history of a booking.",
             details: """
-                For operators; the oldest step first, in pages. The reply about a pending booking says what it waits
-                for.
+                The steps are paginated, oldest first. For a pending booking, the reply also says what the booking is
+                waiting for.
                 """))
 
     package let queryChanges = TypedRoute(
         .query, RoutingKey.queryChanges, ChangesQuery.read, to: QueueName.aftersalesQueries, from: [.operator],
         documentation: .init(
-            title: "Query of changes", summary: "Who has changed which fare, departure or number of seats.",
-            details: "For operators; of a `destination` or a `flight_id`, latest first, in pages."))
+            title: "Audit log query", summary: "List who changed fares, departure times and seat counts.",
+            details: "The changes to a `destination` or a `flight_id` are paginated, newest first."))
 
     package let queryComments = TypedRoute(
         .query, RoutingKey.queryComments, CommentsQuery.read, to: QueueName.aftersalesQueries, from: [.operator],
         documentation: .init(
-            title: "Query of comments", summary: "What passengers write.",
+            title: "Comment list query", summary: "List passengers' comments.",
             details: """
-                For operators; latest first, in pages. One comment in four is misread: sums are more reliable.
+                Comments are paginated, newest first. The automatic classification is wrong for one comment in four, so
+                totals are more reliable than individual results.
                 """))
 
     package let queryOpinions = TypedRoute(
         .query, RoutingKey.queryOpinions, ReportQuery.read, to: QueueName.aftersalesQueries, from: [.operator],
         documentation: .init(
-            title: "Query of the statistics of comments",
-            summary: "From stats to booking-intake: the statistics of the comments for a report.", isInternal: true))
+            title: "Comment statistics query",
+            summary: "From stats to booking-intake: get the comment statistics for a report.", isInternal: true))
 }

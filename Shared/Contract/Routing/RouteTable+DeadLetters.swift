@@ -10,43 +10,41 @@ extension RouteTable {
     private static func documentation(of operation: LetterOperation) -> Route.Documentation {
         switch operation {
         case .list:
-            .init(title: "Letters", summary: "The selected letters, latest first, in pages.")
+            .init(title: "Dead letter list", summary: "List the selected dead letters, newest first, in pages.")
         case .summary:
             .init(
-                title: "Groups of letters",
-                summary: """
-                    Letters grouped by service, reason and kind of error. Errors that only differ in numbers and ids \
-                    are of one kind.
-                    """)
+                title: "Dead letter summary", summary: "Group dead letters by service, reason and kind of error.",
+                details: "Errors that differ only in numbers and ids are of the same kind.")
         case .show:
-            .init(title: "A letter", summary: "One letter with all that is known about it.")
+            .init(title: "Dead letter details", summary: "Get a dead letter with all its details.")
         case .export:
-            .init(title: "Letters whole", summary: "Letters whole, as JSON lines, a piece at a time.")
+            .init(title: "Dead letter export", summary: "Export complete dead letters as JSON Lines, in chunks.")
         case .replay:
             .init(
-                title: "Replay", summary: "Sends letters back to the queues they came from, with their ids.",
+                title: "Replay", summary: "Send dead letters back to their original queues, with their original ids.",
                 details: """
-                    By default it sends 1, then 2, 5, 20, 100 and 500 at a time, each step after all letters before took
-                    effect. A letter that fails again becomes a dead letter at once. Like every change of letters it is
-                    done once for each `message_id`.
+                    By default, the replay sends batches of 1, 2, 5, 20, 100 and then 500 letters. Each batch starts
+                    after all earlier letters were processed successfully. A message that fails again becomes a dead
+                    letter immediately. Like every command that changes dead letters, this command is deduplicated by
+                    `message_id`.
                     """)
         case .replays:
-            .init(title: "Replays", summary: "The latest 50 replays, the latest first, or one.")
+            .init(title: "Replay list", summary: "List the latest 50 replays, newest first, or get a single replay.")
         case .pause:
-            .init(title: "Stop of a replay", summary: "Stops a replay. Results of letters that were sent still count.")
+            .init(
+                title: "Replay pause", summary: "Pause a replay.",
+                details: "The results of letters that were already sent are still recorded.")
         case .resume:
-            .init(title: "Resumption of a replay", summary: "Continues a stopped replay, with few letters first.")
+            .init(title: "Replay resumption", summary: "Resume a paused replay, starting with a small batch.")
         case .edit:
             .init(
-                title: "Edit of a letter",
-                summary: """
-                    Gives an open letter another body, or changes the bodies of all open letters of a selection; the \
-                    originals are kept.
-                    """)
+                title: "Dead letter edit",
+                summary: "Replace the body of an open dead letter, or transform all selected open letters.",
+                details: "The original bodies are kept.")
         case .discard:
-            .init(title: "Discard", summary: "Marks open letters as not needed.")
+            .init(title: "Discard", summary: "Mark open dead letters as no longer needed.")
         case .undo:
-            .init(title: "Undo", summary: "Undoes a discard or an edit.")
+            .init(title: "Undo", summary: "Undo a discard or an edit.")
         }
     }
 }

@@ -11,8 +11,8 @@ extension RouteTable {
         return TypedRoute(
             .query, service.routingKey, HealthQuery.read, to: QueueName.health(of: service), from: [.operator],
             documentation: .init(
-                title: "Query of the health of \(service.rawValue)",
-                summary: "From bookings health to \(service.rawValue): \(subjects) and the queues.",
+                title: "Health query for \(service.rawValue)",
+                summary: "From `bookings health` to \(service.rawValue): get the state of \(subjects) and the queues.",
                 isInternal: true))
     }
 }

@@ -29,62 +29,52 @@ package struct ServiceQueue: Sendable {
     static func names(of kind: Kind) -> [String] { all.filter { $0.kind == kind }.map(\.name) }
 
     private static let messageQueues: [ServiceQueue] = [
-        ServiceQueue(
-            QueueName.requests, .guarded,
-            "Requests to be stored, and cancellations, so that these wait behind their requests."),
-        ServiceQueue(
-            QueueName.groups, .guarded,
-            "Groups to be stored, and their cancellations, so that these wait behind their groups."),
+        ServiceQueue(QueueName.requests, .guarded, "Booking requests and their cancellations, in order."),
+        ServiceQueue(QueueName.groups, .guarded, "Group bookings and their cancellations, in order."),
         ServiceQueue(QueueName.lists, .query, "Queries for lists."),
         ServiceQueue(QueueName.prices, .guarded, "Prices, each of which confirms its booking."),
         ServiceQueue(QueueName.records, .guarded, "Bookings that another system has confirmed."),
-        ServiceQueue(QueueName.changes, .guarded, "Changes of destinations and flights."),
+        ServiceQueue(QueueName.changes, .guarded, "Changes to destinations and flights."),
         ServiceQueue(QueueName.intakeQueries, .query, "Queries that the database answers."),
         ServiceQueue(
             QueueName.aftersales, .guarded,
-            """
-            Commands about confirmed bookings and their flights, and those that publishers send by keys with their \
-            name.
-            """),
-        ServiceQueue(QueueName.aftersalesQueries, .query, "Queries of the same kind."),
-        ServiceQueue(QueueName.searches, .query, "Searches, and queries of a booking's history."),
-        ServiceQueue(QueueName.mails, .guarded, "Commands to mail a booking again, and what has become of mails."),
+            "Commands about confirmed bookings and their flights, and commands whose key names a publisher."),
+        ServiceQueue(QueueName.aftersalesQueries, .query, "Queries about confirmed bookings and their flights."),
+        ServiceQueue(QueueName.searches, .query, "Booking searches and history queries."),
+        ServiceQueue(QueueName.mails, .guarded, "Commands to resend a mail, and the delivery results of mails."),
         ServiceQueue(
             QueueName.refusedEvents, .guarded,
             "Events that a listener's queue has refused, until booking-intake has stored them."),
-        ServiceQueue(QueueName.replays, .guarded, "Requests of stats for bookings to be counted again."),
+        ServiceQueue(QueueName.replays, .guarded, "Requests to replay bookings for a rebuild of the statistics."),
         ServiceQueue(QueueName.accepted, .guarded, "Accepted bookings without a price."),
         ServiceQueue(QueueName.quotes, .query, "Quotes."),
-        ServiceQueue(QueueName.candies, .guarded, "Confirmations, and bookings to be counted again."),
-        ServiceQueue(QueueName.settled, .guarded, "How many bookings are decided."),
-        ServiceQueue(QueueName.figures, .guarded, "Outcomes and candies, which make the statistics."),
-        ServiceQueue(QueueName.checkpoints, .guarded, "How many bookings are decided, and who gets candies."),
-        ServiceQueue(QueueName.reports, .query, "Queries of the statistics."),
-        ServiceQueue(QueueName.forecasts, .query, "Queries of forecasts, advice and publishers' own reports."),
-        ServiceQueue(QueueName.questions, .query, "Questions in own words."),
-        ServiceQueue(QueueName.notifications, .guarded, "Events of which customers are notified."),
-        ServiceQueue(QueueName.changedBookings, .guarded, "Changes of bookings of which customers are notified."),
+        ServiceQueue(QueueName.candies, .guarded, "Confirmed, backfilled and replayed bookings."),
+        ServiceQueue(QueueName.settled, .guarded, "Counts of the bookings that have an outcome."),
+        ServiceQueue(QueueName.figures, .guarded, "The outcomes and candies from which the statistics are computed."),
+        ServiceQueue(QueueName.checkpoints, .guarded, "Counts of bookings, against which the statistics are verified."),
+        ServiceQueue(QueueName.reports, .query, "Report queries."),
+        ServiceQueue(QueueName.forecasts, .query, "Queries for forecasts, advice and a single publisher's report."),
+        ServiceQueue(QueueName.questions, .query, "Natural-language questions."),
+        ServiceQueue(QueueName.notifications, .guarded, "Events that cause a mail to the customer."),
+        ServiceQueue(QueueName.changedBookings, .guarded, "Booking changes that cause a mail to the customer."),
         ServiceQueue(
             QueueName.resends, .guarded,
-            """
-            Bookings to be mailed again. notifier also publishes to it by its name, to follow up a mail that was \
-            outdated.
-            """),
-        ServiceQueue(QueueName.deadLetters, .unguarded, "Dead letters on their way into the store."),
+            "Mails to send again. notifier also publishes here directly, to follow up an outdated mail."),
+        ServiceQueue(QueueName.deadLetters, .unguarded, "Dead letters that are waiting to be stored."),
         ServiceQueue(
             QueueName.deadLetterStore, .stream,
             """
-            Names the stream in which dead letters, and all actions on them, are kept. dead-letter makes these \
-            streams itself and deletes them. Old letters can't be removed from a stream, so a compaction copies all \
-            others into a new one.
+            Holds the name of the stream that stores the dead letters and all actions on them. dead-letter creates \
+            and deletes those streams. Individual letters cannot be removed from a stream, so compaction copies the \
+            remaining letters to a new stream.
             """),
         ServiceQueue(QueueName.letterOperations, .query, "Queries and commands about dead letters."),
         ServiceQueue(
             QueueName.letterReplays, .unguarded,
-            "Each message makes dead-letter take the next step of a replay. No exchange is bound to it."),
+            "Each message triggers the next step of a replay. The queue has no bindings."),
     ]
 
     private static let healthQueues = HealthReporter.allCases.map {
-        ServiceQueue(QueueName.health(of: $0), .query, "Queries of how \($0.rawValue) is.")
+        ServiceQueue(QueueName.health(of: $0), .query, "Health queries for \($0.rawValue).")
     }
 }
