@@ -77,9 +77,8 @@ public final class PostgresPool: Sendable {
             return (takeFree(&state), state.nextID)
         }
         if let free { return free }
-        let timer = Task {
-            try await Task.sleep(for: waitLimit)
-            giveUp(id, PostgresError(.timedOut, "no connection of the pool became free"))
+        let timer = Task.after(waitLimit) {
+            self.giveUp(id, PostgresError(.timedOut, "no connection of the pool became free"))
         }
         defer { timer.cancel() }
         return try await withTaskCancellationHandler {

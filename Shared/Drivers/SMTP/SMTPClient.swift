@@ -1,3 +1,5 @@
+import CarameloConnections
+
 /// An SMTP client with a connection pool. It opens a further connection for each mail that has to wait.
 ///
 /// Each step may take as long as RFC 5321 allows, and a mail 20 minutes at most, as long as the server shows that it is
@@ -89,10 +91,7 @@ public actor SMTPClient {
             Task { await self.supervise() }
         }
         if pool.count == 0 { startCheck() }
-        Task {
-            try? await Task.sleep(until: since + timeouts.turn, clock: .continuous)
-            self.grow()
-        }
+        _ = Task.after(timeouts.turn) { await self.grow() }
         return try await withCheckedContinuation { pool.enqueue($0, since: since) }.get()
     }
 

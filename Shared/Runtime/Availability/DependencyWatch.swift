@@ -18,16 +18,15 @@ struct DependencyWatch: Sendable {
 
     private var service: ServiceContext { broker.service }
 
-    /// Runs a round every second until the task is cancelled.
-    func run() async {
+    var job: BackgroundJob {
         let prober =
             plan.probe.map { Prober(interval: 1, check: $0.check) }
             ?? Prober(interval: Self.preparingInterval, check: plan.prepare)
-        while (try? await Task.sleep(for: .seconds(1))) != nil {
+        return BackgroundJob("dependency probe", every: .seconds(1)) {
             let affected = workloads.indices.filter(isAffected)
             guard !affected.isEmpty else {
                 prober.reset()
-                continue
+                return
             }
             switch prober.round() {
             case .unknown: break
@@ -52,7 +51,7 @@ struct DependencyWatch: Sendable {
         let queue = plan.subscriptions[index].queue
         guard !workload.isWithdrawn else { return service.health.report(queue, problem) }
         let held = await broker.consuming.perform { role, connection throws(AMQPError) in
-            try role.withdrawIfReplaceable(index, on: &connection)
+            try role.withdrawIfReplaceable(role.consumers[index], on: &connection)
         }
         guard let held = held ?? nil else { return }
         service.health.report(queue, problem)
@@ -70,7 +69,9 @@ struct DependencyWatch: Sendable {
         workload.isWithdrawn = false
         service.health.report(queue, nil)
         service.logger.info("consuming again", metadata: ["queue": "\(queue)"])
-        await broker.consuming.perform { role, connection throws(AMQPError) in try role.resume(index, on: &connection) }
+        await broker.consuming.perform { role, connection throws(AMQPError) in
+            try role.start(role.consumers[index], on: &connection)
+        }
     }
 }
 
@@ -79,22 +80,21 @@ extension ConsumeRole {
     /// broker counts each return.
     /// - Returns: the messages that it held; `nil` if it goes on consuming.
     fileprivate mutating func withdrawIfReplaceable(
-        _ index: Int, on connection: inout AMQPConnection
+        _ consumer: Consumer, on connection: inout AMQPConnection
     ) throws(AMQPError) -> [Delivery]? {
-        let consumer = consumers[index]
         // Nobody else consumes a queue with a lease while this replica does.
         if consumer.subscription.lease == nil {
-            guard try look(index, on: &connection)?.consumers ?? 0 > 1 else { return nil }
+            guard try counts(for: consumer, on: &connection)?.consumers ?? 0 > 1 else { return nil }
         }
         let held = consumer.workload.batches.joined() + consumer.buffer.all + consumer.arrived
-        try withdraw(index, on: &connection)
+        try withdraw(consumer, on: &connection)
         return held
     }
 
     /// Returns a subscription's messages to their queue, and stops consuming it until ``DependencyWatch`` resumes.
-    mutating func withdraw(_ index: Int, on connection: inout AMQPConnection) throws(AMQPError) {
-        consumers[index].workload.isWithdrawn = true
-        try requeueAndPause(index, on: &connection)
+    mutating func withdraw(_ consumer: Consumer, on connection: inout AMQPConnection) throws(AMQPError) {
+        consumer.workload.isWithdrawn = true
+        try perform(consumer.machine.stop(), for: consumer, on: &connection)
     }
 }
 

@@ -2,8 +2,6 @@
 ///
 /// Each event of a bundle has its own position ("place"). A message is done when all its events are.
 struct AckTracker {
-    /// The number of the channel; see `ConsumeRole.epoch`.
-    let epoch: Int
     /// All places up to this one are done.
     private(set) var low = 0
     /// Places above `low` that are done already.
@@ -21,11 +19,10 @@ struct AckTracker {
     /// Whether all delivered messages are acknowledged.
     var isEmpty: Bool { open.isEmpty }
 
-    init(epoch: Int) { self.epoch = epoch }
-
     /// Records a delivery of `count` events.
     /// - Returns: the place of the first event; the others follow it.
-    mutating func note(_ tag: UInt64, _ count: Int, size: Int = 0) -> Int {
+    @discardableResult
+    mutating func record(_ tag: UInt64, _ count: Int, size: Int = 0) -> Int {
         defer { high += count }
         open.append((tag, high + 1, high + count, size))
         self.size += size

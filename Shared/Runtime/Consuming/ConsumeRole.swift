@@ -1,25 +1,23 @@
 import CarameloAMQP
 
-/// Consumes the service's queues on one connection, puts the messages into their buffers, and acknowledges them once
-/// handled.
+/// Consumes the service's queues on one connection. It reports the broker's frames to each queue's
+/// ``ConsumerStateMachine`` and performs the resulting actions.
 struct ConsumeRole: ConnectionRole {
-    static let topologyChannel: UInt16 = 1
-
-    let topology: TopologyDeclaration
-    var consumers: [Consumer]
-    /// When the queues of these subscriptions were found deleted.
-    var deletions: [Int: ContinuousClock.Instant] = [:]
-    /// Whether the broker refuses `basic.get`, as it does for a queue declared with a single active consumer.
-    private var refusesGet = false
-    /// Numbers each opened channel, so that an acknowledgement never uses a delivery tag of an earlier one.
-    var epoch = 0
-    /// When the first message of the current burst arrived.
-    private var arrival: ContinuousClock.Instant?
-    /// When messages were acknowledged last.
-    private var lastAcknowledged = ContinuousClock.now
+    private static let topologyChannel: UInt16 = 1
     /// Milliseconds for which acknowledgements are collected. The broker flushes each acknowledgement to disk, and on a
     /// busy disk that delays the next service's messages.
     private static let ackDelayMilliseconds: Int32 = 50
+
+    let topology: TopologyDeclaration
+    /// The consumers, in the order of the subscriptions.
+    let consumers: [Consumer]
+    /// When queues were found deleted, by the index of their consumer.
+    private(set) var deletions: [Int: ContinuousClock.Instant] = [:]
+    /// Whether the broker allows `basic.get`. It does not for a queue declared with a single active consumer.
+    private var canFetch = true
+    /// When the first message of the current burst arrived.
+    private var burstStart: ContinuousClock.Instant?
+    private var lastAcknowledged = ContinuousClock.now
 
     init(topology: TopologyDeclaration, subscriptions: [Subscription], buffers: [DeliveryBuffer], workloads: [Workload])
     {
@@ -31,130 +29,129 @@ struct ConsumeRole: ConnectionRole {
         }
     }
 
+    private func owner(of channel: UInt16) -> Consumer { consumers[Int(channel / 2) - 1] }
+
+    // MARK: Events of the connection
+
     mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
         try connection.openChannel(Self.topologyChannel)
         try topology.declareOnce(on: &connection, channel: Self.topologyChannel)
         // Start the first subscription last. Its queue may be long, and librabbitmq buffers everything that arrives
         // while the others are set up.
-        for index in consumers.indices.reversed() {
-            consumers[index].isPaused = true
-            try resume(index, on: &connection)
-        }
-    }
-
-    /// Gives a paused consumer a new channel.
-    mutating func openChannel(_ index: Int, on connection: inout AMQPConnection) throws(AMQPError) {
-        epoch += 1
-        consumers[index].isPaused = false
-        consumers[index].acks = AckTracker(epoch: epoch)
-        consumers[index].resetWindow()
-        consumers[index].channel ^= 1
-        consumers[index].consumedSince = .now
-        consumers[index].lastDeliveryAt = .now
-        try connection.openChannel(consumers[index].channel)
-    }
-
-    mutating func consume(_ index: Int, on connection: inout AMQPConnection) throws(AMQPError) {
-        try openChannel(index, on: &connection)
-        consumers[index].start = SlowStart(isOver: refusesGet)
-        // During the slow start each message is acknowledged at once.
-        consumers[index].buffer.open(prefetch: 1)
-        try continueSlowStart(index, on: &connection)
-    }
-
-    /// Takes the next step of a consumer's slow start, if one is due.
-    private mutating func continueSlowStart(_ index: Int, on connection: inout AMQPConnection) throws(AMQPError) {
-        guard let step = consumers[index].nextStep() else { return }
-        let consumer = consumers[index]
-        switch step {
-        case .fetch: try connection.get(consumer.subscription.queue, channel: consumer.channel)
-        case .consume: try subscribe(index, on: &connection)
-        }
+        for consumer in consumers.reversed() { try start(consumer, on: &connection) }
     }
 
     mutating func receive(_ incoming: AMQPIncoming, on connection: inout AMQPConnection) throws(AMQPError) {
         switch incoming {
-        case .delivery(let delivery): try take(delivery, on: &connection)
+        case .delivery(let delivery):
+            let consumer = owner(of: delivery.channel)
+            guard consumer.machine.accepts(channel: delivery.channel) else { break }
+            let now = burstStart ?? .now
+            burstStart = now
+            try perform(consumer.receive(delivery, at: now), for: consumer, on: &connection)
+        case .empty(let channel):
+            let consumer = owner(of: channel)
+            try perform(consumer.machine.fetchedNothing(channel: channel), for: consumer, on: &connection)
         case .consumerCancelled(let tag):
             guard let index = consumers.firstIndex(where: { $0.tag == tag }) else { break }
-            try requeueAndPause(index, on: &connection)
+            let consumer = consumers[index]
+            try perform(consumer.machine.stop(), for: consumer, on: &connection)
             deletions[index] = .now
-        case .empty(let channel):
-            let index = Int(channel / 2) - 1
-            guard consumers[index].accepts(channel: channel) else { break }
-            consumers[index].start?.note(isSuspect: false)
-            try continueSlowStart(index, on: &connection)
         case .confirmed, .refused, .returned, .blocked, .unblocked: break
         }
     }
 
-    private mutating func take(
-        _ delivery: AMQPDelivery, on connection: inout AMQPConnection
-    ) throws(AMQPError) {
-        let index = Int(delivery.channel / 2) - 1
-        guard consumers[index].accepts(channel: delivery.channel) else { return }
-        let now = arrival ?? .now
-        arrival = now
-        consumers[index].delivered += 1
-        consumers[index].lastDeliveryAt = now
-        // Redeliveries come first, so the first batch of a term now has them all.
-        if !delivery.isRedelivered { consumers[index].firstBatchSize = 0 }
-        let events = delivery.events
-        let first = consumers[index].acks.note(delivery.tag, events.count, size: delivery.message.body.count)
-        let queue = consumers[index].subscription.queue
-        let epoch = consumers[index].acks.epoch
-        let term = consumers[index].term
-        for (number, event) in events.enumerated() {
-            consumers[index].arrived.append(
-                Delivery(event, from: queue, epoch: epoch, place: first + number, term: term, arrival: now))
-        }
-        try limitSize(of: index, on: &connection)
-        if consumers[index].start != nil {
-            let returns = consumers[index].arrived.last?.returns ?? 0
-            consumers[index].start?.note(isSuspect: returns >= Quarantine.maxReturns)
-            try continueSlowStart(index, on: &connection)
-        }
-    }
-
     mutating func pause(on connection: inout AMQPConnection) throws(AMQPError) {
-        arrival = nil
-        for index in consumers.indices where !consumers[index].arrived.isEmpty && !consumers[index].isGathering {
-            consumers[index].buffer.put(consumers[index].arrived)
-            consumers[index].arrived.removeAll(keepingCapacity: true)
-        }
-        if .now - lastAcknowledged >= .milliseconds(Self.ackDelayMilliseconds) { try advance(on: &connection) }
+        burstStart = nil
+        let now = ContinuousClock.now
+        for consumer in consumers { consumer.dispatch(at: now) }
+        if now - lastAcknowledged >= .milliseconds(Self.ackDelayMilliseconds) { try advance(on: &connection) }
         if let last = deletions.values.max(), .now - last > TopologyDeclaration.redeclareDelay {
             try topology.declare(on: &connection, channel: Self.topologyChannel)
-            for index in deletions.keys { try resume(index, on: &connection) }
+            for index in deletions.keys { try start(consumers[index], on: &connection) }
             deletions = [:]
         }
     }
 
     var maxIdleMilliseconds: Int32 {
-        let isIdle = consumers.allSatisfy { $0.acks.isEmpty && ($0.isPaused || !$0.window.isGrown) }
+        let isIdle = consumers.allSatisfy { $0.machine.isIdle }
         return isIdle && deletions.isEmpty ? 2_000 : Self.ackDelayMilliseconds
     }
 
     mutating func lose(_ error: AMQPError?) {
-        if error?.code == .server(405) { refusesGet = true }
+        if error?.code == .server(405) { canFetch = false }
         deletions = [:]
-        for index in consumers.indices { discardDeliveries(index) }
+        for consumer in consumers { consumer.channelClosed() }
     }
 
-    /// Acknowledges all handled messages, except those of a closed channel.
+    // MARK: Requests of workers and background jobs
+
+    /// Starts a stopped consumer, unless the replica has withdrawn from the queue or needs a lease.
+    mutating func start(_ consumer: Consumer, on connection: inout AMQPConnection) throws(AMQPError) {
+        let actions = consumer.machine.start(isWithdrawn: consumer.workload.isWithdrawn, canFetch: canFetch, at: .now)
+        try perform(actions, for: consumer, on: &connection)
+    }
+
+    /// Adapts each prefetch to the backlog, and then acknowledges the handled messages.
+    mutating func advance(on connection: inout AMQPConnection) throws(AMQPError) {
+        for consumer in consumers {
+            let actions = consumer.machine.adaptPrefetch(
+                hasHandled: consumer.buffer.hasFinished, isShuttingDown: consumer.buffer.isClosed, at: .now)
+            try perform(actions, for: consumer, on: &connection)
+        }
+        try acknowledge(on: &connection)
+    }
+
+    /// Acknowledges the handled messages of all queues.
     mutating func acknowledge(on connection: inout AMQPConnection) throws(AMQPError) {
         lastAcknowledged = .now
-        for index in consumers.indices {
-            let alive = consumers[index].buffer.takeFinished().filter { $0.epoch == consumers[index].acks.epoch }
-            let last = consumers[index].acks.finish(alive.map(\.place))
-            // Where each message is a batch, a slow one must not use up the window, or have the others repeated.
-            let singles = consumers[index].subscription.batchLimit == 1 ? consumers[index].acks.takeOvertakers() : []
-            guard last != nil || !singles.isEmpty else { continue }
-            let channel = consumers[index].channel
-            if let last { try connection.acknowledge(last, multiple: true, channel: channel) }
-            for tag in singles { try connection.acknowledge(tag, multiple: false, channel: channel) }
-            CrashPoints.pass(.acked, consumers[index].subscription.queue, alive)
-            try continueSlowStart(index, on: &connection)
+        for consumer in consumers {
+            let finished = consumer.buffer.takeFinished()
+            let actions = consumer.machine.handled(finished)
+            if actions.isEmpty { continue }
+            try perform(actions, for: consumer, on: &connection)
+            CrashPoints.pass(.acked, consumer.subscription.queue, finished, generation: consumer.machine.generation)
+        }
+    }
+
+    /// The counts of a consumer's queue; `nil` if they are unknown, or while a deleted queue awaits its declaration.
+    func counts(for consumer: Consumer, on connection: inout AMQPConnection) throws(AMQPError) -> QueueCounts? {
+        guard deletions.isEmpty else { return nil }
+        return try topology.look(at: consumer.subscription.queue, on: &connection, channel: Self.topologyChannel)
+    }
+
+    /// Performs the actions of a consumer's state machine. An error closes the connection, which stops all consumers.
+    mutating func perform(
+        _ actions: [ConsumerStateMachine.Action], for consumer: Consumer, on connection: inout AMQPConnection
+    ) throws(AMQPError) {
+        for action in actions {
+            let queue = consumer.subscription.queue
+            let channel = consumer.machine.channel
+            switch action {
+            case .openChannel:
+                try connection.openChannel(channel)
+            case .fetch:
+                // During the slow start each message is acknowledged at once.
+                consumer.buffer.open(prefetch: 1)
+                try connection.get(queue, channel: channel)
+            case .subscribe(let prefetch, let priority):
+                try consumer.subscribe(prefetch: prefetch, priority: priority, on: &connection)
+            case .resubscribe(let prefetch, let priority):
+                let previous = consumer.tag
+                try consumer.subscribe(prefetch: prefetch, priority: priority, on: &connection)
+                try connection.cancel(previous, channel: channel)
+            case .acknowledge(let tag, let multiple):
+                try connection.acknowledge(tag, multiple: multiple, channel: channel)
+            case .closeChannel:
+                try acknowledge(on: &connection)
+                try connection.closeChannel(channel)
+                consumer.channelClosed()
+            case .restart:
+                try start(consumer, on: &connection)
+            case .reconnect:
+                try acknowledge(on: &connection)
+                throw AMQPError(.connectionLost, "fewer messages of '\(queue)' are taken ahead, since they are large")
+            }
         }
     }
 }

@@ -1,124 +1,77 @@
-/// One subscription and the state of its consumer. This type makes the decisions; ``ConsumeRole`` talks to the broker.
-struct Consumer {
+import CarameloAMQP
+
+/// Connects the state machine of one subscription to its workers' buffer. Only the consuming connection's thread uses
+/// this type.
+final class Consumer {
     let subscription: Subscription
     let buffer: DeliveryBuffer
     let workload: Workload
-    /// The current channel. Each subscription alternates between two, so that late deliveries of the closed channel are
-    /// recognised.
-    var channel: UInt16
-    /// The limit of the window; smaller than the subscription's while messages are large.
-    var prefetch: UInt16
-    private(set) var window: ConsumerWindow
-    var tag = ""
-    /// How the first messages are fetched; `nil` once the queue is consumed normally.
-    var start: SlowStart?
-    var acks = AckTracker(epoch: 0)
-    var arrived: [Delivery] = []
-    var isPaused = false
-    /// The term of its lease, if the subscription has one.
-    var term: Int?
-    /// How many other consumers of a queue with a lease are lost, although the broker still counts them.
-    var lost = 0
-    /// How many messages the first batch of a term waits for.
-    var firstBatchSize = 0
-    /// Messages received so far, and the number at the previous check for phantoms.
-    var delivered = 0
-    var deliveredBefore = 0
-    /// When this consumer started, and when it received its latest message.
-    var consumedSince = ContinuousClock.now
-    var lastDeliveryAt = ContinuousClock.now
+    var machine: ConsumerStateMachine
+    /// The consumer tag that the broker assigned last.
+    private(set) var tag = ""
+    /// The deliveries that have been read but are not in the buffer yet.
+    private(set) var arrived: [Delivery] = []
 
-    /// The memory limit for one queue's unacknowledged messages. Prefetch counts messages, not bytes, so hundreds of
-    /// large ones would exhaust the memory, and again after each restart.
-    private static let maxBytes = 32 << 20
-    /// How long a consumer may receive nothing, or have a reduced prefetch, before it is replaced.
-    private static let staleAfter = Duration.seconds(30)
-
-    /// How long the first batch of a term waits for messages that were ready, but may have expired since.
-    private static let firstBatchTimeout = Duration.seconds(2)
-
-    init(subscription: Subscription, buffer: DeliveryBuffer, workload: Workload = Workload(), channel: UInt16) {
+    init(subscription: Subscription, buffer: DeliveryBuffer, workload: Workload, channel: UInt16) {
         self.subscription = subscription
         self.buffer = buffer
         self.workload = workload
-        self.channel = channel
-        prefetch = subscription.prefetch
-        window = ConsumerWindow(least: subscription.minPrefetch)
+        machine = ConsumerStateMachine(ConsumerOptions(subscription), channel: channel, at: .now)
+    }
+
+    /// Starts a consumer at the broker.
+    func subscribe(prefetch: UInt16, priority: Int64?, on connection: inout AMQPConnection) throws(AMQPError) {
+        var arguments: AMQPTable = [:]
+        if let priority { arguments["x-priority"] = .int(priority) }
+        tag = try connection.consume(
+            subscription.queue, prefetch: prefetch, channel: machine.channel, arguments: arguments)
+        machine.subscribed(at: .now)
+        buffer.open(prefetch: Int(prefetch), term: machine.term)
+    }
+
+    /// Unpacks a message on the current channel and reports it to the state machine.
+    func receive(_ delivery: AMQPDelivery, at now: ContinuousClock.Instant) -> [ConsumerStateMachine.Action] {
+        let events = delivery.events
+        let firstPlace = machine.acks.high + 1
+        let generation = machine.generation
+        let term = machine.term
+        for (offset, event) in events.enumerated() {
+            let place = firstPlace + offset
+            arrived.append(
+                Delivery(event, from: subscription.queue, epoch: generation, place: place, term: term, arrival: now))
+        }
+        let returns = arrived.last?.returns ?? 0
+        return machine.delivered(
+            tag: delivery.tag, events: events.count, bytes: delivery.message.body.count,
+            isRedelivered: delivery.isRedelivered, isSuspect: returns >= Quarantine.maxReturns, at: now)
+    }
+
+    /// Passes the arrived deliveries to the workers all at once, so that they form one batch.
+    func dispatch(at now: ContinuousClock.Instant) {
+        guard !arrived.isEmpty, !machine.isCollectingFirstBatch(at: now) else { return }
+        buffer.put(arrived)
+        arrived.removeAll(keepingCapacity: true)
+    }
+
+    /// Discards the deliveries of a closed channel. The broker will redeliver them.
+    func channelClosed() {
+        machine.channelClosed()
+        arrived = []
+        buffer.clear()
     }
 
     /// How far a consumer has got, in the places of its ``AckTracker``.
     struct Progress {
-        /// Since when it has been a consumer, with no message of its own in a retry queue. That may be in the future.
+        /// Since when it has been subscribed, with none of its messages in a retry queue. That may be in the future.
         let since: ContinuousClock.Instant
         let received: Int
         let handled: Int
     }
 
-    /// `nil` unless the broker counts it as a consumer.
+    /// `nil` unless the broker counts this consumer.
     var progress: Progress? {
-        if isPaused || start != nil { return nil }
-        let since = max(consumedSince, buffer.retriesReturn ?? consumedSince)
-        return Progress(since: since, received: acks.high, handled: acks.low)
-    }
-
-    /// Whether messages that have arrived are held back, because the first batch of a term is not complete.
-    var isGathering: Bool { acks.high < firstBatchSize && .now - consumedSince < Self.firstBatchTimeout }
-
-    /// What to ask of the broker.
-    enum Step: Equatable {
-        case fetch
-        case consume
-    }
-
-    /// Whether a delivery on `channel` is for this consumer. Late deliveries of a closed channel are not.
-    func accepts(channel: UInt16) -> Bool { !isPaused && channel == self.channel }
-
-    /// The next step of the slow start: fetch a message once the last is handled, or consume normally when it is over.
-    mutating func nextStep() -> Step? {
-        if start?.isOver == true {
-            start = nil
-            return .consume
-        }
-        guard start?.isDue == true, acks.isEmpty else { return nil }
-        start?.begin()
-        return .fetch
-    }
-
-    /// Begins with the smallest window.
-    mutating func resetWindow() { window = ConsumerWindow(least: min(subscription.minPrefetch, prefetch)) }
-
-    /// Grows the window if it is full although messages get handled, and shrinks it if it is hardly used.
-    /// - Returns: whether its size has changed.
-    mutating func resizeWindow(now: ContinuousClock.Instant = .now) -> Bool {
-        guard !isPaused, start == nil, buffer.isOpen, !buffer.isClosed else { return false }
-        guard acks.count >= window.size, buffer.hasFinished else { return window.shrink(held: acks.count, now: now) }
-        return window.grow(upTo: min(Int(prefetch), Self.maxBytes / max(1, acks.largest)), now: now)
-    }
-
-    /// A smaller prefetch, if the unacknowledged messages are too large together.
-    var reducedPrefetch: UInt16? {
-        guard acks.size > Self.maxBytes, acks.count > 1 else { return nil }
-        let fewer = UInt16(clamping: max(1, Self.maxBytes / acks.largest))
-        // Reconnect only if the prefetch shrinks. Otherwise the next consumer would take as many again.
-        return fewer < prefetch ? fewer : nil
-    }
-
-    /// Whether the queue has messages, although this consumer holds none and has received none since the last check.
-    mutating func isPhantom(waiting: Int, now: ContinuousClock.Instant = .now) -> Bool {
-        defer { deliveredBefore = delivered }
-        // A consumer that has just started may have messages in flight.
-        return waiting > 0 && delivered == deliveredBefore && acks.isEmpty && !isPaused
-            && now - lastDeliveryAt > .seconds(1)
-    }
-
-    /// Whether to replace the consumer: it has been silent for long, or its prefetch was reduced for large messages
-    /// that may be gone by now.
-    ///
-    /// A silent consumer may never get its messages. If a queue is declared again before the channel has noticed its
-    /// deletion, the broker delivers to a channel that drops everything.
-    func isStale(now: ContinuousClock.Instant = .now) -> Bool {
-        let isSilent = acks.isEmpty && now - lastDeliveryAt > Self.staleAfter
-        let isLimited = prefetch < subscription.prefetch && now - consumedSince > Self.staleAfter
-        return !isPaused && (isSilent || isLimited)
+        guard machine.isSubscribed else { return nil }
+        let since = max(machine.subscribedAt, buffer.retriesReturn ?? machine.subscribedAt)
+        return Progress(since: since, received: machine.acks.high, handled: machine.acks.low)
     }
 }

@@ -25,10 +25,6 @@ struct Consumers: Service, CustomStringConvertible {
     private let quarantine: Quarantine
     private let access: BrokerAccess
 
-    /// How often the topology is declared again, in case somebody has deleted a part.
-    private static let declarationInterval = Duration.seconds(30)
-    /// How often to check for consumers that receive nothing.
-    private static let checkInterval = Duration.seconds(5)
     /// How long messages in progress may take after SIGTERM.
     private static let drainTimeout = Duration.seconds(8)
 
@@ -71,14 +67,9 @@ struct Consumers: Service, CustomStringConvertible {
             for publisher in publishers { group.addTask { await publisher.connection.run() } }
             group.addTask { await replier.connection.run() }
             group.addTask { await connection.run() }
-            for consumer in singleConsumers { group.addTask { await consumer.run() } }
-            group.addTask { await declareRegularly() }
-            group.addTask { await checkForPhantoms() }
-            group.addTask { await DependencyWatch(plan: plan, workloads: workloads, broker: access).run() }
-            group.addTask { await checkQuarantine() }
-            group.addTask { await watchdog.endHanging(after: plan.hangLimit, service) }
+            group.addTask { await runtimeJobs.run(logger: service.logger) }
             group.addTask { await quarantine.run() }
-            group.addTask { await plan.background(access) }
+            group.addTask { await plan.jobs(access).run(logger: service.logger) }
             group.addTask { await drainOnShutdown() }
             async let replies: Void = replier.run()
             await work()
@@ -93,6 +84,19 @@ struct Consumers: Service, CustomStringConvertible {
             await access.auxiliary.stop()
             group.cancelAll()
         }
+    }
+
+    /// The background jobs that the consumers of every service need.
+    private var runtimeJobs: [BackgroundJob] {
+        let queues = plan.subscriptions.map(\.queue)
+        let leaseJobs = singleConsumers.flatMap { $0.jobs }
+        return leaseJobs + [
+            access.topologyJob,
+            access.quarantineJob(for: queues),
+            PhantomWatch(queues: queues, broker: access).job,
+            DependencyWatch(plan: plan, workloads: workloads, broker: access).job,
+            watchdog.job(limit: plan.hangLimit, service),
+        ]
     }
 
     private var singleConsumers: [SingleConsumer] {
@@ -171,71 +175,5 @@ struct Consumers: Service, CustomStringConvertible {
         // Nothing is lost: the broker requeues unacknowledged messages when the connection closes.
         service.logger.warning("stopped with work in hand, which goes back to its queues")
         _exit(0)
-    }
-
-    /// Checks the quarantine periodically, because another process may have left messages there.
-    private func checkQuarantine() async {
-        guard (try? await access.connection.ready()) != nil else { return }
-        let hidden = service.topology.hiddenQueues
-        if !hidden.isEmpty {
-            service.logger.warning(
-                """
-                the broker does not let this user look for some queues, so nobody notices here when one is missing \
-                or full, and reconciliation pauses: load this version's definitions (rabbitmqctl import_definitions FILE)
-                """, metadata: ["queues": "\(hidden.joined(separator: " "))"])
-        }
-        repeat {
-            for queue in plan.subscriptions.map(\.queue) where Topology.isGuarded(queue) {
-                guard await access.look(at: QueueName.quarantine(of: queue))?.messages ?? 0 > 0 else { continue }
-                quarantine.wake()
-                break
-            }
-        } while (try? await Task.sleep(for: Self.declarationInterval)) != nil
-    }
-
-    /// Redeclares the topology periodically, in case somebody has deleted a part. Pauses after each part to let the
-    /// broker do other work.
-    private func declareRegularly() async {
-        while (try? await Task.sleep(for: Self.declarationInterval)) != nil {
-            for part in service.topology.parts {
-                await access.redeclare(part)
-                guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return }
-            }
-        }
-    }
-
-    /// Reconnects when our queues have messages that don't reach us. Ends the process if that doesn't help.
-    private func checkForPhantoms() async {
-        var alarms = 0
-        while (try? await Task.sleep(for: Self.checkInterval)) != nil {
-            // Without a connection the state is unknown.
-            guard let phantoms = await phantoms() else { continue }
-            guard !phantoms.isEmpty else {
-                alarms = 0
-                service.health.report("phantom", nil)
-                continue
-            }
-            alarms += 1
-            service.health.report("phantom", "gets nothing from \(phantoms), although messages wait there")
-            service.logger.error("connected, but nothing arrives", metadata: ["queues": "\(phantoms)"])
-            if alarms > 2 { service.giveUp("a new connection did not help") }
-            await connection.end(
-                because: AMQPError(.connectionLost, "nothing arrives on it although messages wait"))
-        }
-    }
-
-    /// The queues whose messages don't reach us; `nil` without a connection.
-    private func phantoms() async -> [String]? {
-        var found: [String] = []
-        for (index, subscription) in plan.subscriptions.enumerated() {
-            let seen = await access.look(at: subscription.queue)
-            let isPhantom = await connection.perform { role, connection throws(AMQPError) in
-                try role.renew(index, on: &connection)
-                return try role.isPhantom(index, seen: seen, on: &connection)
-            }
-            guard let isPhantom else { return nil }
-            if isPhantom { found.append(subscription.queue) }
-        }
-        return found
     }
 }

@@ -24,7 +24,7 @@ public final class Delivery: Sendable {
     let starts: Int
     /// The id of the replay that sent it back from the dead letters; `nil` for other messages.
     let replay: String?
-    /// The number of the channel that delivered it. Acknowledgements for an earlier channel are void.
+    /// The ``ConsumerStateMachine/generation`` of the channel that delivered it.
     let epoch: Int
     /// Its position among this channel's deliveries, counting each event of a bundle. Without bundles it equals the
     /// delivery tag.

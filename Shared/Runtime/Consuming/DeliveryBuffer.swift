@@ -141,5 +141,5 @@ final class DeliveryBuffer: Sendable {
     }
 
     /// Stores how many messages are ready in the queue.
-    func noteWaiting(_ count: Int) { state.withLock { $0.waitingThere = count } }
+    func recordWaiting(_ count: Int) { state.withLock { $0.waitingThere = count } }
 }

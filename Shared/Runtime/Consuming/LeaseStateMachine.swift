@@ -1,7 +1,7 @@
 /// Decides when a replica takes over a queue with a lease. It has no I/O and no clock: ``SingleConsumer`` reports what
-/// it finds at the broker, and carries out the actions.
+/// it finds at the broker, and performs the actions. See docs/internals/consumers.md for a diagram.
 ///
-/// A consumer that seems dead may still hold messages, and later ones must not pass those. So the less the broker's
+/// A consumer that seems dead may still hold messages, which later messages must not overtake. So the less the broker's
 /// counts prove, the longer the lease must have gone without a renewal.
 struct LeaseStateMachine {
     /// The result of inspecting the queue.
@@ -52,16 +52,23 @@ struct LeaseStateMachine {
     /// AMQP does not confirm an acknowledgement. It counts as stored if the leader still replies this much later.
     static let settlingTime = Duration.milliseconds(400)
 
+    /// The interval starts short, and again after a release, because the broker takes a moment to drop a consumer.
+    private static let inspectionIntervals = Duration.milliseconds(50)...Duration.milliseconds(500)
+
     private var state = State.undecided
+    /// The time until the next inspection of the queue.
+    private(set) var inspectionInterval = LeaseStateMachine.inspectionIntervals.lowerBound
 
     mutating func found(_ finding: Finding, at now: ContinuousClock.Instant) -> Action {
         let previous = state
         state = .undecided
+        inspectionInterval = min(inspectionInterval * 2, Self.inspectionIntervals.upperBound)
         switch (finding, previous) {
         case (.unknown, _), (.busy, _):
             return .wait
         case (.released(let term), _):
             state = .released(term: term)
+            inspectionInterval = Self.inspectionIntervals.lowerBound
             return .wait
 
         case (.counts(let messages, consumers: 0), _):

@@ -18,9 +18,9 @@ final class Watchdog: Sendable {
 
     /// Ends the process when a handler has taken longer than `limit`. The broker then gives its messages to other
     /// replicas.
-    func endHanging(after limit: Duration, _ service: ServiceContext) async {
-        while (try? await Task.sleep(for: min(limit / 4, .seconds(5)))) != nil {
-            let oldest = starts.withLock { $0.values.min() }
+    func job(limit: Duration, _ service: ServiceContext) -> BackgroundJob {
+        BackgroundJob("watchdog", every: min(limit / 4, .seconds(5))) {
+            let oldest = self.starts.withLock { $0.values.min() }
             if let oldest, ContinuousClock.now - oldest > limit { service.giveUp("a handler hangs") }
         }
     }

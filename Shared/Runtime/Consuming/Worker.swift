@@ -71,7 +71,7 @@ struct Worker: Sendable {
             var fresh = subscription.isQuery ? batch.filter(\.isFreshQuery) : batch
             var trace = service.tracer.map { BatchTrace(fresh, from: subscription.queue, $0) }
             if let trace { fresh = trace.deliveries }
-            let verdicts = fresh.isEmpty ? [] : try await judge(fresh)
+            let verdicts = fresh.isEmpty ? [] : try await handle(fresh)
             CrashPoints.pass(.stored)
             var messages: [OutgoingMessage] = []
             for (index, (delivery, verdict)) in zip(fresh, verdicts).enumerated() {
@@ -102,7 +102,7 @@ struct Worker: Sendable {
 
     /// Calls the handler, and waits while a dependency is unavailable. If the batch fails, handles its messages one by
     /// one.
-    private func judge(_ deliveries: [Delivery]) async throws -> [Verdict] {
+    private func handle(_ deliveries: [Delivery]) async throws -> [Verdict] {
         let start = ContinuousClock.now
         var batch = deliveries
         var attempt = 0
@@ -130,7 +130,7 @@ struct Worker: Sendable {
                 if subscription.lease != nil { throw error }
                 if batch.count == 1 { return [Verdict(failure: error)] }
                 var verdicts: [Verdict] = []
-                for delivery in batch { verdicts += try await judge([delivery.again]) }
+                for delivery in batch { verdicts += try await handle([delivery.again]) }
                 return verdicts
             }
         }
@@ -142,7 +142,9 @@ struct Worker: Sendable {
             "messages given back", metadata: ["queue": "\(subscription.queue)", "error": "\(error)"])
         // Also without a connection: the next one must not consume yet.
         workload.isWithdrawn = true
-        await connection.perform { role, connection throws(AMQPError) in try role.withdraw(index, on: &connection) }
+        await connection.perform { role, connection throws(AMQPError) in
+            try role.withdraw(role.consumers[index], on: &connection)
+        }
     }
 
     /// Gives up the lease in which a batch has failed. A replica that can work takes over, perhaps this one.
@@ -151,7 +153,8 @@ struct Worker: Sendable {
             "messages given back", metadata: ["queue": "\(subscription.queue)", "error": "\(error)"])
         service.health.report(subscription.queue, nil)
         await connection.perform { role, connection throws(AMQPError) in
-            try role.release(index, term: term, on: &connection)
+            let consumer = role.consumers[index]
+            try role.perform(consumer.machine.batchFailed(term: term), for: consumer, on: &connection)
         }
     }
 }

@@ -55,7 +55,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
             group.addTask { await connection.run() }
             group.addTask { await publisher.connection.run() }
             group.addTask { await replier.connection.run() }
-            group.addTask { await watchdog.endHanging(after: plan.hangLimit, service) }
+            group.addTask { await watchdog.job(limit: plan.hangLimit, service).run(logger: service.logger) }
             async let replies: Void = replier.run()
             await work()
             replier.finish()
@@ -129,7 +129,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
         }
         await CrashPoints.within(QueueName.quarantine(of: subscription.queue), deliveries) {
             CrashPoints.pass(.received)
-            let messages = await judge(deliveries, subscription)
+            let messages = await handle(deliveries, subscription)
             CrashPoints.pass(.stored)
             if await settle(begun, messages, &survived) { for message in messages { await message.next?() } }
         }
@@ -177,7 +177,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
 
     /// Calls the handler. If a dependency is unavailable or the process shuts down, the messages return to the
     /// quarantine unchanged, and the start does not count.
-    private func judge(_ deliveries: [Delivery], _ subscription: Subscription) async -> [OutgoingMessage] {
+    private func handle(_ deliveries: [Delivery], _ subscription: Subscription) async -> [OutgoingMessage] {
         do {
             let verdicts = try await unlessStopped {
                 try await watchdog.time { try await service.handle(deliveries, by: subscription) }
@@ -193,7 +193,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
                 return service.consequences(of: Verdict(failure: error), for: deliveries[0], replier)
             }
             var messages: [OutgoingMessage] = []
-            for delivery in deliveries { messages += await judge([delivery], subscription) }
+            for delivery in deliveries { messages += await handle([delivery], subscription) }
             return messages
         }
     }

@@ -1,3 +1,4 @@
+import CarameloConnections
 import CarameloContract
 import Synchronization
 
@@ -22,24 +23,18 @@ private struct HealthResponder: Sendable {
     }
 
     private func checked() async -> ServiceHealth {
-        let (results, feed) = AsyncStream<ServiceHealth>.makeStream()
-        // Not a child task: a driver's call can't be cancelled, and must not be waited for.
-        Task {
-            var health = ServiceHealth(of: reporter)
-            do {
+        do {
+            return try await withTimeout(Self.timeout) {
+                var health = ServiceHealth(of: reporter)
                 try await check(&health)
-                feed.yield(health)
-            } catch {
-                feed.yield(failed((error as? DependencyUnavailable)?.reason ?? "\(error)"))
+                return health
             }
+        } catch is TimedOut {
+            return failed("it does not answer")
+        } catch {
+            if Task.isCancelled { return failed("the service is stopping") }
+            return failed((error as? DependencyUnavailable)?.reason ?? "\(error)")
         }
-        let timer = Task {
-            try await Task.sleep(for: Self.timeout)
-            feed.yield(failed("it does not answer"))
-        }
-        defer { timer.cancel() }
-        for await result in results { return result }
-        return failed("the service is stopping")
     }
 
     private func failed(_ problem: String) -> ServiceHealth {

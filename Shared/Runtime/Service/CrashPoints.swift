@@ -45,9 +45,10 @@ public enum CrashPoints {
         }
 
         /// Marks that a batch has reached a gap, where another task has finished the work on it.
-        static func pass(_ gap: Gap, _ queue: String, _ batch: [Delivery]) {
+        static func pass(_ gap: Gap, _ queue: String, _ batch: [Delivery], generation: Int) {
             if folder == nil { return }
-            for key in Set(batch.map(\.routingKey)) { pass("\(gap.rawValue):\(queue):\(key)") }
+            let current = batch.filter { $0.epoch == generation }
+            for key in Set(current.map(\.routingKey)) { pass("\(gap.rawValue):\(queue):\(key)") }
         }
 
         /// Marks that the process has reached the named moment.
@@ -66,7 +67,7 @@ public enum CrashPoints {
         package static func pass(_ gap: Gap) {}
 
         @inline(__always)
-        static func pass(_ gap: Gap, _ queue: String, _ batch: [Delivery]) {}
+        static func pass(_ gap: Gap, _ queue: String, _ batch: [Delivery], generation: Int) {}
 
         /// Nothing, in a release build.
         @inline(__always)

@@ -62,7 +62,7 @@ public struct ServicePlan: Sendable {
     let subscriptions: [Subscription]
     let prepare: @Sendable () async throws -> Void
     let probe: ServerProbe?
-    let background: @Sendable (BrokerAccess) async -> Void
+    let jobs: @Sendable (BrokerAccess) -> [BackgroundJob]
     let finish: @Sendable (BrokerAccess) async -> Void
     let pages: Pages?
     let hangLimit: Duration
@@ -71,21 +71,21 @@ public struct ServicePlan: Sendable {
     ///   - subscriptions: the queues to consume.
     ///   - prepare: repeated until it succeeds; nothing is consumed before.
     ///   - probe: tells whether this replica can work. Without one, `prepare` is run again when a handler is stuck.
-    ///   - background: runs beside the consumers until it is cancelled.
+    ///   - jobs: lists the background jobs, which run from the end of `prepare` until after `finish`.
     ///   - finish: called after the last handler has ended, before the connections are closed.
     ///   - pages: pages for people, on the operations port.
     ///   - hangLimit: how long a handler may take for a batch. After that the process ends itself. It must be far
     ///     longer than any wait in a handler (a statement may take 30 s).
     public init(
         _ subscriptions: [Subscription], prepare: @escaping @Sendable () async throws -> Void = {},
-        probe: ServerProbe? = nil, background: @escaping @Sendable (BrokerAccess) async -> Void = { _ in },
+        probe: ServerProbe? = nil, jobs: @escaping @Sendable (BrokerAccess) -> [BackgroundJob] = { _ in [] },
         finish: @escaping @Sendable (BrokerAccess) async -> Void = { _ in },
         pages: Pages? = nil, hangLimit: Duration = .seconds(300)
     ) {
         self.subscriptions = subscriptions
         self.prepare = prepare
         self.probe = probe
-        self.background = background
+        self.jobs = jobs
         self.finish = finish
         self.pages = pages
         self.hangLimit = hangLimit
@@ -107,7 +107,7 @@ public func runService(
 ) async -> Never {
     // Before the service consumes anything there is nothing to drain.
     for number in [SIGTERM, SIGINT] { signal(number) { _ in _exit(0) } }
-    returnFreeMemory()
+    limitFreeMemory()
     do {
         let settings = try Settings(defaultPort: defaultPort)
         let registry = PrometheusRegistry()
@@ -117,6 +117,7 @@ public func runService(
         MetricsSystem.bootstrap(registry)
         let context = ServiceContext(name, settings, registry, TracingSettings(settings, service: name))
         if let tracer = context.tracer { InstrumentationSystem.bootstrap(tracer) }
+        Task { await BackgroundJob.memoryTrimming.run(logger: context.logger) }
         let plan = try plan(context)
         if !context.isChild {
             Gauge(label: "caramelo.version", dimensions: [("version", Contract.version)]).record(1)

@@ -20,7 +20,7 @@ public struct Subscription: Sendable {
     public let queue: String
     /// The prefetch under a backlog: how many messages the broker sends ahead of their acknowledgement.
     let prefetch: UInt16
-    /// The prefetch without a backlog: see ``ConsumerWindow``.
+    /// The prefetch without a backlog: see ``AdaptivePrefetch``.
     let minPrefetch: UInt16
     /// The most messages handled together.
     let batchLimit: Int
@@ -70,8 +70,8 @@ public struct Subscription: Sendable {
         let ahead = batchLimit == 1 ? workers : 2 * workers * batchLimit
         let usual = Topology.isBundled(queue) ? max(workers, ahead / Bundle.mostParts) : ahead
         let most = UInt16(prefetch ?? usual)
-        minPrefetch = prefetch == nil && batchLimit > 1 ? min(most, ConsumerWindow.smallest) : most
-        // The window of queries is fixed, because a query that is requeued in a resize would be dropped.
+        minPrefetch = prefetch == nil && batchLimit > 1 ? min(most, AdaptivePrefetch.defaultMinimum) : most
+        // The prefetch of queries is fixed, because a query that is requeued in a resize would be dropped.
         self.prefetch = isQuery ? minPrefetch : most
         self.workers = workers
     }

@@ -1,3 +1,4 @@
+import CarameloConnections
 import NIOCore
 import NIOHTTP1
 import NIOPosix
@@ -23,10 +24,6 @@ struct Collector: Sendable {
         case unavailable(String, pause: Duration?)
     }
 
-    private struct Late: Error, CustomStringConvertible {
-        var description: String { "no answer in time" }
-    }
-
     /// The maximum size of a response, in bytes.
     private static let maxResponseSize = 65_536
     /// The longest `Retry-After` that is honoured, in seconds.
@@ -35,15 +32,9 @@ struct Collector: Sendable {
     /// Sends a request, with a timeout of about `limit`.
     func post(_ request: [UInt8], within limit: Duration) async -> Answer {
         do {
-            return try await withThrowingTaskGroup(of: Answer.self) { group in
-                group.addTask { try await post(request) }
-                group.addTask {
-                    try await Task.sleep(for: limit)
-                    throw Late()
-                }
-                defer { group.cancelAll() }
-                return try await group.next() ?? .unavailable("no answer", pause: nil)
-            }
+            return try await withTimeout(limit) { try await post(request) }
+        } catch is TimedOut {
+            return .unavailable("no answer in time", pause: nil)
         } catch {
             return .unavailable("\(error)", pause: nil)
         }

@@ -16,6 +16,8 @@ final class SpanExporter: Service {
     private let waiting = Mutex<[SpanRecord]>([])
     /// When the collector accepts requests again.
     private let nextTime = Mutex(ContinuousClock.now)
+    /// How many consecutive exports have failed.
+    private let failures = Mutex(0)
 
     /// The most waiting spans, about 10 MB.
     private static let capacity = 16_384
@@ -44,15 +46,19 @@ final class SpanExporter: Service {
 
     /// Sends the queued spans periodically until shutdown, then sends the rest.
     func run() async {
-        try? await cancelWhenGracefulShutdown {
-            var failures = 0
-            while true {
-                let delay = failures == 0 ? Self.interval : Backoff.delay(failures)
-                try await Task.sleep(until: max(.now + delay, self.nextTime.withLock { $0 }), clock: .continuous)
-                failures = await self.send(within: Self.timeout, isFirst: failures == 0) ? 0 : failures + 1
-            }
-        }
+        let job = BackgroundJob(unmonitored: "span export", initialDelay: Self.interval) { await self.export() }
+        await cancelWhenGracefulShutdown { await job.run(logger: self.logger) }
         if nextTime.withLock({ $0 }) <= .now { _ = await send(within: Self.shutdownTimeout, isFirst: true) }
+    }
+
+    /// Sends the queued spans, and backs off while the collector is unavailable.
+    private func export() async -> BackgroundJob.NextRun {
+        let earlierFailures = failures.withLock { $0 }
+        let hasSucceeded = await send(within: Self.timeout, isFirst: earlierFailures == 0)
+        failures.withLock { $0 = hasSucceeded ? 0 : earlierFailures + 1 }
+        let delay = hasSucceeded ? Self.interval : Backoff.delay(earlierFailures + 1)
+        let earliest = nextTime.withLock { $0 }
+        return .after(max(delay, earliest - ContinuousClock.now))
     }
 
     /// Sends the queued spans until none is left, the collector is unavailable, or `limit` has passed.

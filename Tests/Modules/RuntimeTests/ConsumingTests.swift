@@ -7,8 +7,8 @@ import Testing
 struct AckTrackerTests {
     @Test("messages that are done behind a slow one can be acknowledged singly, and only once")
     func overtakers() {
-        var acks = AckTracker(epoch: 1)
-        let places = [acks.note(1, 1), acks.note(2, 2), acks.note(3, 1)]
+        var acks = AckTracker()
+        let places = [acks.record(1, 1), acks.record(2, 2), acks.record(3, 1)]
         let early = acks.finish([places[1], places[2]])
         let singles = acks.takeOvertakers()
         #expect(early == nil && singles == [3] && acks.count == 2)
@@ -18,8 +18,8 @@ struct AckTrackerTests {
 
     @Test("cover only what is done without a gap")
     func gaps() {
-        var acks = AckTracker(epoch: 1)
-        for tag in 1...6 { #expect(acks.note(UInt64(tag), 1) == tag) }
+        var acks = AckTracker()
+        for tag in 1...6 { #expect(acks.record(UInt64(tag), 1) == tag) }
         #expect(acks.finish([2, 3]) == nil)
         #expect(acks.finish([1]) == 3)
         #expect(acks.finish([5]) == nil)
@@ -29,8 +29,8 @@ struct AckTrackerTests {
     @Test("end at the last in any order of completion")
     func anyOrder() {
         for _ in 0..<100 {
-            var acks = AckTracker(epoch: 1)
-            for tag in 1...200 { _ = acks.note(UInt64(tag), 1) }
+            var acks = AckTracker()
+            for tag in 1...200 { _ = acks.record(UInt64(tag), 1) }
             let last = (1...200).shuffled().compactMap { acks.finish([$0]) }
             #expect(last == last.sorted())
             #expect(last.last == 200)
@@ -40,8 +40,8 @@ struct AckTrackerTests {
 
     @Test("leave a bundle until all its events are done")
     func bundles() {
-        var acks = AckTracker(epoch: 1)
-        #expect([acks.note(1, 3, size: 30), acks.note(2, 1, size: 5), acks.note(3, 2, size: 7)] == [1, 4, 5])
+        var acks = AckTracker()
+        #expect([acks.record(1, 3, size: 30), acks.record(2, 1, size: 5), acks.record(3, 2, size: 7)] == [1, 4, 5])
         #expect(acks.size == 42)
         #expect(acks.finish([1, 2]) == nil)
         #expect(acks.finish([4, 5]) == nil)
@@ -101,30 +101,5 @@ struct InboxTests {
         #expect(await second == nil)
         buffer.put(deliveries(1...1))
         #expect(await buffer.take(1) == nil)
-    }
-}
-
-@Suite("A consumer's slow start")
-struct SlowStartTests {
-    @Test("ends with the first message that has not come back often, or none")
-    func usual() {
-        var start = SlowStart()
-        #expect(start.isDue && !start.isOver)
-        start.begin()
-        #expect(!start.isDue && !start.isOver)
-        start.note(isSuspect: false)
-        #expect(start.isOver && !start.isDue)
-    }
-
-    @Test("fetches 64 of the others one by one, and then ends")
-    func suspects() {
-        var start = SlowStart()
-        for _ in 1...64 {
-            #expect(start.isDue)
-            start.begin()
-            #expect(!start.isDue && !start.isOver)
-            start.note(isSuspect: true)
-        }
-        #expect(start.isOver)
     }
 }

@@ -42,6 +42,31 @@ struct LeaseStateMachineTests {
         #expect(actions((0, taken), (100, .unknown), (101, taken), (200, taken)).last == .wait)
     }
 
+    @Test("the interval between inspections doubles up to 500 ms, and is short again after a release")
+    func intervals() {
+        var machine = Machine()
+        let findings: [Machine.Finding] = [.unknown, .busy, .busy, .busy, .released(term: 1), zeros]
+        let intervals = findings.map { finding in
+            _ = machine.found(finding, at: .now)
+            return machine.inspectionInterval / .milliseconds(1)
+        }
+        #expect(intervals.map { Int($0.rounded()) } == [100, 200, 400, 500, 50, 100])
+    }
+
+    @Test("a failed read of fingerprints is repeated, and a failed takeover does not restart the 150 s")
+    func failures() {
+        var machine = Machine()
+        let start = ContinuousClock.now
+        func failing(_ finding: Machine.Finding, at seconds: Int) -> Machine.Action {
+            defer { machine.failed() }
+            return machine.found(finding, at: start + .seconds(seconds))
+        }
+        let reads = [0, 1].map { failing(.idle(term: 2, delivered: 5), at: $0) }
+        #expect(reads == [.readFingerprints, .readFingerprints])
+        let attempts = [2, 153, 164].map { failing(.counts(messages: 0, consumers: 1), at: $0) }
+        #expect(attempts.last == takeOver(.seconds(150), lost: 1))
+    }
+
     @Test("fingerprints are deleted once, after an uninterrupted idle time")
     func fingerprints() {
         let idle = Machine.Finding.idle(term: 2, delivered: 5)

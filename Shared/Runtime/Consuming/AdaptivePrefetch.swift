@@ -1,14 +1,14 @@
-/// How many messages a consumer lets the broker send ahead. The window is small, so that a replica that freezes holds
-/// few messages. It grows under a backlog, where large batches are cheaper, and shrinks when the backlog is gone.
-struct ConsumerWindow {
-    /// The size without a backlog.
-    static let smallest: UInt16 = 32
+/// The prefetch of a consumer. It is normally small, so that a frozen replica holds few messages. It grows under a
+/// backlog, where large batches are cheaper, and shrinks when the backlog is gone.
+struct AdaptivePrefetch {
+    /// The default prefetch without a backlog.
+    static let defaultMinimum: UInt16 = 32
     /// The factor from one size to the next.
     private static let step = 4
-    /// How long the window must have been too large before it shrinks.
+    /// How long the prefetch must have been too large before it shrinks.
     private static let period = Duration.seconds(1)
 
-    private let least: UInt16
+    private let minimum: UInt16
     /// The prefetch of the broker's consumer.
     private(set) var size: UInt16
     /// How often the size has changed.
@@ -17,15 +17,15 @@ struct ConsumerWindow {
     private var peak = 0
     private var periodStart: ContinuousClock.Instant
 
-    init(least: UInt16, now: ContinuousClock.Instant = .now) {
-        self.least = least
-        size = least
+    init(minimum: UInt16, now: ContinuousClock.Instant) {
+        self.minimum = minimum
+        size = minimum
         periodStart = now
     }
 
-    var isGrown: Bool { size > least }
+    var isGrown: Bool { size > minimum }
 
-    /// Grows by a step. Call it only for a full window whose consumer makes progress.
+    /// Grows by a step. Call this only if the prefetch is used up and the consumer makes progress.
     /// - Returns: whether the size has changed.
     mutating func grow(upTo limit: Int, now: ContinuousClock.Instant) -> Bool {
         let larger = min(Int(size) * Self.step, limit)
@@ -38,7 +38,7 @@ struct ConsumerWindow {
     mutating func shrink(held: Int, now: ContinuousClock.Instant) -> Bool {
         peak = max(peak, held)
         guard now - periodStart >= Self.period else { return false }
-        var fitting = Int(least)
+        var fitting = Int(minimum)
         while fitting < 2 * peak { fitting *= Self.step }
         peak = held
         periodStart = now

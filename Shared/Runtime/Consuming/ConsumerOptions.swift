@@ -1,0 +1,23 @@
+/// The properties of a subscription that a ``ConsumerStateMachine`` depends on.
+struct ConsumerOptions {
+    /// The consumer priority of this process. One replica gets all the messages it can take, and the others get the
+    /// overflow. Equal shares would make small batches, which cost the broker and the databases much more.
+    private static let processPriority = Int64.random(in: 1...ConsumerStateMachine.maxPriority)
+
+    var minPrefetch: UInt16
+    var maxPrefetch: UInt16
+    /// `nil` for queries, which replicas share equally because each query is handled alone.
+    var priority: Int64?
+    var needsLease: Bool
+    /// Set if each message is a batch. A slow message must then neither use up the prefetch nor cause the redelivery of
+    /// later messages.
+    var acknowledgesOutOfOrder: Bool
+
+    init(_ subscription: Subscription) {
+        minPrefetch = subscription.minPrefetch
+        maxPrefetch = subscription.prefetch
+        priority = subscription.isQuery ? nil : Self.processPriority
+        needsLease = subscription.lease != nil
+        acknowledgesOutOfOrder = subscription.batchLimit == 1
+    }
+}

@@ -1,0 +1,276 @@
+/// Decides how one queue is consumed. Each mutating method is an event; ``ConsumeRole`` reports the events and performs
+/// the returned actions. The type has no I/O and reads no clock. See docs/internals/consumers.md for a diagram.
+///
+/// A consumer without a lease begins with a slow start: it fetches single messages while the head of the queue is a
+/// suspect, which is a message that has been requeued often. RabbitMQ 4 drops a message after 20 returns, and each
+/// crash returns all prefetched messages. So the suspects go to ``Quarantine`` before the consumer prefetches.
+struct ConsumerStateMachine {
+    typealias Instant = ContinuousClock.Instant
+
+    enum State: Equatable {
+        /// No channel is open.
+        case stopped
+        /// Slow start: a `basic.get` awaits its reply. `suspects` counts the suspects fetched so far.
+        case fetching(suspects: Int)
+        /// Slow start: a fetched suspect awaits its acknowledgement.
+        case handlingSuspect(suspects: Int)
+        /// The broker delivers messages, to this consumer and to those of other replicas.
+        case consuming
+        /// The broker delivers messages to this consumer alone, with a fixed prefetch.
+        case leased(LeaseTerm)
+    }
+
+    enum Action: Equatable {
+        case openChannel
+        /// Fetch one message with `basic.get`.
+        case fetch
+        /// Start a consumer at the broker, then report ``subscribed(at:)``.
+        case subscribe(prefetch: UInt16, priority: Int64?)
+        /// Subscribe again on the same channel, then cancel the previous consumer. A quorum queue fixes the prefetch
+        /// when a consumer starts. The previous consumer's messages can still be acknowledged.
+        case resubscribe(prefetch: UInt16, priority: Int64?)
+        case acknowledge(tag: UInt64, multiple: Bool)
+        /// Acknowledge the handled messages, close the channel to requeue the others, then report ``channelClosed()``.
+        case closeChannel
+        /// Report ``start(isWithdrawn:canFetch:at:)`` again.
+        case restart
+        /// Acknowledge the handled messages and close the connection, because the unacknowledged messages take too much
+        /// memory. Closing only the channel would not help: messages in flight would still be read.
+        case reconnect
+    }
+
+    static let maxPriority: Int64 = 1_000_000
+    /// The slow start ends after this many suspects.
+    private static let maxSuspects = 64
+    /// The memory limit for unacknowledged messages. Prefetch counts messages, not bytes, so hundreds of large messages
+    /// would exhaust the memory, and again after each restart.
+    private static let maxBytes = 32 << 20
+    /// How long a consumer may receive nothing, or have a reduced prefetch limit, before it is replaced.
+    private static let staleAfter = Duration.seconds(30)
+
+    private let options: ConsumerOptions
+    private(set) var state = State.stopped
+    /// The consumer alternates between two channel numbers, to recognise late deliveries on the closed channel.
+    private(set) var channel: UInt16
+    /// Changes whenever a channel opens or closes. A delivery tag is valid only in its own generation.
+    private(set) var generation = 0
+    private(set) var acks = AckTracker()
+    private(set) var prefetch: AdaptivePrefetch
+    /// The upper limit of the prefetch, which is reduced while messages are large.
+    private var prefetchLimit: UInt16
+    private(set) var subscribedAt: Instant
+    private var lastDeliveryAt: Instant
+    private var deliveries = 0
+    private var deliveriesAtPhantomCheck = 0
+
+    /// - Parameter channel: an even number. The consumer also uses the next number.
+    init(_ options: ConsumerOptions, channel: UInt16, at now: Instant) {
+        self.options = options
+        self.channel = channel
+        prefetch = AdaptivePrefetch(minimum: options.minPrefetch, now: now)
+        prefetchLimit = options.maxPrefetch
+        subscribedAt = now
+        lastDeliveryAt = now
+    }
+
+    // MARK: Starting and stopping
+
+    /// The connection has opened, or the reason for a stop has ended. A queue with a lease waits for its lease instead.
+    /// - Parameter canFetch: whether the broker allows `basic.get`, which the slow start needs.
+    mutating func start(isWithdrawn: Bool, canFetch: Bool, at now: Instant) -> [Action] {
+        guard state == .stopped, !isWithdrawn, !options.needsLease else { return [] }
+        beginChannel(at: now)
+        return [.openChannel, canFetch ? fetch(suspects: 0) : endSlowStart()]
+    }
+
+    /// The broker has confirmed a consumer. That takes seconds while the queue elects a leader.
+    mutating func subscribed(at now: Instant) { subscribedAt = now }
+
+    /// The replica withdraws from the queue, or the queue was deleted.
+    func stop() -> [Action] { state == .stopped ? [] : [.closeChannel] }
+
+    /// The channel or its connection has closed, so the broker requeues all unacknowledged messages.
+    mutating func channelClosed() {
+        state = .stopped
+        generation += 1
+        acks = AckTracker()
+    }
+
+    private mutating func beginChannel(at now: Instant) {
+        channel ^= 1
+        generation += 1
+        prefetch = AdaptivePrefetch(minimum: min(options.minPrefetch, prefetchLimit), now: now)
+        subscribedAt = now
+        lastDeliveryAt = now
+    }
+
+    private mutating func fetch(suspects: Int) -> Action {
+        state = .fetching(suspects: suspects)
+        return .fetch
+    }
+
+    private mutating func endSlowStart() -> Action {
+        state = .consuming
+        return .subscribe(prefetch: prefetch.size, priority: priority)
+    }
+
+    /// A consumer outranks its predecessor, because the broker requeues messages in flight to a cancelled consumer.
+    private var priority: Int64? { options.priority.map { $0 + Int64(prefetch.resizes) } }
+
+    // MARK: Messages
+
+    /// A message has arrived on a channel that the consumer ``accepts(channel:)``.
+    /// - Parameter events: the number of events in a bundle; 1 for other messages.
+    mutating func delivered(
+        tag: UInt64, events: Int, bytes: Int, isRedelivered: Bool, isSuspect: Bool, at now: Instant
+    ) -> [Action] {
+        deliveries += 1
+        lastDeliveryAt = now
+        acks.record(tag, events, size: bytes)
+        if reducePrefetchLimit() { return [.reconnect] }
+        switch state {
+        case .fetching(let suspects), .handlingSuspect(let suspects):
+            guard isSuspect, suspects + 1 < Self.maxSuspects else { return [endSlowStart()] }
+            state = .handlingSuspect(suspects: suspects + 1)
+        case .leased(var term) where !isRedelivered:
+            // Redeliveries come first, so the first batch now contains all of them.
+            term.firstBatchSize = 0
+            state = .leased(term)
+        case .stopped, .consuming, .leased: break
+        }
+        return []
+    }
+
+    /// A fetch has found the queue empty.
+    mutating func fetchedNothing(channel: UInt16) -> [Action] {
+        accepts(channel: channel) && !isSubscribed ? [endSlowStart()] : []
+    }
+
+    /// Workers have handled these deliveries. Deliveries of a closed channel are ignored.
+    mutating func handled(_ finished: [Delivery]) -> [Action] {
+        var actions: [Action] = []
+        let places = finished.filter { $0.epoch == generation }.map(\.place)
+        if let tag = acks.finish(places) { actions.append(.acknowledge(tag: tag, multiple: true)) }
+        if options.acknowledgesOutOfOrder {
+            for tag in acks.takeOvertakers() { actions.append(.acknowledge(tag: tag, multiple: false)) }
+        }
+        if case .handlingSuspect(let suspects) = state, acks.isEmpty { actions.append(fetch(suspects: suspects)) }
+        return actions
+    }
+
+    // MARK: Prefetch
+
+    /// Grows the prefetch if it is used up although workers make progress, and shrinks it if it is hardly used.
+    /// - Parameter hasHandled: whether handled messages await their acknowledgement.
+    mutating func adaptPrefetch(hasHandled: Bool, isShuttingDown: Bool, at now: Instant) -> [Action] {
+        guard state == .consuming, !isShuttingDown else { return [] }
+        let hasChanged =
+            if acks.count >= prefetch.size, hasHandled {
+                prefetch.grow(upTo: min(Int(prefetchLimit), Self.maxBytes / max(1, acks.largest)), now: now)
+            } else {
+                prefetch.shrink(held: acks.count, now: now)
+            }
+        return hasChanged ? [.resubscribe(prefetch: prefetch.size, priority: priority)] : []
+    }
+
+    /// Reduces the limit if the unacknowledged messages are too large together.
+    /// - Returns: whether the limit has changed. Otherwise a new connection would receive the same messages again.
+    private mutating func reducePrefetchLimit() -> Bool {
+        guard acks.size > Self.maxBytes, acks.count > 1 else { return false }
+        let fitting = UInt16(clamping: max(1, Self.maxBytes / acks.largest))
+        guard fitting < prefetchLimit else { return false }
+        prefetchLimit = fitting
+        return true
+    }
+
+    // MARK: Periodic checks
+
+    /// Whether the queue has ready messages, although the consumer holds none and received none since the last check.
+    mutating func checkForPhantom(readyMessages: Int, at now: Instant) -> Bool {
+        defer { deliveriesAtPhantomCheck = deliveries }
+        guard state != .stopped, readyMessages > 0, acks.isEmpty else { return false }
+        // A consumer that has just started may have messages in flight.
+        return deliveries == deliveriesAtPhantomCheck && now - lastDeliveryAt > .seconds(1)
+    }
+
+    /// Replaces a stale consumer. For a queue with a lease, ``inspected(_:isWithdrawn:at:)`` does that.
+    mutating func replaceIfStale(at now: Instant) -> [Action] {
+        guard state != .stopped, !options.needsLease, isStale(at: now) else { return [] }
+        prefetchLimit = options.maxPrefetch
+        return [.closeChannel, .restart]
+    }
+
+    /// Whether the consumer has been silent for long, or is limited because of large messages that may be gone by now.
+    ///
+    /// A silent consumer may never get its messages. If a queue is declared again before the channel has noticed its
+    /// deletion, the broker delivers to a channel that drops everything.
+    private func isStale(at now: Instant) -> Bool {
+        let isSilent = acks.isEmpty && now - lastDeliveryAt > Self.staleAfter
+        let isLimited = prefetchLimit < options.maxPrefetch && now - subscribedAt > Self.staleAfter
+        return isSilent || isLimited
+    }
+
+    // MARK: Queues with a lease
+
+    /// This process has acquired the lease, and has verified that the queue is still free.
+    ///
+    /// There is no slow start. The broker puts returned messages behind those that were returned before, so a consumer
+    /// that fetched only some of them and died would change their order.
+    mutating func leaseAcquired(_ term: LeaseTerm, isWithdrawn: Bool, at now: Instant) -> [Action] {
+        guard state == .stopped, !isWithdrawn else { return [] }
+        beginChannel(at: now)
+        var term = term
+        term.firstBatchSize = min(term.firstBatchSize, Int(prefetchLimit))
+        state = .leased(term)
+        // Later terms have lower priorities. If an earlier consumer is alive after all, it keeps receiving the
+        // messages, fails to store them, and returns them in order.
+        return [.openChannel, .subscribe(prefetch: prefetchLimit, priority: Self.maxPriority - Int64(term.number))]
+    }
+
+    /// The broker has reported the counts of the queue. The consumer stops if it is stale or not alone: a replica of
+    /// 0.3 or earlier ignores the lease, and must then receive all messages.
+    /// - Returns: the event for the ``LeaseStateMachine``, and the actions to perform first.
+    mutating func inspected(
+        _ counts: QueueCounts, isWithdrawn: Bool, at now: Instant
+    ) -> (finding: LeaseStateMachine.Finding, actions: [Action]) {
+        guard case .leased(var term) = state else {
+            return (isWithdrawn ? .unknown : .counts(messages: counts.messages, consumers: counts.consumers), [])
+        }
+        // A queue without a leader reports no consumers.
+        if counts.consumers > 0 { term.lostConsumers = min(term.lostConsumers, counts.consumers - 1) }
+        state = .leased(term)
+        // After a stop, unacknowledged messages would be redelivered behind later messages.
+        guard acks.isEmpty else { return (.busy, []) }
+        let isShared = counts.consumers > term.lostConsumers + 1
+        // Keep an idle lease while the broker counts a dead node's consumers: acquiring it again would take 150 s.
+        if isShared || (term.lostConsumers == 0 && isStale(at: now)) {
+            prefetchLimit = options.maxPrefetch
+            return (isShared ? .unknown : .released(term: term.number), [.closeChannel])
+        }
+        let isEmpty = counts.consumers > 0 && counts.messages == 0
+        return (isEmpty ? .idle(term: term.number, delivered: deliveries) : .busy, [])
+    }
+
+    /// A batch could not be stored. That ends its term, but not a later term.
+    func batchFailed(term failed: Int?) -> [Action] { term == failed ? stop() : [] }
+}
+
+extension ConsumerStateMachine {
+    /// Whether a frame on `channel` is for this consumer. Late frames on a closed channel are not.
+    func accepts(channel: UInt16) -> Bool { state != .stopped && channel == self.channel }
+
+    /// Whether the broker counts this consumer.
+    var isSubscribed: Bool { state == .consuming || term != nil }
+
+    /// The number of the current term of the lease.
+    var term: Int? { if case .leased(let term) = state { term.number } else { nil } }
+
+    /// Whether no message awaits its acknowledgement, and the prefetch has no need to shrink.
+    var isIdle: Bool { acks.isEmpty && (state == .stopped || !prefetch.isGrown) }
+
+    /// Whether deliveries are withheld from the workers, because the first batch of a term is incomplete.
+    func isCollectingFirstBatch(at now: Instant) -> Bool {
+        guard case .leased(let term) = state else { return false }
+        return acks.high < term.firstBatchSize && now - subscribedAt < LeaseTerm.firstBatchTimeout
+    }
+}
