@@ -59,15 +59,22 @@ struct QuarantineTests {
             await first.end()
             let queue = QueueName.quarantine(of: QueueName.notifications)
             var raw = try RawChannel(system.amqpURL)
-            for _ in 1...100 {
-                try raw.publish(Array("{}".utf8), to: "", key: queue, headers: ["caramelo-starts": .int(1)])
-            }
-            try await eventually("the messages wait") { try raw.look(at: queue)?.messages == 100 }
+            // The handler hangs on these messages, so each replica holds its batch until its watchdog ends it.
+            let example = try Data(contentsOf: projectFile("Shared/AsyncAPI/examples/booking.confirmed.promotion.json"))
+            var outcome = try #require(JSONSerialization.jsonObject(with: example) as? [String: Any])
+            outcome["passenger_name"] = "Hang"
+            let body = Array(try JSONSerialization.data(withJSONObject: outcome))
+            for _ in 1...1_000 { try raw.publish(body, to: "", key: queue, headers: ["caramelo-starts": .int(1)]) }
+            try await eventually("the messages wait") { try raw.look(at: queue)?.messages == 1_000 }
 
-            let consumer = try system.start("poison-consumer")
-            func batches() -> [Int] { consumer.logged.matches(of: /received batch=(\d+)/).compactMap { Int($0.1) } }
-            try await eventually("all are handled") { batches().reduce(0, +) >= 100 }
-            #expect(batches().allSatisfy { 10 * $0 <= 32 })
+            let replicas = try (1...10).map { _ in try system.start("poison-consumer") }
+            var peak = 0
+            try await eventually("every replica has held a batch, and several have at the same time") {
+                // A quorum queue counts each fetched message as a consumer until the message is settled.
+                peak = max(peak, try raw.look(at: queue)?.consumers ?? 0)
+                return peak >= 10 && replicas.allSatisfy { $0.logged.contains("a handler hangs") }
+            }
+            #expect(peak <= 32)
         }
     }
 
