@@ -1,13 +1,17 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// Every target of ours: Swift 6 language mode, warnings are errors.
-let strict: [SwiftSetting] = [
-    .swiftLanguageMode(.v6),
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-    .treatAllWarnings(as: .error),
-]
+/// `./dev` and CI treat warnings as errors. Other builds don't, so that a new deprecation in a dependency can't break
+/// the build of a release.
+let warnings: [SwiftSetting] =
+    Context.environment["CARAMELO_WARNINGS_AS_ERRORS"] == nil ? [] : [.treatAllWarnings(as: .error)]
+/// The settings of every target.
+let strict: [SwiftSetting] =
+    [
+        .swiftLanguageMode(.v6),
+        .enableUpcomingFeature("ExistentialAny"),
+        .enableUpcomingFeature("MemberImportVisibility"),
+    ] + warnings
 /// The C wrappers besides: each unsafe use is marked where it stands.
 let wrapper: [SwiftSetting] = strict + [.strictMemorySafety()]
 
@@ -43,7 +47,7 @@ func library(_ name: String, pkgConfig: String? = nil, from packages: String...)
 func service(_ name: String, _ dependencies: [Target.Dependency] = [], hasFiles: Bool = false) -> Target {
     .executableTarget(
         name: "Caramelo" + name,
-        dependencies: ["CarameloRuntime", "CarameloContract", log, metrics, arguments] + dependencies,
+        dependencies: ["CarameloRuntime", "CarameloContract", "CarameloTime", log, metrics, arguments] + dependencies,
         path: "Services/" + name, swiftSettings: strict, plugins: hasFiles ? ["CarameloEmbedFiles"] : [])
 }
 
@@ -73,9 +77,9 @@ func tests(
         path: "Tests/\(folder)/\(name)Tests", exclude: files, swiftSettings: strict)
 }
 
+// Linux only: the code imports Glibc. `platforms:` can't express that, because it only sets minimum versions.
 let package = Package(
     name: "caramelo",
-    platforms: [.macOS(.v15)],
     products: [
         .executable(name: "booking-intake", targets: ["CarameloBookingIntake"]),
         .executable(name: "pricing", targets: ["CarameloPricing"]),
@@ -118,6 +122,7 @@ let package = Package(
         .plugin(name: "CarameloEmbedFiles", capability: .buildTool(), path: "Shared/EmbedFiles"),
         shared("Drivers/Connections"),
         shared("Contract"),
+        shared("Time", ["CarameloContract"]),
         shared("Drivers/AMQP", ["CarameloCRabbitMQ", "CarameloConnections"], isWrapper: true),
         shared("Drivers/Postgres", ["CarameloCLibPQ", "CarameloConnections", metrics], isWrapper: true),
         shared(
@@ -125,14 +130,19 @@ let package = Package(
         shared("Drivers/SMTP", ["CarameloCCurl", "CarameloConnections", "CarameloContract"], isWrapper: true),
         shared("Drivers/Workbook", ["CarameloCWorkbook", "CarameloCZlib", "CarameloContract"], isWrapper: true),
         shared("Client", ["CarameloAMQP", "CarameloConnections", "CarameloContract"]),
-        shared("Presentation/CommandLine", ["CarameloAMQP", "CarameloClient", "CarameloContract", arguments]),
+        shared(
+            "Presentation/CommandLine",
+            ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloContract", arguments]),
         shared("Drivers/HTTP", ["CarameloCCurl", "CarameloConnections"]),
-        shared("Presentation/Languages", ["CarameloClient", "CarameloCommandLine", "CarameloContract"]),
+        shared(
+            "Presentation/Languages", ["CarameloClient", "CarameloCommandLine", "CarameloContract", "CarameloTime"]),
+        shared("Presentation/Story", ["CarameloClient", "CarameloContract", "CarameloLanguages", "CarameloTime"]),
         shared(
             "Runtime",
             [
-                "CarameloAMQP", "CarameloCGlibc", "CarameloCZlib", "CarameloConnections", "CarameloContract", log,
-                metrics, coreMetrics, lifecycle, tracing, signals, nioCore, nioHTTP, subprocess, system,
+                "CarameloAMQP", "CarameloCGlibc", "CarameloCZlib", "CarameloConnections", "CarameloContract",
+                "CarameloTime", log, metrics, coreMetrics, lifecycle, tracing, signals, nioCore, nioHTTP, subprocess,
+                system,
                 .product(name: "NIOPosix", package: "swift-nio"),
             ]),
         .target(
@@ -150,7 +160,7 @@ let package = Package(
             "Stats",
             [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloLanguages", "CarameloRedis",
-                "CarameloWebPages", "CarameloWorkbook",
+                "CarameloStory", "CarameloWebPages", "CarameloWorkbook",
             ], hasFiles: true),
         service(
             "Assistant",
@@ -171,7 +181,7 @@ let package = Package(
             name: "CarameloBookings",
             dependencies: [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloContract", "CarameloLanguages",
-                "CarameloWorkbook", arguments, signals,
+                "CarameloStory", "CarameloTime", "CarameloWorkbook", arguments, signals,
             ], path: "Services/Bookings", swiftSettings: strict),
 
         testing("Fakes/MailServer", ["CarameloSupport"], except: ["server.py"]),
@@ -225,24 +235,27 @@ let package = Package(
             "Stats",
             [
                 "CarameloContract", "CarameloLanguages", "CarameloRedis", "CarameloRuntime", "CarameloSupport",
-                "CarameloWebPages", log,
+                "CarameloStory", "CarameloTime", "CarameloWebPages", log,
             ]),
         tests("Assistant", ["CarameloContract", "CarameloLanguages"], except: ["questions.txt"]),
         tests(
             "BookingIntake",
             [
                 "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloPostgres", "CarameloRuntime",
-                "CarameloSupport", log,
+                "CarameloSupport", "CarameloTime", log,
             ], except: ["comments.json"]),
         tests(
             "Notifier",
             [
                 "CarameloAMQP", "CarameloContract", "CarameloMailServer", "CarameloRuntime", "CarameloSMTP",
-                "CarameloSupport", log,
+                "CarameloSupport", "CarameloTime", log,
             ]),
         tests(
             "Bookings",
-            ["CarameloClient", "CarameloCWorkbook", "CarameloContract", "CarameloLanguages", "CarameloWorkbook"]),
+            [
+                "CarameloClient", "CarameloCWorkbook", "CarameloContract", "CarameloLanguages", "CarameloStory",
+                "CarameloTime", "CarameloWorkbook",
+            ]),
         tests(
             "Model", in: "System",
             ["CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloSupport"]),
@@ -264,7 +277,7 @@ if Context.environment["CARAMELO_WITHOUT_TESTS"] != nil {
 
 // Consumers that break a promise, for the proof that the chaos command notices; nobody else builds them.
 if Context.environment["CARAMELO_BROKEN_CONSUMERS"] != nil {
-    let runtime: [Target.Dependency] = ["CarameloRuntime", "CarameloContract", log, metrics, arguments]
+    let runtime: [Target.Dependency] = ["CarameloRuntime", "CarameloContract", "CarameloTime", log, metrics, arguments]
     let intake = tool(
         "broken-intake", in: "Fakes/Broken/Intake",
         runtime + ["CarameloAMQP", "CarameloConnections", "CarameloPostgres"],

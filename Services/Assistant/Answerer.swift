@@ -3,27 +3,22 @@ import CarameloClient
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
+import CarameloTime
 import Metrics
 import Synchronization
 
 /// Answers `query.ask`. Every number in an answer comes from the replies of other services.
 final class Answerer: Sendable {
-    private let services: QueryClient
+    private let services: FactFinder
     private let clock: LocalClock
     /// Nil if no model is configured.
     private let model: Model?
     private let inFlight = Mutex(0)
 
-    init(services: QueryClient, clock: LocalClock, model: Model?) {
+    init(services: FactFinder, clock: LocalClock, model: Model?) {
         self.services = services
         self.clock = clock
         self.model = model
-    }
-
-    /// Waits until the service stops, then closes the client.
-    func close() async {
-        while !Task.isCancelled { try? await Task.sleep(for: .seconds(3_600)) }
-        await services.close()
     }
 
     func answer(_ received: Received<AskQuery>) async -> Verdict {

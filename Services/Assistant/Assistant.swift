@@ -1,7 +1,9 @@
 import ArgumentParser
+import CarameloClient
 import CarameloConnections
 import CarameloContract
 import CarameloRuntime
+import CarameloTime
 
 /// Answers questions in natural language by querying the other services. It stores nothing and changes nothing.
 @main
@@ -12,9 +14,9 @@ struct Assistant: AsyncParsableCommand {
         discussion: Settings.help(
             port: 8087,
             more: [
-                "REPORT_TIME_ZONE": "time zone of days and departures; the same as for stats (America/Bogota)",
+                "REPORT_TIME_ZONE": "time zone of days and departures; must match stats (\(LocalClock.defaultName))",
                 "LLM_URL":
-                    "a server of the OpenAI-compatible Chat Completions API, such as http://127.0.0.1:8099/v1 (unset: rules alone)",
+                    "a server of the OpenAI-compatible Chat Completions API, such as http://127.0.0.1:8099/v1 (unset: no model)",
                 "LLM_MODEL": "name of the model on that server; needed with LLM_URL",
                 "LLM_API_KEY": "API key for that server, if it needs one (unset)",
             ]),
@@ -25,10 +27,10 @@ struct Assistant: AsyncParsableCommand {
 
     func run() async {
         await runService("assistant", defaultPort: 8087) { service in
-            let zone = service.settings.text("REPORT_TIME_ZONE", default: "America/Bogota")
-            let clock = try LocalClock(timeZone: zone, setting: "REPORT_TIME_ZONE")
+            let clock = try service.settings.localClock()
+            let queries = QueryClient("assistant", broker: service.settings.broker, timeout: .seconds(8))
             let answerer = Answerer(
-                services: QueryClient(service.settings), clock: clock,
+                services: FactFinder(queries), clock: clock,
                 model: try Model(service.settings, service.logger))
             // The handlers mostly wait for replies, so one thread is enough. The workers beyond the limit reject
             // further questions.
@@ -39,7 +41,7 @@ struct Assistant: AsyncParsableCommand {
                         QueueName.questions, handlers: [Handler(\.queryAsk, answerer.answer)], batchLimit: 1,
                         workers: Self.maxConcurrentQuestions + 2,
                         prefetch: Self.maxConcurrentQuestions + 2, thread: .executor(thread))
-                ], background: { _ in await answerer.close() })
+                ], finish: { _ in await queries.connection.close() })
         }
     }
 }

@@ -1,16 +1,17 @@
 import ArgumentParser
 import CarameloContract
+import CarameloTime
 
 /// The command-line client for people and scripts. It talks to the services over AMQP, as any other system does.
 @main
 struct Bookings: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bookings",
-        abstract: "Books flights and shows what became of them.",
+        abstract: "Books flights, and queries and changes bookings.",
         discussion: """
-            The broker is the one that --url or the variable AMQP_URL names (default \
-            amqp://guest:guest@127.0.0.1:5672/; commas separate the nodes of one cluster). For amqps:// there are \
-            TLS_CA_FILE, TLS_CERT_FILE and TLS_KEY_FILE, as for the services.
+            Set the broker with --url or the variable AMQP_URL (default amqp://guest:guest@127.0.0.1:5672/; commas \
+            separate the nodes of one cluster). For amqps://, set TLS_CA_FILE, TLS_CERT_FILE and TLS_KEY_FILE, as for \
+            the services.
 
             Examples:
               bookings request --name "Juan Pérez" --age 9 --email juan@example.com \\
@@ -23,11 +24,11 @@ struct Bookings: AsyncParsableCommand {
 
             Amounts are in pesos, such as 410000 or 410,000.50. With --json they are in hundredths, as in the messages.
 
-            Times are read and shown in the zone that REPORT_TIME_ZONE names (default America/Bogota). With --json \
-            they are in UTC.
+            Times are read and shown in the zone that REPORT_TIME_ZONE names (default \(LocalClock.defaultName)). With \
+            --json they are in UTC.
 
             Exit status: 0 done (request and status: confirmed), 1 refused (rejected, cancelled), 2 timeout or \
-            unknown, 64 wrong usage, 69 the broker or the services can't be reached, 78 a wrong variable.
+            unknown, 64 wrong usage, 69 the broker or the services can't be reached, 78 invalid environment variable.
             """,
         version: Contract.version,
         subcommands: [
@@ -38,5 +39,5 @@ struct Bookings: AsyncParsableCommand {
         ])
 
     /// Runs before each subcommand, so the zone is set before a connection's thread reads the environment.
-    func validate() { _ = LocalZone.configured }
+    func validate() { _ = LocalClock.configured }
 }

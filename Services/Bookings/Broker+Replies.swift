@@ -84,7 +84,7 @@ extension Broker {
 
     /// Sends a command. When it has taken effect, `report` tells people about it.
     func carryOut<Command: Answerable<CommandReply>>(
-        _ command: Command, to destination: String? = nil, report: (SideQueries) async -> Void
+        _ command: Command, to destination: String? = nil, report: (QueryClient) async -> Void
     ) async throws {
         try checkScope(of: Command.routingKey)
         try await connected { client throws(ClientError) in
@@ -94,7 +94,7 @@ extension Broker {
             if reply.superseded == true {
                 Output.standard.line("Nothing has changed: what is stored has this revision or a newer one.")
             } else {
-                await report(SideQueries(client, self))
+                await report(lookups(on: client))
             }
             return .success
         }

@@ -9,8 +9,8 @@ struct Broker: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Act for this publisher: requests are in its name, and all else is about its bookings only. "
-                + "A subcommand that can't be limited to one publisher refuses it.",
+            "Act for this publisher: book in its name, and limit other subcommands to its bookings. "
+                + "A subcommand that can't be limited to one publisher rejects this option.",
             valueName: "name"))
     var publisher: String?
 

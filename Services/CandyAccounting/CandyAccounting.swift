@@ -3,18 +3,18 @@ import CarameloContract
 import CarameloRuntime
 import Metrics
 
-/// Accounts candies for children: for `booking.confirmed` it publishes `candy.accounted`. Stateless.
+/// Calculates the candies for children: for `booking.confirmed` it publishes `candy.accounted`. Stateless.
 @main
 struct CandyAccounting: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "candy-accounting",
-        abstract: "Accounts candies for children with a confirmed booking.",
+        abstract: "Calculates the candies for children with a confirmed booking.",
         discussion: Settings.help(
             port: 8083,
             more: [
                 "CANDY_MAX_AGE": "passengers younger than this get candies (12)",
-                "CANDIES_PER_CHILD": "candies for each of them (3)",
-                "CANDY_COST": "cost of one candy in minor units (50000)",
+                "CANDIES_PER_CHILD": "number of candies per child (3)",
+                "CANDY_COST": "cost of one candy in hundredths of a peso (50000)",
             ]),
         version: Contract.version)
 

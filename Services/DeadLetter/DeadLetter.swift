@@ -14,12 +14,12 @@ struct DeadLetter: AsyncParsableCommand {
             port: 8086,
             more: [
                 "DEAD_LETTER_RETENTION": "days after which a replayed or discarded letter is deleted (90)",
-                "DEAD_LETTER_MEMORY": "MiB of memory for letters; when it is full, new ones wait at the broker (128)",
+                "DEAD_LETTER_MEMORY": "MiB of memory for letters; when full, new letters wait at the broker (128)",
                 "HTTP_ADMIN_TOKEN":
-                    "secret for the page, 16 characters or more; without it nothing can be changed, and only this machine reads (unset)",
+                    "login token for the page, at least 16 characters; if unset, the page is read-only and local-only (unset)",
                 "HTTP_TRUSTED_PROXIES":
                     "addresses and networks of proxies whose X-Forwarded-For is trusted, separated by commas (none)",
-                "HTTP_USER_HEADER": "header in which these proxies name who has signed in with them (none)",
+                "HTTP_USER_HEADER": "header in which these proxies pass the authenticated user's name (none)",
             ]),
         version: Contract.version,
         subcommands: [
@@ -50,7 +50,8 @@ struct DeadLetter: AsyncParsableCommand {
             let ingester = LetterIngester(log: log, service: service, deferralLimit: memory << 20)
             let runner = ReplayRunner(api)
             let days = try service.settings.integer("DEAD_LETTER_RETENTION", default: 90, in: 1...36_500)
-            let maintenance = Maintenance(api, retention: days)
+            let compactor = Compactor(api, days: days)
+            let maintenance = Maintenance(api)
             let erasures = ErasureSearch(api)
             let pages = try Pages(api)
             return ServicePlan(
@@ -65,10 +66,8 @@ struct DeadLetter: AsyncParsableCommand {
                     try await log.start()
                     try ingester.checkRoom()
                 },
-                background: { broker in
-                    async let searching: Void = erasures.run(broker)
-                    await maintenance.run(broker)
-                    await searching
+                jobs: { broker in [compactor.job, maintenance.job(broker), erasures.job(broker)] },
+                finish: { _ in
                     await log.stop()
                     await pages.close()
                 }, pages: pages.all)

@@ -1,8 +1,9 @@
+import CarameloConnections
 import CarameloContract
 import CarameloRuntime
 import ServiceLifecycle
 
-/// What notifier does beside sending: it reports mails, follows up outdated ones, and says how it is.
+/// notifier's startup, background jobs, shutdown and health report.
 extension Notifications {
     /// How long the start waits for the mail server.
     private static let startTimeout = Duration.seconds(2)
@@ -18,32 +19,25 @@ extension Notifications {
     func start(_ service: ServiceContext) async throws {
         if service.isChild { return try await prepare() }
         let connecting = Task { try await prepare() }
-        let timer = Task {
-            try await Task.sleep(for: Self.startTimeout)
-            connecting.cancel()
-        }
+        let timer = Task.after(Self.startTimeout) { connecting.cancel() }
         defer { timer.cancel() }
         do { try await connecting.value } catch { service.health.report(Mailer.serverName, "\(error)") }
     }
 
-    /// Works until the service shuts down.
-    func workInBackground() async {
-        guard let mailer else { return }
-        await cancelWhenGracefulShutdown {
-            await withDiscardingTaskGroup { group in
-                group.addTask { await Self.every(.milliseconds(250), reports.publish) }
-                group.addTask { await Self.every(.seconds(1), followUps.check) }
-                group.addTask { await Self.every(.seconds(1)) { await mailer.monitor.probeRecipients() } }
-            }
-        }
+    var jobs: [BackgroundJob] {
+        guard let mailer else { return [] }
+        return [
+            Self.job("mail reports", every: .milliseconds(250)) { await reports.publish() },
+            Self.job("follow-up mails", every: .seconds(1)) { await followUps.check() },
+            Self.job("recipient probe", every: .seconds(1)) { await mailer.monitor.probeRecipients() },
+        ]
     }
 
-    /// Does the work for the last mails, as far as a second allows.
+    /// Reports and checks the last mails, for at most a second.
     func finish() async {
         let publishing = Task { await reports.publish() }
         let checking = Task { await followUps.check() }
-        let timer = Task {
-            try await Task.sleep(for: .seconds(1))
+        let timer = Task.after(.seconds(1)) {
             publishing.cancel()
             checking.cancel()
         }
@@ -59,7 +53,14 @@ extension Notifications {
         health.dependencies.append(ServiceHealth.Dependency("mail", problem: state?.problem, note: note))
     }
 
-    private static func every(_ pause: Duration, _ work: () async -> Void) async {
-        while (try? await Task.sleep(for: pause)) != nil { await work() }
+    /// A job that ends when the shutdown begins, so that it doesn't run concurrently with ``finish()``.
+    private static func job(
+        _ name: String, every interval: Duration, work: @escaping @Sendable () async -> Void
+    ) -> BackgroundJob {
+        BackgroundJob(name, initialDelay: interval, retryDelay: interval) {
+            if Task.isShuttingDownGracefully { return .never }
+            await cancelWhenGracefulShutdown(work)
+            return .after(interval)
+        }
     }
 }

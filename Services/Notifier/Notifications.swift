@@ -33,7 +33,7 @@ struct Notifications: Sendable {
     /// While booking-intake is silent, mails that are older than this wait for it.
     private static let uncheckedSeconds = 60
     /// After so long a silence all mails go out unchecked.
-    private static let patience = Duration.seconds(900)
+    private static let maxOutage = Duration.seconds(900)
 
     /// Each mail is its own batch, so that a slow one delays no other.
     var batchLimit: Int { mailer == nil ? 256 : 1 }
@@ -87,7 +87,7 @@ struct Notifications: Sendable {
             return done(notification, mail: "left out: the database has lost this outcome")
         case .silent where Task.isShuttingDownGracefully:
             return .putBack
-        case .silent(let time) where time < Self.patience && notification.isOlder(than: Self.uncheckedSeconds):
+        case .silent(let time) where time < Self.maxOutage && notification.isOlder(than: Self.uncheckedSeconds):
             return .tryForDays("booking-intake does not say whether this mail is still true")
         case .silent, .unknown:
             return try await send(notification, of: delivery, by: mailer)

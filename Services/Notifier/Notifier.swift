@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloConnections
 import CarameloContract
 import CarameloRuntime
+import CarameloTime
 
 /// Notifies customers of outcomes and welcomes new ones, by e-mail or only in the log.
 @main
@@ -17,24 +18,25 @@ struct Notifier: AsyncParsableCommand {
                 "SMTP_TOKEN_FILE":
                     "file with an OAuth access token (XOAUTH2), in place of a password; read for each mail (unset)",
                 "MAIL_FROM": "sender, such as Caramelo <bookings@example.com>; needed with SMTP_URL (unset)",
-                "MAIL_CONTACT": "whom passengers can ask: a phone number, a page, or an address for replies (unset)",
+                "MAIL_CONTACT": "contact for passengers: a phone number, a URL or a reply address (unset)",
                 "MAIL_HELO":
-                    "name sent in EHLO (this host, or MAIL_FROM's domain if that has none)",
+                    "name sent in EHLO (the host name if it is fully qualified, otherwise MAIL_FROM's domain)",
                 "MAIL_CONNECTIONS": "maximum mails that a replica sends at a time, each on its own connection (8)",
                 "MAIL_HOURLY_LIMIT":
-                    "maximum mails per address, hour and replica; the rest wait for the next hour (500)",
+                    "mails per address, hour and replica. With 500, mails 501 to 1,000 are deferred; later "
+                    + "confirmations, rejections and welcome mails are dropped, but never changes or cancellations (500)",
                 "MAIL_COMMENT_URL":
                     "feedback page that confirmations link to, such as https://example.com/comment?id={request_id} (unset)",
                 "NOTIFY_LOCALE": "language of the mails: es or en (es)",
                 "NOTIFY_TIME_ZONE": "time zone of the times in the mails (REPORT_TIME_ZONE)",
-                "REPORT_TIME_ZONE": "the same, as the other services have it (America/Bogota)",
+                "REPORT_TIME_ZONE": "time zone of all services (\(LocalClock.defaultName))",
             ]),
         version: Contract.version)
 
     func run() async {
         await runService("notifier", defaultPort: 8085) { service in
             let notifications = Notifications(
-                mail: try MailSettings(service.settings), intake: IntakeClient(service), logger: service.logger)
+                mail: try MailSettings(service.settings), intake: RemoteIntake(service), logger: service.logger)
             // Workers that send mails mostly wait, so they share a thread.
             let thread: HandlerThread = notifications.mailer == nil ? .own : .executor(ConnectionThread(name: "work"))
             let mails = [QueueName.notifications, QueueName.changedBookings, QueueName.resends].map { queue in
@@ -47,7 +49,7 @@ struct Notifier: AsyncParsableCommand {
             }
             return ServicePlan(
                 mails + [health], prepare: { try await notifications.start(service) }, probe: notifications.probe,
-                background: { _ in await notifications.workInBackground() },
+                jobs: { _ in notifications.jobs },
                 finish: { _ in await notifications.finish() },
                 hangLimit: .seconds(notifications.mailer == nil ? 300 : 1_500))
         }

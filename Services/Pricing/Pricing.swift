@@ -7,7 +7,7 @@ import CarameloRuntime
 struct Pricing: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pricing",
-        abstract: "Prices accepted bookings: promotion, taxes, pets; answers quotes.",
+        abstract: "Calculates the prices of accepted bookings and quotes, including promotions and taxes.",
         discussion: Settings.help(port: 8082),
         version: Contract.version)
 

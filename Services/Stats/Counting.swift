@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloRuntime
+import CarameloTime
 import Logging
 import Metrics
 

@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloRuntime
+import CarameloTime
 
 /// What one message from ``QueueName/figures`` adds to the statistics: the delta of an event, or the deltas of one part
 /// of a rebuild.

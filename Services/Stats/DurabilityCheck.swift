@@ -1,4 +1,5 @@
 import CarameloRedis
+import CarameloRuntime
 import Logging
 
 /// Checks that Redis persists its data and evicts no keys.
@@ -11,6 +12,14 @@ struct DurabilityCheck: Sendable {
 
     let address: RedisAddress
     let logger: Logger
+
+    /// Runs the check once, when the service starts.
+    var job: BackgroundJob {
+        BackgroundJob("durability check", retryDelay: .seconds(60)) {
+            await check()
+            return .never
+        }
+    }
 
     /// Warns of each setting that risks data loss or can't be read.
     func check() async {

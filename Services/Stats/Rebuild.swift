@@ -8,9 +8,9 @@ struct Rebuild: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Rebuilds (backfills) all statistics from the bookings that are settled in PostgreSQL.",
         discussion: """
-            It leaves a request in Redis (REDIS_URL) for the running services. booking-intake then republishes all \
-            bookings, and reports are marked as being rebuilt until it is done. Candies are counted with \
-            candy-accounting's current settings. The rebuild continues if this program ends.
+            The command stores a request in Redis (REDIS_URL) for the running services. booking-intake then \
+            republishes all bookings, and reports are marked as being rebuilt until the rebuild finishes. Candies are \
+            counted with candy-accounting's current settings. The rebuild continues if this program ends.
 
             Exit status: 0 when everything is rebuilt, 69 when Redis can't be reached, 78 for a wrong setting.
             """)

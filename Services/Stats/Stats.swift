@@ -1,8 +1,10 @@
 import ArgumentParser
 import CarameloAMQP
+import CarameloClient
 import CarameloContract
 import CarameloRedis
 import CarameloRuntime
+import CarameloTime
 
 /// Counts each confirmed, rejected and cancelled booking once, and owns Redis.
 @main
@@ -14,25 +16,24 @@ struct Stats: AsyncParsableCommand {
             port: 8084,
             more: [
                 "REDIS_URL": "redis[s]://[user:password@]host[:port][/db] (redis://127.0.0.1:6379/0)",
-                "REPORT_TIME_ZONE": "time zone in which the days of reports begin and end (America/Bogota)",
+                "REPORT_TIME_ZONE": "time zone in which the days of reports begin and end (\(LocalClock.defaultName))",
             ]),
         version: Contract.version,
         subcommands: [Verify.self, Rebuild.self])
 
     func run() async {
         await runService("stats", defaultPort: 8084) { service in
-            let zone = service.settings.text("REPORT_TIME_ZONE", default: "America/Bogota")
-            let clock = try LocalClock(timeZone: zone, setting: "REPORT_TIME_ZONE")
+            let clock = try service.settings.localClock()
             let address = try RedisAddress(of: service.settings)
-            let projection = Projection(address: address, timeZone: zone, isChild: service.isChild)
+            let projection = Projection(address: address, timeZone: clock.name, isChild: service.isChild)
             let forecasts = Forecasts(projection: projection, clock: clock)
             let durability = DurabilityCheck(address: address, logger: service.logger)
-            let commentStatistics = CommentStatisticsClient(service.settings)
-            let pages = try Pages(forecasts, commentStatistics, service)
+            let commentQueries = QueryClient.forComments(service.settings)
+            let pages = try Pages(forecasts, commentQueries, service)
             let counting = Counting(
                 projection: projection, clock: clock, isFast: service.settings.fastRetry, logger: service.logger)
             let queries = [
-                Handler(\.queryReport) { try await report($0, projection, commentStatistics) },
+                Handler(\.queryReport) { try await report($0, projection, commentQueries) },
                 Handler(\.queryForecast) { $0.reply(try await forecasts.forecast($0.message)) },
                 Handler(\.queryAdvice) { $0.reply(try await forecasts.advice($0.message)) },
             ]
@@ -47,12 +48,10 @@ struct Stats: AsyncParsableCommand {
                     Subscription(QueueName.forecasts, handlers: queries),
                     Subscription(healthOf: .stats, service, dependency: "Redis", check: projection.check),
                 ], prepare: projection.prepare,
-                background: { _ in
-                    async let expected: Void = ExpectedToday(forecasts: forecasts).report()
-                    await durability.check()
-                    await expected
-                    await pages.queries.close()
-                    await commentStatistics.close()
+                jobs: { _ in [ExpectedToday(forecasts: forecasts).job, durability.job] },
+                finish: { _ in
+                    await pages.queries.connection.close()
+                    await commentQueries.connection.close()
                 }, pages: pages.all)
         }
     }
@@ -73,14 +72,14 @@ extension RedisAddress {
 
 /// Handles `query.report`. A publisher uses its own routing key, and gets only its own bookings.
 private func report(
-    _ received: Received<ReportQuery>, _ projection: Projection, _ commentStatistics: CommentStatisticsClient
+    _ received: Received<ReportQuery>, _ projection: Projection, _ commentQueries: QueryClient
 ) async throws
     -> Verdict
 {
     var query = received.message
     if let publisher = received.publisher { query.publisher = publisher }
     var report = try await projection.report(query, listsPublishers: true)
-    await commentStatistics.add(to: &report, query)
+    await commentQueries.addCommentStatistics(to: &report, query)
     report.limitPublishers()
     return received.reply(report)
 }

@@ -10,16 +10,16 @@ struct Verify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Checks that the statistics in Redis match the bookings that are settled in PostgreSQL.",
         discussion: """
-            It reads Redis (REDIS_URL) and asks booking-intake over the broker (AMQP_URL) for counts and sums of 32,768
-            booking numbers at a time. Differences are checked again for --seconds, since events may be on their way.
+            Reads Redis (REDIS_URL) and queries booking-intake via the broker (AMQP_URL) for counts and sums of 32,768
+            booking numbers at a time. Differences are checked again for --seconds, since events may be in transit.
 
             Exit status: 0 equal, 1 different, 2 no reply, 69 when Redis or the broker can't be reached, 78 for a wrong
             setting.
             """)
 
-    @Flag(help: "Print a JSON object a line for each chunk that differs, and one for all chunks together.")
+    @Flag(help: "Print one line of JSON for each chunk that differs, and a line with the totals.")
     var json = false
-    @Option(help: "For how many seconds differences are checked again.")
+    @Option(help: "How long to recheck differences, in seconds.")
     var seconds = 10
 
     func validate() throws {

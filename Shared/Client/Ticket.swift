@@ -1,3 +1,4 @@
+import CarameloConnections
 import Synchronization
 
 /// A result that one task waits for. The connection, a timer or the task's cancellation sets it, whichever is first.
@@ -30,10 +31,7 @@ final class Ticket<Value: Sendable>: Sendable {
     func value(
         within limit: Duration, otherwise failure: @escaping @Sendable () -> ClientError
     ) async throws(ClientError) -> Value {
-        let timer = Task {
-            guard (try? await Task.sleep(for: limit)) != nil else { return }
-            finish(.failure(failure()))
-        }
+        let timer = Task.after(limit) { self.finish(.failure(failure())) }
         defer { timer.cancel() }
         let result = await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in

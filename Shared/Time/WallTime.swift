@@ -19,6 +19,16 @@ package struct WallTime: Sendable, Equatable, CustomStringConvertible {
     /// `14:30`
     package var minute: String { String(second.prefix(5)) }
 
+    /// `2:30` for both 02:30 and 14:30; see ``isBeforeNoon``.
+    package var twelveHourMinute: String { "\((hour + 11) % 12 + 1):\(minute.suffix(2))" }
+
+    package var isBeforeNoon: Bool { hour < 12 }
+
+    private var hour: Int { (Int(time.milliseconds) + offset * 1000 - day.daysSince1970 * 86_400_000) / 3_600_000 }
+
+    /// `2026-12-30 14:30`
+    package var withoutZone: String { "\(day) \(minute)" }
+
     /// `UTC`, `UTC−5` or `UTC+5:30`
     package var zone: String {
         if offset == 0 { return "UTC" }
@@ -28,7 +38,7 @@ package struct WallTime: Sendable, Equatable, CustomStringConvertible {
     }
 
     /// `2026-12-30 14:30 UTC−5`
-    package var description: String { "\(day) \(minute) \(zone)" }
+    package var description: String { "\(withoutZone) \(zone)" }
 
     /// `2026-12-30 14:30:05 UTC−5`
     package var toTheSecond: String { "\(day) \(second) \(zone)" }

@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 /// A query and its reply. An answer has no numbers but those of its facts.
 struct Fact: Sendable {

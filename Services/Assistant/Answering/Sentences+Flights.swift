@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 extension Sentences {
     private static let mostFlights = 10

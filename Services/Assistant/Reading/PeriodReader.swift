@@ -66,7 +66,7 @@ struct PeriodReader {
             let end = last.upperBound
             start = last.lowerBound == end ? Day(year: end.year, month: end.month, day: bare) : nil
         } else {
-            // The first date is the last of its name before the second.
+            // The start has no year: take the latest year that keeps it before the end.
             for year in [last.upperBound.year - 1, last.upperBound.year] {
                 var reader = first
                 reader.impliedYear = year

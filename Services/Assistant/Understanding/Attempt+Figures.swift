@@ -13,7 +13,7 @@ extension Attempt {
             take { $0.isAbout(.destinations, .day, .week, .month, .place) && $0.isPlain }
         }
         take(.total, .summary, .how, .making, .bringing)
-        // Those who fly today have not booked today, but `sales are going well`.
+        // Verbs of travel mean departures, not sales. Skip them only in the past tense, or in "how are sales going".
         if !counted.isEmpty, reading.isPast || reading.has(.how) && reading.has(.takings) { take(.travel) }
         if case .ranking = figures.view { take(.travel) }
         // Only confirmed bookings count.

@@ -8,7 +8,7 @@ extension Attempt {
         takeParty(&price)
         let pets = takePets(&price)
         price.places = takePlaces(limit: 0 < price.pets && price.pets < price.travellers ? 2 : Request.maxQueries)
-        // Without a destination the origin stays unread. The nearest question is about the way there.
+        // Only an origin was given: refuse, and suggest the price to that city.
         if price.places.isEmpty { return reading.places.first.map { .price(Request.Price(places: [$0])) } }
         price.origin = take(limit: 1) { $0.place != nil && $0.link == .from }.first?.place
         let promotions = take { $0.isAbout(.promotion) && $0.count ?? 1 == 1 && $0.link != .from }

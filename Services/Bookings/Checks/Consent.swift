@@ -4,7 +4,7 @@ import Glibc
 
 /// The option of commands that warn of a likely slip. A person is asked; a script gets the warning and goes on.
 struct Consent: ParsableArguments {
-    @Flag(help: "Don't ask on a terminal when something looks like a slip.")
+    @Flag(help: "Don't ask for confirmation when a value looks like a mistake.")
     var yes = false
 
     /// Prints the warnings, if there are any, and asks whether to go on.

@@ -22,13 +22,13 @@ enum NearDestination {
     }
 }
 
-extension SideQueries {
+extension QueryClient {
     /// See ``NearDestination``. Also nil if the destinations can't be looked up.
     func destination(near name: String) async -> String? {
         var names: [String] = []
         var after: String? = ""
         while let cursor = after {
-            guard let page = await reply(to: DestinationsQuery(after: cursor)) else { return nil }
+            guard let page = await read(DestinationsQuery(after: cursor)) else { return nil }
             names += page.destinations.map(\.destination)
             after = page.next
         }
@@ -39,7 +39,7 @@ extension SideQueries {
 extension Broker {
     /// Names the registered destination that is nearest to an unknown one.
     func suggestDestination(for name: String, by client: BookingClient) async {
-        guard !json, let near = await SideQueries(client, self).destination(near: name) else { return }
+        guard !json, let near = await lookups(on: client).destination(near: name) else { return }
         Output.error.line("Did you mean \"\(near.printable)\"?")
     }
 }

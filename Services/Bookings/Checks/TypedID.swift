@@ -1,13 +1,14 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloStory
 
-extension SideQueries {
+extension QueryClient {
     /// The booking that a text names although it is not its id: by its number, or by its id as pasted from a mail.
     func booking(mistakenFor text: String) async -> BookingSummary? {
         let meant = PastedText.essence(of: text)
         if let number = Int(meant), number > 0 {
-            let found = await reply(to: FindQuery(text: "\(number)"))?.bookings ?? []
+            let found = await read(FindQuery(text: "\(number)"))?.bookings ?? []
             if let booking = found.first(where: { $0.number == number && $0.id != text }) {
                 return await summary(of: booking)
             }
@@ -23,10 +24,11 @@ extension Consent {
     func check(id: String, before action: String, _ broker: Broker) async throws -> BookingSummary? {
         // Scripts pay for the queries only where a number is possible.
         guard !broker.json || Int(id) != nil else { return nil }
-        let (own, other) = try await broker.lookUp { side -> (Result<BookingSummary, Unanswered>, BookingSummary?) in
-            async let other = side.booking(mistakenFor: id)
-            switch await side.ask(BookingQuery(requestID: id)) {
-            case .success(let booking): return await (.success(side.summary(of: booking)), other)
+        let (own, other) = try await broker.lookUp {
+            queries -> (Result<BookingSummary, QueryFailure>, BookingSummary?) in
+            async let other = queries.booking(mistakenFor: id)
+            switch await queries.ask(BookingQuery(requestID: id)) {
+            case .success(let booking): return await (.success(queries.summary(of: booking)), other)
             case .failure(let problem): return await (.failure(problem), other)
             }
         }

@@ -9,8 +9,8 @@ struct AdviceCommand: AsyncParsableCommand {
         commandName: "advice",
         abstract: "Show how many candies to buy, and which fares to change.",
         discussion: """
-            It changes nothing. Beside each advice stands the command that follows it, with a fare that is 10 % higher or \
-            lower.
+            This command changes nothing. Each recommendation includes the command that applies it, with a fare that \
+            is 10 % higher or lower.
             """)
 
     @OptionGroup var broker: Broker

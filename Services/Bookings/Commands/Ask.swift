@@ -12,8 +12,8 @@ struct Ask: AsyncParsableCommand {
             Every number in the answer comes from the system. The line before the answer, on standard error, is the \
             question as it was understood. A refusal suggests questions that can be answered.
 
-            Without an argument it reads one question per line, and understands follow-ups such as "and without a \
-            pet?" A number chooses a suggestion. The service assistant must be running.
+            Without an argument, the command reads one question per line, and understands follow-ups such as "and \
+            without a pet?" Enter a number to choose a suggestion. The assistant service must be running.
 
             Examples:
               bookings ask "¿Cuánto cuesta ir a San Andrés con mi mascota?"

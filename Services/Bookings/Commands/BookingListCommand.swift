@@ -3,6 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 /// `bookings list`
 struct BookingListCommand: AsyncParsableCommand {
@@ -17,9 +18,9 @@ struct BookingListCommand: AsyncParsableCommand {
 
     @Option(help: "Only with this status: pending, confirmed, rejected or cancelled.")
     var status: BookingLine.Status?
-    @Option(help: ArgumentHelp("Only requests from this day on; --to is needed, too.", valueName: "yyyy-mm-dd"))
+    @Option(help: ArgumentHelp("Only requests from this day on; requires --to.", valueName: "yyyy-mm-dd"))
     var from: String?
-    @Option(help: ArgumentHelp("Only up to this day, which is included.", valueName: "yyyy-mm-dd"))
+    @Option(help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"))
     var to: String?
     @OptionGroup var broker: Broker
 

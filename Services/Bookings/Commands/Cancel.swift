@@ -2,13 +2,14 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloStory
 
 /// `bookings cancel`
 struct Cancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Cancel a booking. A pending one is cancelled as soon as it is confirmed.")
+        abstract: "Cancel a booking. A pending booking is cancelled as soon as it is confirmed.")
 
-    @Argument(help: "The request's id, which `bookings find` shows; with --group that of a group.")
+    @Argument(help: "The request's id, which `bookings find` shows; with --group, the group's id.")
     var id: String
     @Flag(help: "Cancel all bookings of a group.")
     var group = false
@@ -18,8 +19,8 @@ struct Cancel: AsyncParsableCommand {
     func run() async throws {
         if group { return try await cancelGroup() }
         try await consent.check(id: id, before: "Cancel", broker)
-        try await broker.carryOut(BookingCancel(requestID: id)) { side in
-            let booking = await side.summary(ofID: id)
+        try await broker.carryOut(BookingCancel(requestID: id)) { queries in
+            let booking = await queries.summary(ofID: id)
             let proviso = booking?.outcome?.status == .cancelled ? "" : ", or will be as soon as it is confirmed"
             Output.standard.line("\(booking?.title ?? "The booking") is cancelled\(proviso).")
             booking?.writeFacts()
@@ -27,10 +28,10 @@ struct Cancel: AsyncParsableCommand {
     }
 
     private func cancelGroup() async throws {
-        try await broker.carryOut(GroupCancel(groupID: id)) { side in
+        try await broker.carryOut(GroupCancel(groupID: id)) { queries in
             Output.standard.line("The group is cancelled, or will be as soon as it is confirmed.")
-            guard case .success(let members) = await side.members(ofGroup: id), !members.isEmpty else { return }
-            BookingSummary.table(of: await side.summaries(of: members)).write(to: .standard, indent: 4)
+            guard case .success(let members) = await queries.members(ofGroup: id), !members.isEmpty else { return }
+            BookingSummary.table(of: await queries.summaries(of: members)).write(to: .standard, indent: 4)
         }
     }
 }

@@ -2,28 +2,29 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloStory
 
 /// `bookings change`
 struct Change: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Correct a confirmed booking; its number, price and points stay.",
+        abstract: "Correct a confirmed booking; its number, price and loyalty points don't change.",
         discussion: """
             Example:
               bookings change 3f0c1c5e-8d2b-4a7e-9c41-5b6f0e2d7a13 \\
                   --name "Ana Gómez" --flight AV9302-2040-12-01
 
-            Another flight must go to the same destination. For a change that affects the price, cancel and book again.
-            A change of a booking that is not decided yet waits for its outcome.
+            The new flight must go to the same destination. For a change that affects the price, cancel and book again.
+            A change to a pending booking waits for the booking's outcome.
             """)
     @Argument(help: "The request's id; `bookings find` shows it.")
     var id: String
     @Option(help: "The corrected name of the passenger.")
     var name: String?
-    @Option(help: "The corrected address.")
+    @Option(help: "The corrected e-mail address.")
     var email: String?
-    @Option(help: ArgumentHelp("Another flight.", valueName: "id"))
+    @Option(help: ArgumentHelp("The id of the new flight.", valueName: "id"))
     var flight: String?
-    @Option(help: "Set each field only if this revision is greater than the one stored for it.")
+    @Option(help: "Set each field only if this revision is greater than the field's stored revision.")
     var revision: Int?
     @OptionGroup var consent: Consent
     @OptionGroup var broker: Broker
@@ -35,13 +36,13 @@ struct Change: AsyncParsableCommand {
         ])
         if let email { try consent.check(address: email, broker) }
         let before = try await consent.check(id: id, before: "Change", broker)
-        try await broker.carryOut(change) { side in
-            let booking = await side.summary(ofID: id)
+        try await broker.carryOut(change) { queries in
+            let booking = await queries.summary(ofID: id)
             Output.standard.line("\(booking?.title ?? "The booking") is changed.")
             booking?.writeFacts()
             guard let before, let booking else { return }
-            let changes = HistoryStep.differences(from: before.details, to: booking.details, in: .shown)
-            for line in changes { Output.standard.line("Changed \(line.printable)") }
+            let changes = StoryWords.terminal.details(from: before.details, to: booking.details)
+            for line in changes { Output.standard.line(line.printable) }
         }
     }
 }

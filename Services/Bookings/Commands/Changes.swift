@@ -3,6 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 /// `bookings changes`
 struct Changes: AsyncParsableCommand {
@@ -10,7 +11,7 @@ struct Changes: AsyncParsableCommand {
         abstract: "Show the audit log of a destination's fare or of a flight: who changed what.")
     @Option(help: "The destination.")
     var destination: String?
-    @Option(help: ArgumentHelp("Or the flight.", valueName: "id"))
+    @Option(help: ArgumentHelp("The flight, instead of a destination.", valueName: "id"))
     var flight: String?
     @OptionGroup var broker: Broker
 

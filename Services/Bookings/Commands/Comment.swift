@@ -6,7 +6,7 @@ import CarameloContract
 /// `bookings comment`
 struct Comment: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Store a passenger's comment on a confirmed booking; a later one replaces it.",
+        abstract: "Store a passenger's comment on a confirmed booking, replacing any earlier comment.",
         discussion: """
             Examples:
               bookings comment 3f0c1c5e-8d2b-4a7e-9c41-5b6f0e2d7a13 \\
@@ -14,18 +14,19 @@ struct Comment: AsyncParsableCommand {
               bookings comment --file comentarios.xlsx
 
             A file is read as by `bookings import`, with the same options: CSV, a workbook or JSON. Its columns are \
-            request_id, text and, if there are any, rating; Comentario and Calificación are known. A comment counts \
-            on the day on which it is sent: a column written_at only says which of two on one booking stays.
+            request_id, text and optionally rating; the headings Comentario and Calificación are also recognized. A \
+            comment counts on the day on which it is sent. A written_at column only decides which of two comments on \
+            the same booking is kept.
             """)
     @Argument(help: "The request's id.")
     var id: String?
     @Argument(help: "The text.")
     var text: String?
-    @Option(help: "From 1 to 5.")
+    @Option(help: "The rating, from 1 to 5.")
     var rating: Int?
     @Option(help: "A file with many comments; - for standard input.")
     var file: String?
-    @Option(help: ArgumentHelp("The best rating in the file, such as 10: ratings are converted.", valueName: "number"))
+    @Option(help: ArgumentHelp("The top of the file's rating scale, such as 10.", valueName: "number"))
     var outOf: Int?
     @OptionGroup(title: "Reading a file") var list: ListOptions
     @OptionGroup var broker: Broker

@@ -9,14 +9,14 @@ struct Comments: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Show passengers' comments, newest first.",
         discussion:
-            "One comment in four is misclassified, so read them; the totals of `bookings report` are more reliable.")
+            "One comment in four is misclassified. The totals of `bookings report` are more reliable.")
     @Option(help: "Only about journeys to this destination.")
     var destination: String?
-    @Option(help: ArgumentHelp("Only from this day on; --to is needed, too.", valueName: "yyyy-mm-dd"))
+    @Option(help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"))
     var from: String?
-    @Option(help: ArgumentHelp("Only up to this day, which is included.", valueName: "yyyy-mm-dd"))
+    @Option(help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"))
     var to: String?
-    @Option(help: "Only positive, neutral or negative ones.")
+    @Option(help: "Only positive, neutral or negative comments.")
     var sentiment: String?
     @OptionGroup var broker: Broker
 

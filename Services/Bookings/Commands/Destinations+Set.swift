@@ -9,15 +9,15 @@ extension Destinations {
         static let configuration = CommandConfiguration(
             abstract: "Register a destination, or change some of its amounts.",
             discussion: """
-                A new destination needs all three amounts. An existing one keeps those that are left out. The amounts \
-                apply to all bookings that are accepted from then on.
+                A new destination needs all three amounts. For an existing destination, omitted amounts don't change. \
+                The amounts apply to all bookings that are accepted from then on.
 
                 Examples:
                   bookings destination set Leticia --base-fare 410,000 --tax 32,800 \\
                       --pet-tax 60,000 --revision 7
                   bookings destination set Leticia --base-fare 450,000
                 """)
-        @Argument(help: "Its name.")
+        @Argument(help: "The destination's name.")
         var name: String
         @Option(help: "The fare in pesos, such as 410000 or 410,000.50.")
         var baseFare: Pesos?
@@ -25,7 +25,7 @@ extension Destinations {
         var tax: Pesos?
         @Option(help: "The tax on a pet in pesos.")
         var petTax: Pesos?
-        @Option(help: "Apply the change only if this revision is greater than the stored one.")
+        @Option(help: "Apply the change only if this revision is greater than the stored revision.")
         var revision: Int?
         @OptionGroup var consent: Consent
         @OptionGroup var broker: Broker
@@ -67,9 +67,9 @@ extension Destinations {
             let query = DestinationQuery(destination: name)
             let isPartial = baseFare == nil || tax == nil || petTax == nil
             if isPartial, let stored = try await broker.stored(query) { return (stored, nil) }
-            return try await broker.lookUp { side -> (Destination?, near: String?) in
-                if let stored = await side.reply(to: query) { return (stored, nil) }
-                return (nil, await side.destination(near: name))
+            return try await broker.lookUp { queries -> (Destination?, near: String?) in
+                if let stored = await queries.read(query) { return (stored, nil) }
+                return (nil, await queries.destination(near: name))
             }
         }
     }

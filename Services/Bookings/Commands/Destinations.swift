@@ -24,7 +24,7 @@ struct Destinations: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Show one destination.")
-        @Argument(help: "Its name.")
+        @Argument(help: "The destination's name.")
         var name: String
         @OptionGroup var broker: Broker
 

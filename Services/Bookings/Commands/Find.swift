@@ -8,9 +8,9 @@ struct Find: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Find bookings by number, id, e-mail address or words of a name; the latest first.",
         discussion: """
-            Order, case and accents of a name's words don't matter, and a line from a mail may be pasted as it is. \
-            The beginning of a word is enough. \
-            Names are searched backwards from the latest booking, for 10 s; then it says how far it has looked.
+            Order, case and accents of a name's words don't matter, and a line from a mail may be pasted as it is. The \
+            beginning of a word is enough. Names are searched backwards from the latest booking, for 10 s; the command \
+            then reports how far it has searched.
 
             Examples:
               bookings find 1042
@@ -20,9 +20,9 @@ struct Find: AsyncParsableCommand {
             Exit status: 0 found, 2 none found.
             """)
 
-    @Argument(help: "What the passenger knows.")
+    @Argument(help: "A booking number, id, e-mail address or name.")
     var text: [String]
-    @Option(help: ArgumentHelp("Go on where an earlier search has stopped.", valueName: "next"))
+    @Option(help: ArgumentHelp("Continue where an earlier search stopped.", valueName: "next"))
     var after: String?
     @Flag(help: "Search all bookings and show all matches, however long that takes.")
     var all = false
@@ -56,7 +56,7 @@ struct Find: AsyncParsableCommand {
             search.add(page)
         } while search.continues(after: start.duration(to: .now))
         if broker.json || search.found.isEmpty { return .success }
-        let summaries = await SideQueries(client, broker).summaries(of: search.found)
+        let summaries = await broker.lookups(on: client).summaries(of: search.found)
         BookingSummary.table(of: summaries).write(to: .standard)
         return .success
     }

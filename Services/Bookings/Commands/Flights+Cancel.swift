@@ -9,21 +9,24 @@ extension Flights {
     struct CancelFlight: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "cancel",
-            abstract: "Cancel a flight; its passengers move to another one while seats last.",
+            abstract: "Cancel a flight; its passengers move to another flight as long as it has free seats.",
             discussion: """
-                Without --yes it only shows who would move and who would be cancelled. Families stay together. \
-                Everybody gets a mail. Afterwards it lists who has lost a seat, as `bookings flight passengers` does.
+                Without --yes, the command only shows which bookings would be moved or cancelled. Groups stay \
+                together, and every passenger is notified by e-mail. Afterwards the command lists the passengers who \
+                lost their seats, as `bookings flight passengers` does.
 
                 Example:
                   bookings flight cancel AV9301-2040-12-01 --move-to AV9303-2040-12-01 --yes
                 """)
         @Argument(help: "The flight's id.")
         var id: String
-        @Option(help: ArgumentHelp("A flight to the same destination.", valueName: "id"))
+        @Option(
+            help: ArgumentHelp(
+                "Move the passengers to this flight, which must have the same destination.", valueName: "id"))
         var moveTo: String?
         @Flag(help: "Cancel the flight, instead of showing a preview.")
         var yes = false
-        @Flag(help: "Cancel it even if it has departed.")
+        @Flag(help: "Cancel the flight even if it has departed.")
         var force = false
         @OptionGroup var broker: Broker
 

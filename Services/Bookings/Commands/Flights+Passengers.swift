@@ -8,7 +8,7 @@ extension Flights {
     /// `bookings flight passengers`
     struct Passengers: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List who has a seat on a flight; of a cancelled flight, whom to phone.",
+            abstract: "List a flight's passengers, or those who lost their seats if it is cancelled.",
             discussion: """
                 Example:
                   bookings flight passengers AV9301-2040-12-01 --output gate.xlsx
@@ -17,7 +17,7 @@ extension Flights {
         var id: String
         @Option(help: ArgumentHelp("Write the list into this file: .csv or .xlsx.", valueName: "file"))
         var output: String?
-        @Flag(help: "List who has lost a seat because the flight was cancelled. Only --json needs it.")
+        @Flag(help: "List the passengers who lost their seats on a cancelled flight; needed only with --json.")
         var lostSeat = false
         @OptionGroup var broker: Broker
 

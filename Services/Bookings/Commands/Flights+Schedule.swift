@@ -3,6 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 extension Flights {
     /// `bookings flight schedule`
@@ -10,23 +11,24 @@ extension Flights {
         static let configuration = CommandConfiguration(
             abstract: "Register a flight, or change some of its values.",
             discussion: """
-                A new flight needs --destination, --departs and --seats. An existing one keeps what is left out. With \
-                another departure its passengers get a mail, unless that departure is in the past.
+                A new flight needs --destination, --departs and --seats. For an existing flight, omitted values don't \
+                change. If the departure changes, the passengers are notified by e-mail, unless the new departure is \
+                in the past.
 
                 Examples:
                   bookings flight schedule AV9301-2040-12-01 --destination Cali \\
                       --departs "2040-12-01 14:30" --seats 180
                   bookings flight schedule AV9301-2040-12-01 --departs "2040-12-01 16:00"
                 """)
-        @Argument(help: "Its id.")
+        @Argument(help: "The flight's id.")
         var id: String
-        @Option(help: "Where to.")
+        @Option(help: "The destination.")
         var destination: String?
-        @Option(help: ArgumentHelp("When it departs, in local time, such as \"2040-12-01 14:30\".", valueName: "time"))
+        @Option(help: ArgumentHelp("The departure in local time, such as \"2040-12-01 14:30\".", valueName: "time"))
         var departs: String?
-        @Option(help: "How many seats it has.")
+        @Option(help: "The number of seats.")
         var seats: Int?
-        @Option(help: "Apply the change only if this revision is greater than the stored one.")
+        @Option(help: "Apply the change only if this revision is greater than the stored revision.")
         var revision: Int?
         @Flag(help: "Move a flight with passengers by more than a day from the past to the future, or back.")
         var force = false
@@ -61,7 +63,7 @@ extension Flights {
                 warnings.append(Self.warning(ofMoving: before) + (isAsked ? "" : " That needs --force."))
             }
             try consent.require("Set it all the same?", despite: warnings, broker)
-            try await broker.carryOut(command, to: destination) { side in await report(command, before, side) }
+            try await broker.carryOut(command, to: destination) { queries in await report(command, before, queries) }
         }
 
         private func departure() throws -> Timestamp? {
@@ -75,7 +77,7 @@ extension Flights {
             let query = FlightQuery(flightID: id)
             if destination == nil || departs == nil || seats == nil { return try await broker.stored(query) }
             if broker.json { return nil }
-            return try await broker.lookUp { await $0.reply(to: query) }
+            return try await broker.lookUp { await $0.read(query) }
         }
 
         private static func warning(ofMoving flight: Flight) -> String {
@@ -84,7 +86,7 @@ extension Flights {
             return "The flight left at \(flight.departsAt.local). Its \(passengers) would be booked on the new date."
         }
 
-        private func report(_ set: FlightSchedule, _ before: Flight?, _ side: SideQueries) async {
+        private func report(_ set: FlightSchedule, _ before: Flight?, _ queries: QueryClient) async {
             let output = Output.standard
             let flight = "Flight \(id.printable) to \(set.destination.printable)"
             output.line("\(flight) has \(NumberFormat.count(set.seats)) seats.")
@@ -101,7 +103,7 @@ extension Flights {
                 return output.line("Nobody gets a mail.")
             }
             // Erased bookings have a seat, but no address.
-            let unreachable = await side.passengers(of: id)?.count(where: { $0.email.isEmpty }) ?? 0
+            let unreachable = await queries.passengers(of: id)?.count(where: { $0.email.isEmpty }) ?? 0
             let mailed = max(before.seatsTaken - unreachable, 0)
             output.line("\(NumberFormat.passengers(mailed)) will get a mail with the new time.")
             if unreachable > 0 { output.line("\(NumberFormat.passengers(unreachable)) without an address will not.") }

@@ -3,6 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 /// `bookings flight`
 struct Flights: AsyncParsableCommand {
@@ -15,9 +16,9 @@ struct Flights: AsyncParsableCommand {
             abstract: "List flights by departure, with their seats and status.")
         @Option(help: "Only to this destination.")
         var destination: String?
-        @Option(help: ArgumentHelp("Only from this day on; --to is needed, too.", valueName: "yyyy-mm-dd"))
+        @Option(help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"))
         var from: String?
-        @Option(help: ArgumentHelp("Only up to this day, which is included.", valueName: "yyyy-mm-dd"))
+        @Option(help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"))
         var to: String?
         @OptionGroup var broker: Broker
 
@@ -50,7 +51,7 @@ struct Flights: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Show a flight and how many of its seats are taken.")
-        @Argument(help: "Its id.")
+        @Argument(help: "The flight's id.")
         var id: String
         @OptionGroup var broker: Broker
 

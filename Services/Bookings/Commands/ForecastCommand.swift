@@ -9,14 +9,14 @@ struct ForecastCommand: AsyncParsableCommand {
         commandName: "forecast",
         abstract: "Show how many bookings are expected, today included.",
         discussion: """
-            In four of five cases the real number lies between the two bounds.
+            The bounds are an 80 % prediction interval: the actual number lies between them in four of five cases.
 
             Examples:
               bookings forecast
               bookings forecast --days 7 --destination Cali
             """)
 
-    @Option(help: "For how many days, 1 to 60.")
+    @Option(help: "The number of days, 1 to 60.")
     var days = 28
     @Option(help: "Only for this destination.")
     var destination: String?

@@ -6,11 +6,12 @@ import CarameloContract
 /// `bookings forget`
 struct Forget: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Erase names, addresses and comments from a person's decided bookings (GDPR); statistics stay.",
+        abstract: "Erase names, addresses and comments from a person's decided bookings (GDPR); statistics are kept.",
         discussion: """
-            It can't be undone. On a terminal it shows a preview first, and asks if a flight is still to come.
+            Erasure can't be undone. On a terminal, the command shows a preview first, and asks for confirmation if \
+            the person has an upcoming flight.
 
-            It scans all bookings, which takes minutes for many millions. So --timeout is 900 by default.
+            The command scans all bookings, which takes minutes for many millions, so --timeout is 900 by default.
             """)
     @Argument(help: "The person's e-mail address.")
     var email: String

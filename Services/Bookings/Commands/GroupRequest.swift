@@ -58,7 +58,7 @@ extension Broker {
         // The group may be a duplicate that has moved since, so its flight is that of a booking.
         guard trip.flight != nil, let first = group.bookings.first else { return }
         var facts = Table([.text(""), .text("")])
-        await SideQueries(client, self).summary(ofID: first.requestID)?.addFlight(to: &facts)
+        await lookups(on: client).summary(ofID: first.requestID)?.addFlight(to: &facts)
         facts.write(to: .standard, indent: 2)
     }
 }

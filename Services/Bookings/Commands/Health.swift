@@ -7,13 +7,13 @@ import CarameloLanguages
 /// `bookings health`
 struct Health: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Show whether all is well: each step of a booking's way, the servers, what waits, and what to do.",
+        abstract: "Check the services, servers and backlogs, and suggest a fix for each problem.",
         discussion: """
-            It asks the services by messages, and waits 5 s for them unless --timeout is given. It needs the broker's \
-            user operator or stats. --json prints the whole report as one object.
+            The command queries the services through the broker, and waits 5 s for their replies unless --timeout is \
+            given. Log in as the broker user operator or stats. --json prints the whole report as one object.
 
-            Exit status: 0 all is well (notes, such as open letters, don't count), 1 a problem, 64 wrong usage, \
-            69 the broker can't be reached, refuses, or no service replies, 78 a wrong variable.
+            Exit status: 0 healthy (notes, such as open dead letters, don't count), 1 a problem, 64 wrong usage, \
+            69 the broker can't be reached, refuses, or no service replies, 78 invalid environment variable.
             """)
 
     @OptionGroup var broker: Broker
@@ -52,7 +52,7 @@ struct Health: AsyncParsableCommand {
         for finding in report.findings {
             let level = output.styled(finding.level.rawValue + ":", finding.level == .problem ? .red : .yellow)
             output.line("\(level) \(finding.text.printable)")
-            output.line("  mend: \(finding.mend.printable)")
+            output.line("  fix: \(finding.fix.printable)")
         }
         if !report.findings.isEmpty { output.line() }
         output.line(output.styled(report.summary(in: .english), report.status == .ok ? .green : .red))

@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 extension Broker {
     /// Warns if the booking is another publisher's.

@@ -3,16 +3,17 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 import CarameloWorkbook
 
 /// `bookings report`
 struct ReportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
-        abstract: "Show the statistics of all bookings, of a destination, of some days, or of both.",
+        abstract: "Show booking statistics, optionally for one destination or a range of days.",
         discussion: """
-            Statistics cover confirmed bookings that are not cancelled. What was sold and refunded in some days does not \
-            change when they are over.
+            Statistics cover confirmed bookings that are not cancelled. The sales and refunds of a past day never \
+            change.
 
             Examples:
               bookings report
@@ -23,9 +24,9 @@ struct ReportCommand: AsyncParsableCommand {
 
     @Option(help: "Only this destination.")
     var destination: String?
-    @Option(help: ArgumentHelp("Only from this day on; --to is needed, too.", valueName: "yyyy-mm-dd"))
+    @Option(help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"))
     var from: String?
-    @Option(help: ArgumentHelp("Only up to this day, which is included.", valueName: "yyyy-mm-dd"))
+    @Option(help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"))
     var to: String?
     @Option(
         help: "Show each day, week (from Monday) or month; without dates the latest 30 days, 12 weeks or 12 months.")

@@ -6,7 +6,7 @@ import CarameloContract
 /// `bookings resend`
 struct Resend: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Mail a booking again, as it is now, to its present address.",
+        abstract: "Send a booking's current details to its current e-mail address.",
         discussion: "`bookings status ID` shows whether the mail server has accepted the mail.")
 
     @Argument(help: "The request's id; `bookings find` shows it.")
@@ -17,8 +17,8 @@ struct Resend: AsyncParsableCommand {
     func run() async throws {
         try broker.checkScope(of: BookingResend.routingKey)
         try await consent.check(id: id, before: "Mail", broker)
-        try await broker.carryOut(BookingResend(requestID: id)) { side in
-            let booking = await side.summary(ofID: id)
+        try await broker.carryOut(BookingResend(requestID: id)) { queries in
+            let booking = await queries.summary(ofID: id)
             Output.standard.line("\(booking?.title ?? "The booking") will be mailed again.")
             booking?.writeFacts()
         }

@@ -2,21 +2,22 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloStory
 
 /// `bookings status`
 struct Status: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Show a booking and its story: changes, mails, family and dead letters.",
+        abstract: "Show a booking with its history, e-mails, group and dead letters.",
         discussion: """
-            A part of the story that this login may not ask for, or that no service answers within a tenth of \
-            --timeout, is left out and named.
+            If this login may not query a part of the output, or no service replies within a tenth of --timeout, the \
+            command omits that part and says so.
 
             Exit status: 0 confirmed, 1 rejected or cancelled, 2 not decided yet or unknown.
             """)
 
     @Argument(help: "The request's id; `bookings find` shows it.")
     var id: String
-    @Flag(help: "With --json: print the booking with its story, as one object.")
+    @Flag(help: "With --json: include the history, group and dead letters in one object.")
     var story = false
     @OptionGroup var broker: Broker
 
@@ -25,29 +26,33 @@ struct Status: AsyncParsableCommand {
             let query = JSON.encode(BookingQuery(requestID: id))
             let body = try await broker.send(BookingQuery.routingKey, query, by: client, timeout: broker.timeout)
             let answer = try Answer<BookingStatus>(body)
-            let side = SideQueries(client, broker)
+            let queries = broker.lookups(on: client)
             switch answer {
-            case .answered(let booking) where !broker.json: await show(booking, side)
+            case .answered(let booking) where !broker.json: await show(booking, queries)
             case .answered(let booking) where story:
-                Output.standard.line(JSON.encode(await side.story(of: booking)))
+                Output.standard.line(JSON.encode(StoryDocument(story: await fetchStory(of: booking, queries))))
             case .failed(let reply) where !broker.json:
                 broker.explain(reply)
-                Output.error.line(await hint(side))
+                Output.error.line(await hint(queries))
             case .answered, .failed: Output.standard.line(body)
             }
             return broker.conclude(answer)
         }
     }
 
-    private func show(_ booking: BookingStatus, _ side: SideQueries) async {
-        async let found = side.story(of: booking)
-        await side.summary(of: booking).show()
-        let story = await found
-        story.write(relatives: await side.summaries(of: story.family))
+    private func fetchStory(of booking: BookingStatus, _ queries: QueryClient) async -> BookingStory {
+        await BookingStory(of: booking.id, known: booking, readsAllPages: true, queries)
     }
 
-    private func hint(_ side: SideQueries) async -> String {
-        guard let meant = await side.booking(mistakenFor: id) else {
+    private func show(_ booking: BookingStatus, _ queries: QueryClient) async {
+        async let found = fetchStory(of: booking, queries)
+        await queries.summary(of: booking).show()
+        let story = await found
+        story.write(relatives: await queries.summaries(of: story.otherMembers))
+    }
+
+    private func hint(_ queries: QueryClient) async -> String {
+        guard let meant = await queries.booking(mistakenFor: id) else {
             return "`bookings find` searches by number, address or name."
         }
         return "\(meant.title) has another id: bookings status \(meant.id.printable)"

@@ -4,6 +4,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 import UnixSignals
 
 /// `bookings watch`

@@ -18,24 +18,25 @@ struct Import: AsyncParsableCommand {
         commandName: "import",
         abstract: "Request many bookings from a file, or backfill those of a previous system.",
         discussion: """
-            It reads CSV, Excel workbooks (.xlsx) and JSON as spreadsheets, databases and programs save them, in any \
-            usual encoding and with any usual separator. There may be a title above the table, and empty rows and \
-            columns.
+            The command reads CSV, Excel workbooks (.xlsx) and JSON as spreadsheets, databases and programs save them, \
+            in any usual encoding and with any usual separator. There may be a title above the table, and empty rows \
+            and columns.
 
-            On a terminal it shows what it has understood, asks what is open, and sends when you agree; --yes skips \
-            that. In a script it sends nothing while a column that it doesn't use may decide, such as a status, a \
-            quantity or a surname. The message names the option that settles it.
+            On a terminal, the command shows how it interprets the file, asks about anything ambiguous, and sends the \
+            rows after you confirm; --yes skips these steps. If an unmapped column could change what is booked, such \
+            as a status, a quantity or a surname, a non-interactive import sends nothing and exits with 65. The error \
+            message names the option that resolves the ambiguity.
 
             One row names the columns, in any order: passenger_name, passenger_age, email, destination. These are \
             optional: request_id, has_pet, has_promotion (true, false, yes, no, sí, 1, 0), flight_id, expires_at. \
-            Other headings are read by their words, in Spanish and English (Apellido 2, Fecha de nacimiento, Attendee \
-            e-mail); --columns maps the rest. A date of birth may stand for the age: it counts on the day of the \
-            flight, or else today.
+            Other headings are recognized by their words, in Spanish and English (Apellido 2, Fecha de nacimiento, \
+            Attendee e-mail); --columns maps the rest. A date of birth may replace the age, which is then calculated \
+            for the day of the flight, or for today without a flight.
 
             Every row is checked before it is sent. Rows with a problem are listed and not sent; the others are. To \
             resume an interrupted import, run it again: nothing is booked twice. A row without request_id gets an id \
-            made of its contents, so the same file always has the same ids, and equal rows of different files are one \
-            request. --batch tells them apart, for example for a list that is booked each week.
+            derived from its contents, so the same file always has the same ids, and equal rows of different files are \
+            one request. --batch distinguishes such rows, for example for a list that is booked each week.
 
             A row that equals another in the file, or resembles an earlier booking, is listed and not sent: it may be \
             a duplicate or a correction. --doubles books such rows as well.
@@ -50,8 +51,8 @@ struct Import: AsyncParsableCommand {
             optional. Amounts are in pesos in tables, and in hundredths in JSON. Times without a zone are Colombia's, \
             or those of --time-zone. Repeating the import creates no duplicates.
 
-            Limits: a text of 2 GiB, a workbook of 512 MiB and 1,048,576 rows, a row of 64 KiB. A million rows take \
-            less than 100 MB of memory.
+            Limits: a text file of 2 GiB, a workbook of 512 MiB and 1,048,576 rows, a row of 64 KiB. A million rows \
+            take less than 100 MB of memory.
 
             Examples:
               bookings import november.csv
@@ -63,7 +64,7 @@ struct Import: AsyncParsableCommand {
               gunzip -c big.jsonl.gz | bookings import --rate 500 --json -
 
             Exit status: 0 all confirmed, 1 some refused or not sent, 2 some without outcome yet, 65 the file is \
-            empty or something about it is open, 66 it can't be read, 73 the report can't be made, 130 interrupted.
+            empty or ambiguous, 66 the file can't be read, 73 the report can't be written, 130 interrupted.
             """)
 
     @Argument(help: "The file; - for standard input.")
@@ -75,7 +76,7 @@ struct Import: AsyncParsableCommand {
     var batch = ""
     @Flag(help: "The rows are bookings that another system has confirmed: store and count them as they were.")
     var history = false
-    @Option(help: "With --history: what the amounts are in, where the file leaves that open.")
+    @Option(help: "With --history: the unit of the amounts, if the file doesn't state it.")
     var amounts: AmountScale?
     @Flag(help: "Rows with the same group_id are booked together or not at all.")
     var groups = false

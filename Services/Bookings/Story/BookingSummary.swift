@@ -2,8 +2,10 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
+import CarameloStory
+import CarameloTime
 
-/// What tells a booking from others, for a sentence or a row.
+/// The values that identify a booking in a sentence or a table row.
 struct BookingSummary: Sendable {
     let number: Int
     let id: String
@@ -57,7 +59,7 @@ struct BookingSummary: Sendable {
         facts.add([.init(isFlightCancelled ? "Was to depart" : "Departure"), .init(departure)])
     }
 
-    /// Writes whom a command has touched.
+    /// Prints the details of the booking that a command has affected.
     func writeFacts() {
         var facts = Table([.text(""), .text("")])
         if let email = details.email, !email.isEmpty { facts.add(["E-mail", .init(email)]) }
@@ -82,32 +84,13 @@ struct BookingSummary: Sendable {
     }
 }
 
-extension BookingStatus {
-    var number: Int {
-        switch self {
-        case .pending(_, let number): number
-        case .decided(let outcome): outcome.bookingNumber
-        }
-    }
-
-    var id: String {
-        switch self {
-        case .pending(let id, _): id
-        case .decided(let outcome): outcome.requestID
-        }
-    }
-
-    /// Nil while it is pending.
-    var outcome: BookingOutcome? { if case .decided(let outcome) = self { outcome } else { nil } }
-}
-
-extension SideQueries {
+extension QueryClient {
     /// The bookings with their flights, and pending ones with their requests, as far as these can be looked up.
     func summaries(of bookings: [BookingStatus]) async -> [BookingSummary] {
         var summaries: [BookingSummary] = []
         for booking in bookings {
             var request: HistoryStep.Details?
-            if booking.outcome == nil { request = await reply(to: HistoryQuery(requestID: booking.id))?.request }
+            if booking.outcome == nil { request = await read(HistoryQuery(requestID: booking.id))?.request?.after }
             summaries.append(BookingSummary(booking, request: request))
         }
         let flights = await flights(summaries.compactMap(\.details.flightID))
@@ -119,12 +102,7 @@ extension SideQueries {
 
     /// Nil if the booking can't be looked up.
     func summary(ofID id: String) async -> BookingSummary? {
-        guard let booking = await reply(to: BookingQuery(requestID: id)) else { return nil }
+        guard let booking = await read(BookingQuery(requestID: id)) else { return nil }
         return await summary(of: booking)
     }
-}
-
-extension BookingHistory {
-    /// The values of the request.
-    var request: HistoryStep.Details? { steps.first { $0.step == .requested }?.after }
 }

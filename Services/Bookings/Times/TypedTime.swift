@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 /// A time as somebody has typed it into an option.
 enum TypedTime: Equatable {
@@ -13,7 +14,7 @@ enum TypedTime: Equatable {
     case unreadable
 
     /// Reads RFC 3339, and a date with a time of day as an import does. Without an offset the time is that of `zone`.
-    init(_ typed: String, in zone: LocalZone?) {
+    init(_ typed: String, in zone: LocalClock?) {
         // The command and the mails write `UTC−5`, the mails in brackets.
         let text = typed.cleaned.replacing("−", with: "-").filter { !"()".contains($0) }
         if let time = Timestamp(text.asTime) {
@@ -30,7 +31,7 @@ enum TypedTime: Equatable {
         }
     }
 
-    private init(_ day: Day, _ text: String, offset: Int?, _ zone: LocalZone?) {
+    private init(_ day: Day, _ text: String, offset: Int?, _ zone: LocalClock?) {
         guard text.contains(":") else {
             self = .unclear("needs a time of day, as in \"\(day) 14:30\"")
             return
@@ -47,7 +48,7 @@ enum TypedTime: Equatable {
         }
     }
 
-    private static func local(_ reading: Timestamp, in zone: LocalZone) -> TypedTime {
+    private static func local(_ reading: Timestamp, in zone: LocalClock) -> TypedTime {
         let times = zone.times(showing: reading)
         if times.isEmpty { return .unclear("does not exist in \(zone.name): the clocks go forward then") }
         if times.count == 1 { return .time(times[0]) }
@@ -67,7 +68,7 @@ extension Broker {
         case .unreadable: return nil
         case .unclear(let problem): throw refusal(of: field, problem)
         case .needsZone:
-            Output.error.line("bookings: \(LocalZone.unknownZone)")
+            Output.error.line("bookings: \(LocalClock.unknownZone)")
             throw ExitCode(78)
         }
     }

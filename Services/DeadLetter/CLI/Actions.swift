@@ -15,9 +15,9 @@ struct Discard: AsyncParsableCommand {
 
     @OptionGroup var letters: LetterOptions
     @OptionGroup var author: AuthorOptions
-    @Flag(name: [.long, .customShort("y")], help: "Don't ask.")
+    @Flag(name: [.long, .customShort("y")], help: "Don't ask for confirmation.")
     var yes = false
-    @Flag(help: "Delete them for good, with their versions and history; also replayed and discarded ones. Needs ids.")
+    @Flag(help: "Permanently delete the letters, even if resolved, with their versions and history. Requires ids.")
     var purge = false
     @OptionGroup var service: ServiceOptions
 
@@ -69,11 +69,11 @@ struct Undo: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Undoes a discard or an edit.",
         discussion: """
-            Give the action id that discard and edit print, to undo the whole action; or --letter to undo that letter's last \
-            discard or edit.
+            Give the action id that discard and edit print, to undo the whole action; or --letter to undo that \
+            letter's last discard or edit.
             """)
 
-    @Argument(help: "The action.")
+    @Argument(help: "The action's id.")
     var action: String?
     @Option(help: ArgumentHelp("The letter.", valueName: "id"))
     var letter: String?

@@ -8,12 +8,13 @@ struct Edit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Changes the bodies of letters before they are replayed; the originals are kept.",
         discussion: """
-            Applies one edit to any number of letters: say what to change, and select the letters by id or by filter. It first shows \
-            a diff for some letters, and how many would be valid by the rules of their messages. Invalid ones are skipped. undo \
-            reverts the whole edit.
+            Applies one edit to any number of letters: say what to change, and select the letters by id or by filter. \
+            The command first shows a diff for some letters, and how many would be valid after the edit. Letters that \
+            would be invalid are skipped. undo reverts the whole edit.
 
-            The steps are taken in this order: --unpack, --jq, --rename, --remove, --set. Without any of them, one letter is opened in \
-            $VISUAL or $EDITOR. Programs in jq run where dead-letter runs, with Debian's package jq, and may take 5 seconds and 96 MiB.
+            The steps are taken in this order: --unpack, --jq, --rename, --remove, --set. Without any of them, one \
+            letter is opened in $VISUAL or $EDITOR. jq programs run on the host of the dead-letter service, need \
+            Debian's package jq, and are limited to 5 seconds and 96 MiB.
 
             Examples:
               dead-letter edit 9abe5317cd6b4fa1 --set request_id=r-1001 --set passenger_age=9
@@ -28,13 +29,13 @@ struct Edit: AsyncParsableCommand {
     @OptionGroup var letters: LetterOptions
     @Flag(
         help: """
-            Take the message out of gzip, deflate, base64, JSON within a text, other character sets, and the envelopes of MassTransit, \
-            CloudEvents and Celery; names such as requestId become request_id.
+            Decode the message from gzip, deflate, base64, JSON within a string, other character sets, and the \
+            envelopes of MassTransit, CloudEvents and Celery; names such as requestId become request_id.
             """)
     var unpack = false
-    @Option(help: ArgumentHelp("A program in jq that makes the new body from the old one.", valueName: "program"))
+    @Option(help: ArgumentHelp("A jq program that transforms the body.", valueName: "program"))
     var jq: String?
-    @Option(help: ArgumentHelp("Give a field another name; may be repeated.", valueName: "field=name"))
+    @Option(help: ArgumentHelp("Rename a field; may be repeated.", valueName: "field=name"))
     var rename: [String] = []
     @Option(help: ArgumentHelp("Remove a field; may be repeated.", valueName: "field"))
     var remove: [String] = []
@@ -45,12 +46,12 @@ struct Edit: AsyncParsableCommand {
     var settings: [String] = []
     @Option(help: ArgumentHelp("Take the new body of one letter from a file; - for standard input.", valueName: "file"))
     var from: String?
-    @Flag(help: "Keep bodies that are not valid, too.")
+    @Flag(help: "Save the new bodies even if they are invalid.")
     var anyway = false
     @Flag(help: "Only show what would be changed.")
     var dryRun = false
     @OptionGroup var author: AuthorOptions
-    @Flag(name: [.long, .customShort("y")], help: "Don't ask.")
+    @Flag(name: [.long, .customShort("y")], help: "Don't ask for confirmation.")
     var yes = false
     @OptionGroup var service: ServiceOptions
 

@@ -29,14 +29,17 @@ struct Import: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Imports letters that export wrote, and changed bodies of known letters.",
         discussion: """
-            Unknown letters are open afterwards, whatever their status was. If an open letter is known and has another body in the \
-            file, that counts as an edit, provided that it is valid; undo reverts all edits. The same file may be imported again.
+            Unknown letters are open afterwards, whatever their status was. If the file has a different, valid body \
+            for an existing open letter, that body is saved as an edit; undo reverts all edits. The same file may be \
+            imported again.
 
             Examples:
               dead-letter import < letters.jsonl
-              dead-letter export --reason no_request_id | jq -c '.body |= (fromjson | .request_id = .id | tojson)' | dead-letter import
+              dead-letter export --reason no_request_id | jq -c '.body |= (fromjson | .request_id = .id | tojson)' | \
+              dead-letter import
 
-            Exit status: 0 all were imported, 1 the bodies of some known letters were skipped, 65 a line is not a letter.
+            Exit status: 0 all were imported, 1 the bodies of some known letters were skipped, 65 a line is not a \
+            letter.
             """)
 
     @Flag(help: "Accept bodies of known letters even if they are not valid.")

@@ -7,20 +7,22 @@ struct List: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Lists letters, the latest first.",
         discussion: """
-            Without --status it lists those that are not resolved.
+            Without --status, only unresolved letters are listed.
 
             Examples:
               dead-letter list --reason retries_exhausted --since 2h
               dead-letter list --json | jq -r 'select(.reason == "too_large") | .id'
 
-            Exit status: 0 even if there is none, 2 the service does not run or reply, 69 the broker can't be reached, 78 \
-            wrong AMQP_URL.
+            Exit status: 0 even if no letter matches, 2 the service does not run or reply, 69 the broker can't be \
+            reached, 78 wrong AMQP_URL.
             """)
 
     @OptionGroup var letters: LetterOptions
-    @Option(help: ArgumentHelp("How many letters; 0 for all. By default 100, with --json all.", valueName: "letters"))
+    @Option(
+        help: ArgumentHelp(
+            "The maximum number of letters; 0 for all. By default 100, with --json all.", valueName: "letters"))
     var limit: Int?
-    @Flag(help: "Print a JSON object a line for each letter, with its body.")
+    @Flag(help: "Print one line of JSON for each letter, with its body.")
     var json = false
     @OptionGroup var service: ServiceOptions
 

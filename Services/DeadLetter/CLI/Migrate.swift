@@ -11,19 +11,20 @@ struct Migrate: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Copies all letters, with their history, from another broker.",
         discussion: """
-            First let dead-letter run at the old broker until its queue dead-letters is empty, and stop it there. Start it at the new \
-            broker, where it may have letters already.
+            First let dead-letter run at the old broker until its queue dead-letters is empty, and stop it there. \
+            Start it at the new broker, where it may have letters already.
 
-            AMQP_URL is the new broker. OLD_AMQP_URL, or the first line of standard input, has the URL of the old one, with the login \
-            that dead-letter had there. TLS_CA_FILE, TLS_CERT_FILE and TLS_KEY_FILE apply to both.
+            AMQP_URL is the new broker. OLD_AMQP_URL, or the first line of standard input, has the URL of the old \
+            broker, with the login that dead-letter had there. TLS_CA_FILE, TLS_CERT_FILE and TLS_KEY_FILE apply to \
+            both.
 
-            The command may be interrupted and run again: no letter is copied twice. Replays that were running are stopped, and \
-            `dead-letter replay --resume` resumes them.
+            The command may be interrupted and run again: no letter is copied twice. Replays that were running are \
+            stopped, and `dead-letter replay --resume` resumes them.
 
             Example:
               OLD_AMQP_URL=amqp://dead-letter:…@old-host/ dead-letter migrate
 
-            Exit status: 0 every letter is there, 1 refused, 78 a wrong URL, 69 a broker can't be reached.
+            Exit status: 0 all letters were copied, 1 refused, 78 a wrong URL, 69 a broker can't be reached.
             """)
 
     func run() throws {

@@ -114,10 +114,10 @@ struct AuthorOptions: ParsableArguments {
     @Option(
         name: .customLong("as"),
         help: ArgumentHelp(
-            "Your name, for the record; by default $USER. It is marked as unverified unless it is the broker's login.",
+            "Your name in the history; by default $USER. It is marked as unverified unless it is the broker's login.",
             valueName: "name"))
     var name: String?
-    @Option(name: [.customLong("why"), .customShort("m")], help: "The reason, for the record.")
+    @Option(name: [.customLong("why"), .customShort("m")], help: "The reason, which is stored in the history.")
     var why: String?
 
     /// A request with the name and the reason.

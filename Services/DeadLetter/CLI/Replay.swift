@@ -9,9 +9,10 @@ struct Replay: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Replays letters: publishes them to the queues they came from.",
         discussion: """
-            They keep their ids, so services deduplicate what already took effect. By default 1 letter is sent, then 2, 5, 20, 100 \
-            and 500 at a time, each time when all before have taken effect. A letter that fails again is a dead letter at once; \
-            more than --most-failures of them stop the replay. Ctrl-C stops it, too; --resume continues it.
+            Messages keep their ids, so services deduplicate what already took effect. By default 1 letter is sent, \
+            then 2, 5, 20, 100 and 500 at a time, and each batch waits until all earlier letters have taken effect. A \
+            letter that fails again is a dead letter at once; the replay stops after more than --most-failures such \
+            failures, or on Ctrl-C; --resume continues it.
 
             Examples:
               dead-letter replay 9abe5317cd6b4fa1
@@ -23,22 +24,22 @@ struct Replay: AsyncParsableCommand {
             """)
 
     @OptionGroup var letters: LetterOptions
-    @Option(help: "canary, or all: as fast as --rate allows.")
+    @Option(help: "canary sends growing batches; all sends as fast as --rate allows.")
     var pace: LetterQuestion.Pace = .canary
     @Option(help: ArgumentHelp("The rate limit, in letters per second.", valueName: "letters"))
     var rate: Int?
     @Option(help: ArgumentHelp("Stop when more letters than this have failed again.", valueName: "letters"))
     var mostFailures = 0
-    @Flag(help: "Only say what would be sent where.")
+    @Flag(help: "Only show what would be sent to which queue.")
     var dryRun = false
-    @Flag(help: "Don't wait until it ends.")
+    @Flag(help: "Don't wait for the replay to finish.")
     var noWait = false
     @Option(help: ArgumentHelp("Resume a stopped replay, or watch a running one.", valueName: "replay"))
     var resume: String?
     @Flag(name: .customLong("list"), help: "Show the latest replays.")
     var isListing = false
     @OptionGroup var author: AuthorOptions
-    @Flag(name: [.long, .customShort("y")], help: "Don't ask.")
+    @Flag(name: [.long, .customShort("y")], help: "Don't ask for confirmation.")
     var yes = false
     @OptionGroup var service: ServiceOptions
 

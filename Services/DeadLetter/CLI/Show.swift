@@ -7,9 +7,9 @@ struct Show: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Shows a letter: why it failed, its headers, its body and its history.")
 
-    @Argument(help: "The letter.")
+    @Argument(help: "The letter's id.")
     var id: String
-    @Flag(help: "Print the reply as it is, a JSON object.")
+    @Flag(help: "Print the reply unchanged, as a JSON object.")
     var json = false
     @OptionGroup var service: ServiceOptions
 

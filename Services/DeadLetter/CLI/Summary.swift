@@ -7,14 +7,14 @@ struct Summary: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Groups letters by service, reason and kind of error.",
         discussion: """
-            Errors that differ only in numbers and ids are of one kind. The bars are the last 24 hours.
+            Errors that differ only in numbers and ids are grouped together. The bars show the last 24 hours.
 
             Example:
               dead-letter summary --since 1d
             """)
 
     @OptionGroup var letters: LetterOptions
-    @Flag(help: "Print the reply as it is, a JSON object.")
+    @Flag(help: "Print the reply unchanged, as a JSON object.")
     var json = false
     @OptionGroup var service: ServiceOptions
 

@@ -16,11 +16,11 @@ actor Compactor {
     nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
     private let log: ReplicatedLog
     private let service: ServiceContext
-    private let work: BackgroundWork
+    /// How long the log may stay sealed before this replica takes over the compaction.
+    private let takeoverTimeout: Duration
     /// The retention: a resolved letter expires after this many days.
     private let days: Int
     private var sealedSince: ContinuousClock.Instant?
-    private var retryAt = ContinuousClock.now
     /// The generation whose predecessors have been deleted.
     private var cleared: LogGeneration?
 
@@ -28,19 +28,25 @@ actor Compactor {
         log = api.log
         service = api.service
         self.days = days
-        work = BackgroundWork("moving letters", logger: api.service.logger)
+        takeoverTimeout = .seconds(api.service.settings.fastRetry ? 3 : 30)
     }
 
     deinit { thread.stop() }
 
+    nonisolated var job: BackgroundJob {
+        BackgroundJob("moving letters", retryDelay: takeoverTimeout * 2) {
+            try await self.runIfDue()
+            return .after(.seconds(5))
+        }
+    }
+
     /// Compacts once a day if letters have expired, and at once after a purge or if the stream has format 1. While the
     /// store is full it compacts once an hour, and resolved letters expire after an hour.
-    func runIfDue() async {
+    private func runIfDue() async throws {
         let isFast = service.settings.fastRetry
         let day = isFast ? 3 : 86_400
         let hour = isFast ? 3 : 3_600
-        let takeoverTimeout = Duration.seconds(isFast ? 3 : 30)
-        guard .now >= retryAt, let isFull = try? log.isFull,
+        guard let isFull = try? log.isFull,
             let (generation, end) = try? log.withState({ ($0.generation, $0.end) })
         else { return }
         let time = Timestamp.now.advanced(bySeconds: isFull ? -hour : -86_400 * days)
@@ -49,16 +55,13 @@ actor Compactor {
             generation.isFormat1 || (try? log.withState { $0.hasPurged }) == true
             || isOld && (try? log.withState { $0.letters.contains { $0.resolvedAt < time } }) == true
         sealedSince = end == nil ? nil : sealedSince ?? .now
-        let isDone = await work.attempt {
-            if sealedSince.map({ .now - $0 > takeoverTimeout }) ?? isDue {
-                try await compact(after: end == nil ? .seal(before: time) : LogRecord(.marker))
-                sealedSince = nil
-            } else if cleared != generation {
-                try deleteObsolete()
-                cleared = generation
-            }
+        if sealedSince.map({ .now - $0 > takeoverTimeout }) ?? isDue {
+            try await compact(after: end == nil ? .seal(before: time) : LogRecord(.marker))
+            sealedSince = nil
+        } else if cleared != generation {
+            try deleteObsolete()
+            cleared = generation
         }
-        if !isDone { retryAt = .now + takeoverTimeout * 2 }
     }
 
     private func compact(after record: LogRecord) async throws {

@@ -3,57 +3,53 @@ import CarameloRuntime
 import Logging
 import Metrics
 
-/// Periodic work, every five seconds: compacts the log, updates the gauges, restarts replays whose next step was lost,
-/// and reopens replayed letters that timed out.
-struct Maintenance: Sendable {
+/// Updates the gauges, restarts replays whose next step was lost, and reopens replayed letters that timed out.
+actor Maintenance {
     private let log: ReplicatedLog
-    private let compactor: Compactor
     private let logger: Logger
     /// Milliseconds without a result until a replayed letter is reopened. By then it can't be in a retry delay.
     private let resultTimeout: Int
+    /// Every label that was exported, so that its gauge returns to zero.
+    private var labels: Set<StoreState.Kind> = []
+    private var silences: [String: Silence] = [:]
 
-    private static let interval = Duration.seconds(5)
-
-    /// - Parameter retention: days after which a resolved letter is deleted.
-    init(_ api: LetterAPI, retention: Int) {
+    init(_ api: LetterAPI) {
         log = api.log
         let service = api.service
-        compactor = Compactor(api, days: retention)
         logger = service.logger
         resultTimeout = service.retrySchedule.rungs.last?.milliseconds ?? 0
     }
 
-    func run(_ broker: BrokerAccess) async {
-        var labels: Set<StoreState.Kind> = []
-        var silences: [String: Silence] = [:]
-        repeat {
-            await compactor.runIfDue()
-            guard let (unresolved, replays) = try? log.withState({ ($0.unresolved(), $0.replays) }) else { continue }
-            labels.formUnion(unresolved.counts.keys)
-            for label in labels {
-                Gauge(
-                    label: "caramelo.dead_letters.unresolved",
-                    dimensions: [("queue", label.queue), ("reason", label.reason)]
-                ).record(unresolved.counts[label] ?? 0)
+    nonisolated func job(_ broker: BrokerAccess) -> BackgroundJob {
+        BackgroundJob("letter maintenance", every: .seconds(5), startsAtOnce: true) { await self.run(broker) }
+    }
+
+    private func run(_ broker: BrokerAccess) async {
+        guard let (unresolved, replays) = try? log.withState({ ($0.unresolved(), $0.replays) }) else { return }
+        labels.formUnion(unresolved.counts.keys)
+        for label in labels {
+            Gauge(
+                label: "caramelo.dead_letters.unresolved",
+                dimensions: [("queue", label.queue), ("reason", label.reason)]
+            ).record(unresolved.counts[label] ?? 0)
+        }
+        Gauge(label: "caramelo.dead_letters.oldest_unresolved_seconds").record(unresolved.oldest)
+        for (result, count) in [("succeeded", \StoreState.Replay.succeeded), ("failed", \.failed)] {
+            Gauge(label: "caramelo.dead_letters.replays", dimensions: [("result", result)])
+                .record(replays.reduce(0) { $0 + $1[keyPath: count] })
+        }
+        silences = replays.filter { $0.outstanding > 0 }.reduce(into: [:]) { found, replay in
+            let known = silences[replay.id]
+            found[replay.id] = known?.heardAt == replay.lastHeardAt ? known : Silence(heardAt: replay.lastHeardAt)
+        }
+        for replay in replays {
+            guard let silence = silences[replay.id], .now - silence.since > .milliseconds(resultTimeout) else {
+                continue
             }
-            Gauge(label: "caramelo.dead_letters.oldest_unresolved_seconds").record(unresolved.oldest)
-            for (result, count) in [("succeeded", \StoreState.Replay.succeeded), ("failed", \.failed)] {
-                Gauge(label: "caramelo.dead_letters.replays", dimensions: [("result", result)])
-                    .record(replays.reduce(0) { $0 + $1[keyPath: count] })
-            }
-            silences = replays.filter { $0.outstanding > 0 }.reduce(into: [:]) { found, replay in
-                let known = silences[replay.id]
-                found[replay.id] = known?.heardAt == replay.lastHeardAt ? known : Silence(heardAt: replay.lastHeardAt)
-            }
-            for replay in replays {
-                guard let silence = silences[replay.id], .now - silence.since > .milliseconds(resultTimeout) else {
-                    continue
-                }
-                await reopen(replay)
-            }
-            let lost = replays.filter(\.isWaiting).compactMap { $0.next?.message() }
-            guard (try? await broker.publish(lost)) != nil else { return }
-        } while (try? await Task.sleep(for: Self.interval)) != nil
+            await reopen(replay)
+        }
+        let lost = replays.filter(\.isWaiting).compactMap { $0.next?.message() }
+        try? await broker.publish(lost)
     }
 
     /// Reopens a replay's outstanding letters, which may have been deleted with their queue. A late result still

@@ -12,17 +12,17 @@ struct Doctor: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Compares the broker with what the services declare, and says how to repair what is wrong.",
         discussion: """
-            It reads the management API and changes nothing. User and vhost are those of AMQP_URL unless --url and --vhost \
-            say otherwise; the user needs the tag monitoring. Set FAST_RETRY and AMQP_TOPOLOGY as for the services: the first decides \
-            the names of the retry queues, the second who declares them. The API does not show the nodes' consumer_timeout and \
-            cluster_partition_handling.
+            The command reads the management API and changes nothing. User and vhost are those of AMQP_URL unless \
+            --url and --vhost say otherwise; the user needs the tag monitoring. Set FAST_RETRY and AMQP_TOPOLOGY as \
+            for the services: the first decides the names of the retry queues, the second who declares them. The API \
+            does not show the nodes' consumer_timeout and cluster_partition_handling.
 
             Examples:
               dead-letter doctor
               ADMIN_URL=http://admin:secret@broker:15672 dead-letter doctor --vhost /bookings --json
               dead-letter doctor --url - <file-with-the-url
 
-            Exit status: 0 all well, 1 something is wrong, 2 wrong usage, 4 the broker can't be reached or asked.
+            Exit status: 0 no findings, 1 problems found, 2 wrong usage, 4 the broker can't be reached or queried.
             """)
 
     @Option(
@@ -31,10 +31,10 @@ struct Doctor: AsyncParsableCommand {
             valueName: "url"))
     var url: String?
 
-    @Option(help: "The vhost, instead of that of AMQP_URL.")
+    @Option(help: "The vhost, instead of the vhost in AMQP_URL.")
     var vhost: String?
 
-    @Flag(help: "Print a JSON object a line for each finding, and nothing else.")
+    @Flag(help: "Print one line of JSON for each finding, and nothing else.")
     var json = false
 
     func run() async throws {

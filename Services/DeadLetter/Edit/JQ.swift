@@ -1,6 +1,8 @@
+import CarameloConnections
 import CarameloContract
 import Glibc
 import Subprocess
+import Synchronization
 import SystemPackage
 
 /// Runs operators' programs in `jq`, Debian's package. It is a child process, because a library in this process could
@@ -112,13 +114,15 @@ enum JQ {
         var transcript = Transcript()
         var chunks = child.standardOutput.makeAsyncIterator()
         while transcript.output.count <= maxOutputBytes {
-            let timer = Task {
-                try await Task.sleep(for: idleTimeout)
-                try child.send(signal: .kill)
+            let isTimedOut = Atomic(false)
+            let timer = Task.after(idleTimeout) {
+                isTimedOut.store(true, ordering: .relaxed)
+                try? child.send(signal: .kill)
             }
             let chunk = try? await chunks.next()
             timer.cancel()
-            transcript.isTimedOut = (try? await timer.value) != nil
+            await timer.value
+            transcript.isTimedOut = isTimedOut.load(ordering: .relaxed)
             guard let chunk, !transcript.isTimedOut else { return transcript }
             chunk.withUnsafeBytes { transcript.output += $0 }
         }

@@ -11,11 +11,11 @@ final class ErasureSearch: Sendable {
     private let api: LetterAPI
     private let fetcher: RecordFetcher
     private let waiting = Mutex<[Received<CustomerForgotten>]>([])
-    private let arrivals = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
+    private let arrivals = Signal()
 
     private static let maxWaiting = 1_000
     /// How long a search waits for the store, as during a compaction.
-    private static let patience = Duration.seconds(120)
+    private static let storeTimeout = Duration.seconds(120)
     private static let unavailable = CommandReply.failed(
         .unavailable, "the bookings are done, but the dead letters can't be searched now: ask again")
 
@@ -32,27 +32,33 @@ final class ErasureSearch: Sendable {
             return Self.reply(Self.unavailable, to: received)
         }
         waiting.withLock { $0.append(received) }
-        arrivals.continuation.yield()
+        arrivals.ring()
         return .done()
     }
 
-    /// Runs until the task is cancelled.
-    func run(_ broker: some StoreBroker) async {
-        for await _ in arrivals.stream {
-            while let askers = takeNext() {
-                let person = askers[0].message
-                let letters = try? await letters(about: PersonMatcher(person.email, bookings: person.emptied ?? []))
-                if Task.isCancelled { return }
-                let verdicts = askers.map { asker -> (Delivery, Verdict) in
-                    guard let letters else { return (asker.delivery, Self.reply(Self.unavailable, to: asker)) }
-                    return (asker.delivery, Self.reply(ErasureReply(asker.message, letters: letters), to: asker))
-                }
-                try? await broker.conclude(verdicts, from: QueueName.letterOperations)
-            }
+    /// Runs whenever a request arrives.
+    func job(_ broker: some StoreBroker) -> BackgroundJob {
+        let idleInterval = Duration.seconds(60)
+        return BackgroundJob("erasure search", retryDelay: idleInterval, wokenBy: arrivals) {
+            await self.replyToWaiting(broker)
+            return .after(idleInterval)
         }
     }
 
-    /// All that wait for the same search. A sender repeats its command until it has a reply.
+    private func replyToWaiting(_ broker: some StoreBroker) async {
+        while let askers = takeNext() {
+            let person = askers[0].message
+            let letters = try? await letters(about: PersonMatcher(person.email, bookings: person.emptied ?? []))
+            if Task.isCancelled { return }
+            let verdicts = askers.map { asker -> (Delivery, Verdict) in
+                guard let letters else { return (asker.delivery, Self.reply(Self.unavailable, to: asker)) }
+                return (asker.delivery, Self.reply(ErasureReply(asker.message, letters: letters), to: asker))
+            }
+            try? await broker.conclude(verdicts, from: QueueName.letterOperations)
+        }
+    }
+
+    /// All requests that wait for the same search. A sender repeats its command until it has a reply.
     private func takeNext() -> [Received<CustomerForgotten>]? {
         waiting.withLock { waiting in
             guard let first = waiting.first?.message else { return nil }
@@ -71,11 +77,11 @@ final class ErasureSearch: Sendable {
 
     /// The letters about a person, the oldest first. It stops when it has more than a reply takes.
     private func letters(about person: PersonMatcher) async throws -> [LetterID] {
-        try await patiently { try await api.catchUp() }
+        try await retryingWhileUnavailable { try await api.catchUp() }
         var found: [LetterID] = []
         var next: Int? = 0
         while let position = next, found.count <= ErasureReply.maxLetters {
-            let (letters, messages, following) = try await patiently {
+            let (letters, messages, following) = try await retryingWhileUnavailable {
                 let chunk = try api.log.withState { $0.versions(from: position) }
                 let messages = try await fetcher.messages(at: chunk.letters.flatMap(\.records))
                 return (chunk.letters, messages, chunk.next)
@@ -92,8 +98,8 @@ final class ErasureSearch: Sendable {
         return found
     }
 
-    private func patiently<Value>(_ read: () async throws -> Value) async throws -> Value {
-        let deadline = ContinuousClock.now + Self.patience
+    private func retryingWhileUnavailable<Value>(_ read: () async throws -> Value) async throws -> Value {
+        let deadline = ContinuousClock.now + Self.storeTimeout
         while true {
             try Task.checkCancellation()
             do {

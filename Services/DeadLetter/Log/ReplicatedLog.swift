@@ -44,7 +44,9 @@ actor ReplicatedLog {
             }
             _ = try append([LogRecord(.marker)])
         }
-        upkeep = upkeep ?? Task { repeat { await maintain() } while (try? await Task.sleep(for: .seconds(1))) != nil }
+        // This job connects to the log, so it must start before the jobs of the service's plan.
+        let job = BackgroundJob("following the log", every: .seconds(1), startsAtOnce: true) { await self.maintain() }
+        upkeep = upkeep ?? Task { await job.run(logger: service.logger) }
         while !isCurrent.load(ordering: .acquiring) { try await Task.sleep(for: .milliseconds(20)) }
     }
 

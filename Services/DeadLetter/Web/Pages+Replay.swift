@@ -11,7 +11,7 @@ extension Pages {
         return visit.page("Replay") {
             intro(
                 "Replay", plan.letters, selection,
-                "They keep their ids, so services deduplicate what already took effect."
+                "Messages keep their ids, so services deduplicate what already took effect."
             )
             tag("ul", ["class": "plan"]) {
                 for share in plan.queues { tag("li") { "\(count(share.letters)) back to \(share.queue)" } }
@@ -36,7 +36,9 @@ extension Pages {
                 tag("legend") { "Pace" }
                 tickBox(
                     "Canary", "pace", "canary", isTicked: true, isOneOfSeveral: true,
-                    explanation: "1, 2, 5, 20, 100, then 500 at a time, each time when all before have taken effect")
+                    explanation:
+                        "1, 2, 5, 20, 100, then 500 at a time, and each batch waits until all earlier letters have taken effect"
+                )
                 tickBox("All at once", "pace", "all", isOneOfSeveral: true, explanation: "as fast as the rate allows")
             }
             tag("div", ["class": "row"]) {

@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 /// English, with the forms of the United States.
 struct English: Wording {
@@ -131,16 +132,16 @@ struct English: Wording {
         "\(sign(minor))\(currency) \(number(minor, group: ",", decimal: "."))"
     }
 
-    func time(_ time: LocalTime) -> String { "\(dateAndHour(time)) (\(time.zone))" }
+    func time(_ time: WallTime) -> String { "\(dateAndHour(time)) (\(time.zone))" }
 
-    func departure(_ time: LocalTime, city: String?) -> String {
+    func departure(_ time: WallTime, city: String?) -> String {
         let weekday = Words(language: .english).long(time.day).prefix { $0 != "," }
         return "\(weekday), \(dateAndHour(time))\(city.map { ", \($0) time" } ?? "") (\(time.zone))"
     }
 
-    private func dateAndHour(_ time: LocalTime) -> String {
+    private func dateAndHour(_ time: WallTime) -> String {
         let month = Words(language: .english).name(ofMonth: time.day.month)
-        return "\(month) \(time.day.day), \(time.day.year), \(time.hourOfTwelve):\(time.minute) "
-            + (time.hour < 12 ? "AM" : "PM")
+        return "\(month) \(time.day.day), \(time.day.year), \(time.twelveHourMinute) "
+            + (time.isBeforeNoon ? "AM" : "PM")
     }
 }

@@ -1,6 +1,7 @@
 import CarameloContract
 import CarameloRuntime
 import CarameloSMTP
+import CarameloTime
 
 /// The settings that decide what mails say.
 struct MailStyle: Sendable {
@@ -21,10 +22,8 @@ struct MailStyle: Sendable {
     /// - Throws: ``WrongSetting`` for the first invalid setting.
     init(_ settings: Settings) throws(WrongSetting) {
         wording = try Self.wording(settings)
-        let variable = settings.text("NOTIFY_TIME_ZONE", default: "").isEmpty ? "REPORT_TIME_ZONE" : "NOTIFY_TIME_ZONE"
-        let zone = settings.text(variable, default: "America/Bogota")
-        clock = try LocalClock(timeZone: zone, setting: variable)
-        city = Self.city(of: zone)
+        clock = try settings.localClock(overriddenBy: "NOTIFY_TIME_ZONE")
+        city = Self.city(of: clock.name)
         comments = try Self.comments(settings)
         contact = try Self.contact(settings)
     }
@@ -32,10 +31,10 @@ struct MailStyle: Sendable {
     /// Where replies go: the contact, if it is an address.
     var replyTo: Mailbox? { contact.flatMap { Mailbox($0) }.flatMap { $0.address.isBeyondASCII ? nil : $0 } }
 
-    func time(_ time: Timestamp) -> String { wording.time(LocalTime(time, clock)) }
+    func time(_ time: Timestamp) -> String { wording.time(clock.wallTime(time)) }
 
     /// With its weekday, and the name of its time zone.
-    func departure(_ time: Timestamp) -> String { wording.departure(LocalTime(time, clock), city: city) }
+    func departure(_ time: Timestamp) -> String { wording.departure(clock.wallTime(time), city: city) }
 
     private static func city(of zone: String) -> String? {
         let parts = zone.split(separator: "/")

@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 /// Spanish as it is written in Colombia.
 struct Spanish: Wording {
@@ -132,16 +133,16 @@ struct Spanish: Wording {
         return "\(sign(minor))\(symbol) \(number(minor, group: ".", decimal: ","))"
     }
 
-    func time(_ time: LocalTime) -> String {
+    func time(_ time: WallTime) -> String {
         "\(Words(language: .spanish).date(time.day)), \(hour(time)) (\(time.zone))"
     }
 
-    func departure(_ time: LocalTime, city: String?) -> String {
+    func departure(_ time: WallTime, city: String?) -> String {
         let zone = city.map { ", hora de \($0)" } ?? ""
         return "\(Words(language: .spanish).long(time.day)), \(hour(time))\(zone) (\(time.zone))"
     }
 
-    private func hour(_ time: LocalTime) -> String {
-        "\(time.hourOfTwelve):\(time.minute) \(time.hour < 12 ? "a. m." : "p. m.")"
+    private func hour(_ time: WallTime) -> String {
+        "\(time.twelveHourMinute) \(time.isBeforeNoon ? "a. m." : "p. m.")"
     }
 }

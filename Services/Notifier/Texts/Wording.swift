@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloTime
 
 /// The texts of mails in one language, with its way of writing amounts and times.
 protocol Wording: Sendable {
@@ -29,9 +30,9 @@ protocol Wording: Sendable {
     ///   - minor: the amount in hundredths.
     ///   - currency: ISO 4217.
     func amount(_ minor: Int, _ currency: String) -> String
-    func time(_ time: LocalTime) -> String
+    func time(_ time: WallTime) -> String
     /// - Parameter city: the name of the time zone, if it has one.
-    func departure(_ time: LocalTime, city: String?) -> String
+    func departure(_ time: WallTime, city: String?) -> String
     /// Days, hours and minutes, each in the singular and the plural.
     var units: [(one: String, many: String)] { get }
 }

@@ -40,7 +40,7 @@ final class LastMails: Sendable {
 
     func hasMail(about requestID: String) -> Bool { state.withLock { $0.last(requestID) != nil } }
 
-    /// Whether a mail has told all that a checked notification would, and after its event.
+    /// Whether a mail sent after this event already had the same contents.
     func covers(_ notification: Notification) -> Bool {
         guard notification.kind != .welcome, notification.kind != .resent else { return false }
         guard let last = state.withLock({ $0.last(notification.booking.requestID) }) else { return false }

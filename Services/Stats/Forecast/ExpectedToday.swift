@@ -1,13 +1,16 @@
 import CarameloContract
+import CarameloRuntime
 import Metrics
 
 /// Exports today's expected bookings as a metric, so that a dashboard can compare them with the real ones.
 struct ExpectedToday: Sendable {
     let forecasts: Forecasts
+    private static let retryDelay = Duration.seconds(60)
 
-    /// Recomputes the forecast every hour, until the task is cancelled.
-    func report() async {
-        while !Task.isCancelled {
+    /// Recomputes the forecast every hour.
+    var job: BackgroundJob {
+        BackgroundJob("expected bookings", retryDelay: Self.retryDelay) {
+            // An outage of Redis has its own alert, so it doesn't count as a failure of this job.
             let forecast = try? await forecasts.forecast(ForecastQuery(days: 1), listsDestinations: false)
             if let forecast, forecast.historyDays > 0 {
                 let low = Double(forecast.bookings.low)
@@ -18,7 +21,7 @@ struct ExpectedToday: Sendable {
             }
             // Retry sooner if Redis was unavailable, or the statistics are empty or being rebuilt.
             let isKnown = forecast.map { $0.historyDays > 0 && $0.rebuilding != true } ?? false
-            try? await Task.sleep(for: isKnown ? .seconds(3_600) : .seconds(60))
+            return .after(isKnown ? .seconds(3_600) : Self.retryDelay)
         }
     }
 }

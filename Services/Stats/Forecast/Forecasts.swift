@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloRuntime
+import CarameloTime
 
 /// Answers `query.forecast` and `query.advice` from the daily counts of bookings.
 struct Forecasts: Sendable {

@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloRuntime
+import CarameloTime
 import Synchronization
 
 /// Caches forecasts for a minute. Open pages poll every few seconds, and a forecast only uses days up to yesterday.

@@ -1,3 +1,4 @@
+import CarameloClient
 import CarameloContract
 import CarameloLanguages
 import CarameloWebPages

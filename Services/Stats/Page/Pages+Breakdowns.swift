@@ -2,6 +2,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
+import CarameloStory
 import CarameloWebPages
 import CarameloWorkbook
 

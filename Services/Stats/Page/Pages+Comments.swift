@@ -1,3 +1,4 @@
+import CarameloClient
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
@@ -13,7 +14,7 @@ extension Pages {
         let choice = try TimeChoice(visit.query, today: today)
         let query = ReportQuery(
             destination: visit.destination, from: choice.days.lowerBound, to: choice.days.upperBound, by: choice.unit)
-        let all = await commentStatistics.ask(query)
+        let all = await commentQueries.commentStatistics(query)
         let latest = await queries.read(CommentsQuery(destination: visit.destination, days: choice.days))
         let table = await commentTable(all, choice, visit)
         if let format = visit.query["file"] { return try table.file(format) }
@@ -61,7 +62,7 @@ extension Pages {
             for place in places {
                 let query = ReportQuery(
                     destination: place.destination, from: choice.days.lowerBound, to: choice.days.upperBound)
-                if let statistics = await commentStatistics.ask(query)?.comments {
+                if let statistics = await commentQueries.commentStatistics(query)?.comments {
                     lines.append((place.destination, statistics))
                 }
             }

@@ -2,6 +2,7 @@ import CarameloClient
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
+import CarameloTime
 import CarameloWebPages
 import CarameloWorkbook
 
@@ -100,11 +101,15 @@ extension Pages {
     }
 
     /// The time in `REPORT_TIME_ZONE`: `2026-12-01 09:30`.
-    func time(_ time: Timestamp) -> String { forecasts.clock.shortText(of: time) }
+    func time(_ time: Timestamp) -> String { forecasts.clock.wallTime(time).withoutZone }
 
     private func flight(_ id: String, _ visit: Visit) async throws -> Response {
-        let reply = await queries.reply(to: FlightQuery(flightID: id))
-        guard case .answered(let flight) = reply else { return missingFlight(id, isUnknown: reply != nil, visit) }
+        let flight: Flight
+        switch await queries.ask(FlightQuery(flightID: id)) {
+        case .success(let found): flight = found
+        case .failure(.rejected): return missingFlight(id, isUnknown: true, visit)
+        case .failure: return missingFlight(id, isUnknown: false, visit)
+        }
         let format = visit.query["file"]
         // A plain download is the gate's list, so it must never have those who lost their seats.
         let lostSeat = flight.status == .cancelled && (format == nil || visit.query["lost_seat"] != nil)

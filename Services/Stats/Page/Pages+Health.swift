@@ -39,7 +39,7 @@ private struct HealthView {
                 "\(finding.text)."
                 tag("br", [:])
                 tag("strong") { visit.say("What to do: ", "Qué hacer: ") }
-                withCode("\(finding.mend).")
+                withCode("\(finding.fix).")
             }
         }
     }

@@ -1,3 +1,4 @@
+import CarameloClient
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
@@ -10,7 +11,7 @@ extension Pages {
         let now = try await report(choice.days, visit, listsPublishers: true)
         let before = try await report(choice.before, visit)
         let chart = try await chart(of: .bookings, choice, visit)
-        let hasAssistant = await queries.isAssistantAvailable()
+        let hasAssistant = await assistant.isRunning(asking: queries.connection)
         return visit.page(visit.say("Statistics", "Estadísticas"), refresh: 60) {
             tag("h1") { visit.words.range(choice.days) }
             tag("div", ["class": "pair"]) {

@@ -42,7 +42,8 @@ extension Pages {
         var text = visit.say("The assistant is unavailable at the moment.", "El asistente no responde en este momento.")
         var understood: String?
         var suggestions: [String] = []
-        switch try? await queries.ask(query) {
+        // A language model may need much longer than the timeout of the other queries.
+        switch try? await queries.connection.ask(query, timeout: .seconds(30)) {
         case .answered(let reply):
             text = reply.answer
             understood = reply.understood

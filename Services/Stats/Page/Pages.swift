@@ -1,6 +1,8 @@
+import CarameloClient
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
+import CarameloTime
 import CarameloWebPages
 import Logging
 
@@ -11,21 +13,22 @@ struct Pages: Sendable {
     let forecasts: Forecasts
     let forecastCache: ForecastCache
     let queries: QueryClient
-    let commentStatistics: CommentStatisticsClient
+    let commentQueries: QueryClient
+    let assistant = AssistantPresence()
     let logger: Logger
     /// Where people reach dead-letter's page, without a slash at the end; nil if that is not set.
     let lettersAddress: String?
     private let site: WebSite
 
     /// - Throws: `WrongSetting` if a token is too short or a URL is invalid.
-    init(_ forecasts: Forecasts, _ commentStatistics: CommentStatisticsClient, _ service: ServiceContext)
+    init(_ forecasts: Forecasts, _ commentQueries: QueryClient, _ service: ServiceContext)
         throws(WrongSetting)
     {
-        self.commentStatistics = commentStatistics
+        self.commentQueries = commentQueries
         projection = forecasts.projection
         self.forecasts = forecasts
         forecastCache = ForecastCache(forecasts)
-        queries = QueryClient(service.settings)
+        queries = QueryClient("stats page", broker: service.settings.broker, timeout: .seconds(5))
         let letters = try OtherPage.letters.link(service.settings)
         lettersAddress = letters.first.map { $0.path.hasSuffix("/") ? String($0.path.dropLast()) : $0.path }
         logger = service.logger
@@ -55,7 +58,7 @@ struct Pages: Sendable {
             site.post("/booking/resend", resend)
             site.get("/flights", flights)
             site.get("/comments", comments)
-            site.get("/health") { health($0, await queries.health()) }
+            site.get("/health") { health($0, await HealthReplies(asking: queries.connection)) }
             site.get("/ask", askSuggestion)
             site.post("/ask", ask, for: .read)
         }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CarameloClient
+import CarameloConnections
 
 /// The options of all commands that query services. It connects, prints errors and sets the exit status.
 public struct BrokerOptions: ParsableArguments, Sendable {
@@ -46,10 +47,7 @@ public struct BrokerOptions: ParsableArguments, Sendable {
         var status: ExitCode
         do throws(ClientError) {
             let client = BookingClient(addresses: try BrokerAddresses.find(option: url), name: publisher ?? name)
-            let notice = Task {
-                guard (try? await Task.sleep(for: .seconds(1))) != nil else { return }
-                Output.error.line("Waiting for the broker.")
-            }
+            let notice = Task.after(.seconds(1)) { Output.error.line("Waiting for the broker.") }
             defer { notice.cancel() }
             try await client.connect(timeout: connectLimit)
             notice.cancel()

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloTime
 
 /// Numbers and dates as readers of a language write them.
 package struct Words: Sendable {
@@ -65,6 +66,9 @@ package struct Words: Sendable {
     package func long(_ day: Day) -> String {
         "\(word(day.weekday, of: Self.weekdays)), \(date(day))"
     }
+
+    /// `Monday, 21 December 2026, 09:30 (UTC−5)`
+    package func dateAndTime(_ time: WallTime) -> String { "\(long(time.day)), \(time.minute) (\(time.zone))" }
 
     /// `21 December 2026`
     package func date(_ day: Day) -> String {

@@ -1,33 +1,43 @@
+import CarameloClient
 import CarameloContract
-import CarameloLanguages
 
-/// The dead letters about one booking, the latest first.
-struct BookingLetters: Sendable {
-    private(set) var letters: [LetterLine] = []
-    /// Whether every letter that contains the id was examined.
-    private(set) var isComplete = true
+/// The dead letters about one booking.
+package struct BookingLetters: Sendable {
+    /// The letters without their bodies, the latest first.
+    package private(set) var found: [LetterLine] = []
+    /// Whether some letters that contain the id were not examined, because of their size or the page limit.
+    package private(set) var hasUnexamined = false
+    /// Why the search has ended early.
+    package private(set) var failure: QueryFailure?
 
-    /// A short id occurs in many letters by chance.
-    private static let maxPages = 5
-
-    /// Nil if dead-letter does not reply.
-    init?(of requestID: String, _ queries: QueryClient) async {
+    init(of requestID: String, maxPages: Int, _ queries: QueryClient) async {
         var query = LetterQuestion()
         query.selection.contains = requestID
         query.selection.status = .all
         query.bodies = true
-        for _ in 0..<Self.maxPages {
-            guard let page = await queries.letters(query) else { return nil }
-            for letter in page.letters {
-                if letter.mentions(booking: requestID) {
-                    letters.append(letter)
-                } else if letter.bytes == nil, letter.size > 0 {
-                    isComplete = false
-                }
+        let key = LetterOperation.list.routingKey
+        for _ in 0..<maxPages {
+            switch await queries.ask(key, query, as: LetterPage.self, servedFrom: QueueName.letterOperations) {
+            case .failure(let failure):
+                self.failure = failure
+                return
+            case .success(let page):
+                add(page.letters, about: requestID)
+                query.after = page.next
+                if page.next == nil { return }
             }
-            query.after = page.next
-            if page.next == nil { return }
         }
-        isComplete = false
+        hasUnexamined = true
+    }
+
+    private mutating func add(_ letters: [LetterLine], about requestID: String) {
+        for var letter in letters {
+            if letter.mentions(booking: requestID) {
+                letter.bytes = nil
+                found.append(letter)
+            } else if letter.bytes == nil, letter.size > 0 {
+                hasUnexamined = true
+            }
+        }
     }
 }

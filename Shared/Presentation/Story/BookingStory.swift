@@ -1,109 +1,89 @@
 import CarameloClient
 import CarameloContract
 
-/// What the services know of one booking. A part is nil if its query got no reply.
-struct BookingStory: Sendable {
-    let requestID: String
-    private(set) var booking: BookingStatus?
-    /// Whether booking-intake has replied that there is no such booking.
-    private(set) var isUnknown = false
-    /// It has ``BookingHistory/next`` if it is too long to be read whole.
-    let history: BookingHistory?
-    let letters: BookingLetters?
-    /// The bookings of its group, by number; empty without a group.
-    private(set) var family: [BookingStatus]? = []
-    /// Also nil without a flight.
-    private(set) var flight: Flight?
+/// What the services know about one booking. `bookings status` and the booking's page both show it.
+package struct BookingStory: Sendable {
+    package let requestID: String
+    package let status: Result<BookingStatus, QueryFailure>
+    /// The steps that could be read. ``BookingHistory/next`` is set if later steps are missing.
+    package let history: BookingHistory?
+    package let historyFailure: QueryFailure?
+    /// All bookings of the booking's group, ordered by number; empty without a group.
+    package let group: Result<[BookingStatus], QueryFailure>
+    package let letters: BookingLetters
 
-    /// The most pages that are read of a history or a group.
-    private static let maxPages = 20
+    private static let maxHistoryPages = 20
+    /// A short id occurs in many letters by chance.
+    private static let maxLetterPages = 5
 
-    /// Sends the queries, as many at once as it can.
-    init(of requestID: String, _ queries: QueryClient) async {
-        async let reply = queries.reply(to: BookingQuery(requestID: requestID))
-        async let steps = Self.history(of: requestID, queries)
-        async let mentions = BookingLetters(of: requestID, queries)
+    /// Sends the queries, concurrently where possible.
+    /// - Parameters:
+    ///   - known: the booking, if the caller has already queried it.
+    ///   - readsAllPages: lifts the page limits of the history and the dead letters, for a client with a deadline.
+    package init(
+        of requestID: String, known: BookingStatus? = nil, readsAllPages: Bool = false, _ queries: QueryClient
+    ) async {
+        async let steps = Self.history(of: requestID, maxPages: readsAllPages ? .max : Self.maxHistoryPages, queries)
+        async let letters = BookingLetters(of: requestID, maxPages: readsAllPages ? .max : Self.maxLetterPages, queries)
         self.requestID = requestID
-        history = await steps
-        letters = await mentions
-        switch await reply {
-        case .answered(let status): booking = status
-        case .failed(let refusal): isUnknown = refusal.code == .notFound
-        case nil: break
-        }
-        if let groupID = booking?.outcome?.groupID ?? history?.groupID {
-            family = await Self.members(of: groupID, queries)
-        }
-        if let flightID = booking?.outcome?.flightID ?? request?.after?.flightID {
-            flight = await queries.read(FlightQuery(flightID: flightID))
-        }
+        status = if let known { .success(known) } else { await queries.ask(BookingQuery(requestID: requestID)) }
+        // Only the history names the group of a pending booking.
+        let groupID = if let outcome = try? status.get().outcome { outcome.groupID } else { await steps.read?.groupID }
+        group = if let groupID { await queries.members(ofGroup: groupID) } else { .success([]) }
+        history = await steps.read
+        historyFailure = await steps.failure
+        self.letters = await letters
     }
 
-    /// The step in which the booking was requested.
-    var request: HistoryStep? { history?.steps.first { $0.step == .requested } }
+    /// Nil if the booking is unknown or the query has failed.
+    package var booking: BookingStatus? { try? status.get() }
+
+    /// Whether booking-intake has replied that there is no such booking.
+    package var isUnknown: Bool { if case .failure(let failure) = status { failure.code == .notFound } else { false } }
+
+    package var flightID: String? { booking?.outcome?.flightID ?? history?.request?.after?.flightID }
 
     /// Whether there is a confirmation that can be sent again.
-    var hasConfirmation: Bool {
+    package var hasConfirmation: Bool {
         guard let outcome = booking?.outcome, outcome.status == .confirmed else { return false }
         return outcome.email?.isEmpty == false && history?.steps.contains(where: \.isRecord) != true
     }
 
-    private static func history(of requestID: String, _ queries: QueryClient) async -> BookingHistory? {
-        guard var history = await queries.read(HistoryQuery(requestID: requestID)) else { return nil }
-        for _ in 1..<maxPages where history.next != nil {
-            guard let page = await queries.read(HistoryQuery(requestID: requestID, after: history.next)) else { break }
-            history.steps += page.steps
-            history.next = page.next
-        }
-        return history
-    }
-
-    /// A group's id may also be a number or a name, so the search may find other bookings too.
-    private static func members(of groupID: String, _ queries: QueryClient) async -> [BookingStatus]? {
-        var members: [BookingStatus] = []
-        var after: String?
+    private static func history(
+        of requestID: String, maxPages: Int, _ queries: QueryClient
+    ) async -> (read: BookingHistory?, failure: QueryFailure?) {
+        var history: BookingHistory?
         for _ in 0..<maxPages {
-            guard let page = await queries.read(FindQuery(text: groupID, after: after)) else { return nil }
-            let found = await only(page.bookings, of: groupID, queries)
-            members += found
-            after = page.next
-            // A group's numbers are close together. A page without members only continues the search by name.
-            if after == nil || found.isEmpty && !members.isEmpty { break }
-        }
-        return members.sorted { $0.number < $1.number }
-    }
-
-    /// Only its history names the group of a pending booking.
-    private static func only(
-        _ bookings: [BookingStatus], of groupID: String, _ queries: QueryClient
-    ) async -> [BookingStatus] {
-        await withTaskGroup(of: BookingStatus?.self) { tasks in
-            for booking in bookings {
-                tasks.addTask {
-                    if let outcome = booking.outcome { return outcome.groupID == groupID ? booking : nil }
-                    let history = await queries.read(HistoryQuery(requestID: booking.id))
-                    return history?.groupID == groupID ? booking : nil
-                }
+            switch await queries.ask(HistoryQuery(requestID: requestID, after: history?.next)) {
+            case .failure(let failure): return (history, failure)
+            case .success(let page) where history == nil: history = page
+            case .success(let page):
+                history?.steps += page.steps
+                history?.next = page.next
             }
-            var members: [BookingStatus] = []
-            for await case let member? in tasks { members.append(member) }
-            return members
+            if history?.next == nil { break }
         }
+        return (history, nil)
     }
 }
 
-extension BookingStatus {
-    /// Nil while it is pending.
-    var outcome: BookingOutcome? { if case .decided(let outcome) = self { outcome } else { nil } }
+extension BookingHistory {
+    /// The step in which the booking was requested.
+    package var request: HistoryStep? { steps.first { $0.step == .requested } }
+}
 
-    var id: String {
+extension BookingStatus {
+    /// Nil while the booking is pending.
+    package var outcome: BookingOutcome? { if case .decided(let outcome) = self { outcome } else { nil } }
+
+    package var id: String {
         switch self {
         case .pending(let requestID, _): requestID
         case .decided(let outcome): outcome.requestID
         }
     }
 
-    var number: Int {
+    package var number: Int {
         switch self {
         case .pending(_, let number): number
         case .decided(let outcome): outcome.bookingNumber

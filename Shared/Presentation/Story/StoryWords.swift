@@ -1,47 +1,55 @@
 import CarameloContract
 import CarameloLanguages
-import CarameloRuntime
+import CarameloTime
 
 /// The words for a booking's history. A step or reason of a later release is shown as it is on the wire.
-struct StoryWords {
-    let language: Language
-    let clock: LocalClock
+package struct StoryWords {
+    private let language: Language
+    private let clock: LocalClock
+
+    package init(language: Language, clock: LocalClock) {
+        self.language = language
+        self.clock = clock
+    }
+
+    private func local(_ time: Timestamp) -> String { clock.wallTime(time).withoutZone }
 
     private func say(_ english: String, _ spanish: String) -> String { Phrase(english, spanish)(in: language) }
 
     /// What has happened, who has caused it and why: `Cancelled by operator: the flight was cancelled`.
-    func headline(_ step: HistoryStep) -> String {
+    package func headline(_ step: HistoryStep) -> String {
         let author = step.by.map { say(" by \($0)", " por \($0)") } ?? ""
         return name(of: step) + author + (reason(of: step).map { ": \($0)" } ?? "")
     }
 
-    /// The values of a step, one a line. Those of a change are written `before → after`.
-    func details(_ step: HistoryStep) -> [(name: String, value: String)] {
-        let (before, after) = (step.before, step.after)
+    /// A line for each value of a step, such as `Flight: AV10`. A changed value reads `Flight: AV10 → AV12`, and an
+    /// unchanged value is omitted.
+    package func details(from before: HistoryStep.Details?, to after: HistoryStep.Details?) -> [String] {
         let fields: [(name: String, before: String?, after: String?)] = [
             (say("Name", "Nombre"), before?.passengerName, after?.passengerName),
             (say("E-mail", "Correo"), before?.email, after?.email),
             (say("Flight", "Vuelo"), before?.flightID, after?.flightID),
-            (say("Departure", "Salida"), before?.departsAt.map(clock.shortText), after?.departsAt.map(clock.shortText)),
+            (say("Departure", "Salida"), before?.departsAt.map(local), after?.departsAt.map(local)),
         ]
         return fields.compactMap { field in
+            if field.before == field.after { return nil }
             let new = field.after.map(orErased)
-            guard let old = field.before.map(orErased) else { return new.map { (field.name, $0) } }
-            return (field.name, new.map { "\(old) → \($0)" } ?? say("was \(old)", "antes \(old)"))
+            guard let old = field.before.map(orErased) else { return new.map { "\(field.name): \($0)" } }
+            return "\(field.name): " + (new.map { "\(old) → \($0)" } ?? say("was \(old)", "antes \(old)"))
         }
     }
 
     /// Erasure leaves an empty text.
-    func orErased(_ text: String) -> String { text.isEmpty ? say("(erased)", "(borrado)") : text }
+    package func orErased(_ text: String) -> String { text.isEmpty ? say("(erased)", "(borrado)") : text }
 
     /// Why a booking was rejected or cancelled.
-    func reason(ofOutcome reason: String) -> String {
+    package func reason(ofOutcome reason: String) -> String {
         BookingOutcome.Reason(rawValue: reason).map { $0.phrase(in: language) } ?? reason
     }
 
     /// What a pending booking waits for, as a sentence.
-    func wait(for what: String?, since: Timestamp?) -> String {
-        let time = since.map(clock.shortText).map { say(" since \($0)", " desde el \($0)") } ?? ""
+    package func wait(for what: String?, since: Timestamp?) -> String {
+        let time = since.map(local).map { say(" since \($0)", " desde el \($0)") } ?? ""
         switch what {
         case nil: return say("It has been waiting\(time).", "Está en espera\(time).")
         case "price":
@@ -50,6 +58,19 @@ struct StoryWords {
                 "Espera su precio, del servicio pricing,\(time).")
         case let other?: return say("It has been waiting\(time) for \(other).", "Espera \(other)\(time).")
         }
+    }
+
+    /// The commands that wait for the outcome of a pending booking, as a sentence; nil if there are none.
+    package func waitingCommands(_ commands: [String]?) -> String? {
+        guard let list = commands?.joined(separator: ", "), !list.isEmpty else { return nil }
+        return say("These commands wait for it: \(list).", "Estas órdenes la esperan: \(list).")
+    }
+
+    /// See ``BookingLetters/hasUnexamined``.
+    package var unexaminedLetters: String {
+        say(
+            "Not all dead letters that contain this id could be examined.",
+            "No se pudieron revisar todos los mensajes que contienen este id.")
     }
 
     private func name(of step: HistoryStep) -> String {
@@ -78,7 +99,7 @@ struct StoryWords {
         case .mailFailed: return Self.mailFailures[word].map { $0(in: language) } ?? word
         case .changed where word == BookingChanged.Reason.requested.rawValue: return nil
         case .changed where word == BookingChanged.Reason.flightRescheduled.rawValue:
-            return say("the flight has another departure", "el vuelo cambió de hora")
+            return say("the flight was rescheduled", "el vuelo cambió de hora")
         case .confirmed where step.isRecord: return say("it was made in another system", "se hizo en otro sistema")
         default: return reason(ofOutcome: word)
         }
@@ -93,7 +114,7 @@ struct StoryWords {
     private static let mailFailures = [
         "recipient_refused": Phrase("the address was refused", "la dirección fue rechazada"),
         "mail_refused": Phrase("the mail server refused it", "el servidor de correo lo rechazó"),
-        "put_off": Phrase("it was put off, to be tried again", "se aplazó para intentarlo de nuevo"),
+        "put_off": Phrase("it was deferred and will be retried", "se aplazó para intentarlo de nuevo"),
         "dropped": Phrase("the address had too many mails in an hour", "demasiados correos a la dirección en una hora"),
     ]
 }

@@ -1,5 +1,6 @@
 import CarameloAMQP
 import CarameloConnections
+import CarameloTime
 import Glibc
 import Logging
 
@@ -92,35 +93,48 @@ public struct Settings: Sendable {
         return try Self.choice(environment, variable, ["0", "1"]) == 1
     }
 
+    /// The time zone that `REPORT_TIME_ZONE` names, or the default zone.
+    /// - Parameter override: a variable that takes precedence if it is set.
+    /// - Throws: ``WrongSetting`` if the system doesn't know the zone.
+    package func localClock(overriddenBy override: String? = nil) throws(WrongSetting) -> LocalClock {
+        var variable = LocalClock.variable
+        var name = LocalClock.configuredName { Self.read(environment, $0) }
+        if let override, let value = Self.read(environment, override) { (variable, name) = (override, value) }
+        do { return try LocalClock(timeZone: name) } catch { throw WrongSetting(variable, "\(error)") }
+    }
+
     /// The settings of a service as its `--help` shows them.
     /// - Parameters:
     ///   - port: the default of `HTTP_PORT`.
     ///   - more: the service's own variables, each with its meaning and, in parentheses, its default.
     public static func help(port: Int, more: KeyValuePairs<String, String> = [:]) -> String {
         let all: [(String, String)] =
-            [("AMQP_URL", "RabbitMQ; several nodes separated by commas (amqp://guest:guest@127.0.0.1:5672/)")]
+            [("AMQP_URL", "RabbitMQ URL; separate several nodes with commas (amqp://guest:guest@127.0.0.1:5672/)")]
             + more.map { ($0.key, $0.value) } + [
                 (
                     "TLS_CA_FILE",
-                    "PEM file with the authorities to trust; mail and HTTP trust the system's, too (unset)"
+                    "PEM file with trusted CA certificates; SMTP and HTTP also trust the system's CAs (unset)"
                 ),
-                ("TLS_CERT_FILE", "PEM file with a certificate of ours, for servers that want one (unset)"),
-                ("TLS_KEY_FILE", "PEM file with its private key (unset)"),
-                ("HTTP_HOST", "where the operations port listens (127.0.0.1)"),
-                ("HTTP_PORT", "/livez, /readyz and /metrics; 0 takes a free port (\(port))"),
+                ("TLS_CERT_FILE", "PEM file with a client certificate, for servers that require one (unset)"),
+                ("TLS_KEY_FILE", "PEM file with the private key of the client certificate (unset)"),
+                ("HTTP_HOST", "address that the HTTP server listens on (127.0.0.1)"),
+                ("HTTP_PORT", "port for /livez, /readyz and /metrics; 0 selects a free port (\(port))"),
                 ("LOG_LEVEL", "trace, debug, info, notice, warning, error or critical (info)"),
                 ("LOG_FORMAT", "text or json (text)"),
-                ("FAST_RETRY", "1 makes every retry delay a tenth (0)"),
-                ("AMQP_TOPOLOGY", "declare exchanges and queues, or check that an operator has (declare)"),
-                ("OTEL_EXPORTER_OTLP_ENDPOINT", "a trace collector, such as http://127.0.0.1:4318 (unset)"),
-                ("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "the same as a whole URL, with its path (unset)"),
-                ("OTEL_EXPORTER_OTLP_HEADERS", "headers that it wants: name=value,…; also …_TRACES_HEADERS (unset)"),
-                ("OTEL_TRACES_EXPORTER", "none traces nothing; otlp is the other choice (otlp)"),
-                ("OTEL_SDK_DISABLED", "true traces nothing (false)"),
-                ("OTEL_SERVICE_NAME", "the service's name in traces (its name)"),
-                ("OTEL_RESOURCE_ATTRIBUTES", "what else traces say of it: name=value,… (unset)"),
+                ("FAST_RETRY", "1 divides every retry delay by ten (0)"),
+                ("AMQP_TOPOLOGY", "declare: create exchanges and queues; check: only verify that they exist (declare)"),
+                ("OTEL_EXPORTER_OTLP_ENDPOINT", "base URL of a trace collector, such as http://127.0.0.1:4318 (unset)"),
+                ("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "full URL of the collector, including the path (unset)"),
+                (
+                    "OTEL_EXPORTER_OTLP_HEADERS",
+                    "headers for the collector: name=value,…; also …_TRACES_HEADERS (unset)"
+                ),
+                ("OTEL_TRACES_EXPORTER", "otlp, or none to disable tracing (otlp)"),
+                ("OTEL_SDK_DISABLED", "true disables tracing (false)"),
+                ("OTEL_SERVICE_NAME", "service name in traces (the program's name)"),
+                ("OTEL_RESOURCE_ATTRIBUTES", "additional resource attributes in traces: name=value,… (unset)"),
                 ("OTEL_TRACES_SAMPLER", "[parentbased_]always_on, always_off or traceidratio (parentbased_always_on)"),
-                ("OTEL_TRACES_SAMPLER_ARG", "the share for traceidratio, 0 to 1 (1)"),
+                ("OTEL_TRACES_SAMPLER_ARG", "sampling ratio for traceidratio, 0 to 1 (1)"),
             ]
         let lines = all.map { "  \($0.0)\(String(repeating: " ", count: max(1, 18 - $0.0.count)))\($0.1)" }
         return "Runs until SIGTERM or SIGINT. Settings come from the environment (defaults in parentheses):\n"

@@ -117,7 +117,7 @@ private let cases: [Case] = [
         $0.pend("b1", seconds: 20)
         $0.pend("b1", seconds: 20)
     },
-    Case("old pending bookings are worked off", .ok, ["booking_waits"], "worked off") {
+    Case("old pending bookings are worked off", .ok, ["booking_waits"], "being processed") {
         $0.pend("b1", seconds: 300)
         $0.pend("b2", seconds: 299)
     },
@@ -129,7 +129,7 @@ private let cases: [Case] = [
         $0.replies.earlier = $0.replies.answers[.bookingIntake]
         $0.replies.earlier?.commands = Situation.waiting(nil, seconds: 601, count: 9)
     },
-    Case("a burst of commands is worked off", .ok, ["command_waits"], "worked off") {
+    Case("a burst of commands is worked off", .ok, ["command_waits"], "being processed") {
         $0.replies.answers[.bookingIntake]?.commands = Situation.waiting(nil, seconds: 90, count: 80_000)
         $0.replies.earlier = $0.replies.answers[.bookingIntake]
         $0.replies.earlier?.commands = Situation.waiting(nil, seconds: 90, count: 81_000)
@@ -185,10 +185,10 @@ private struct HealthReportTests {
         #expect(report.status == example.status)
         let found = report.findings.map { finding in finding.service.map { "\(finding.code) \($0)" } ?? finding.code }
         #expect(found == example.findings)
-        let text = report.findings.map { "\($0.text) \($0.mend)" }.joined(separator: "\n")
+        let text = report.findings.map { "\($0.text) \($0.fix)" }.joined(separator: "\n")
         #expect(example.words.isEmpty || text.contains(example.words))
         for (english, spanish) in zip(report.findings, HealthReport(situation.replies, in: .spanish).findings) {
-            #expect(english.text != spanish.text && english.mend != spanish.mend)
+            #expect(english.text != spanish.text && english.fix != spanish.fix)
         }
     }
 

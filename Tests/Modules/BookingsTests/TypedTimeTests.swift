@@ -1,12 +1,13 @@
 import CarameloContract
+import CarameloTime
 import Testing
 
 @testable import CarameloBookings
 
-extension LocalZone {
-    static let bogota = LocalZone(name: "America/Bogota") { _ in -5 * 3600 }
+extension LocalClock {
+    static let bogota = LocalClock(name: "America/Bogota") { _ in -5 * 3600 }
     /// With the summer time of 2026.
-    static let madrid = LocalZone(name: "Europe/Madrid") { time in
+    static let madrid = LocalClock(name: "Europe/Madrid") { time in
         ("2026-03-29T01"..<"2026-10-25T01").contains(time.description) ? 7200 : 3600
     }
 }

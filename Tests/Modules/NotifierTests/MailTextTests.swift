@@ -1,6 +1,7 @@
-import CarameloSupport
 import CarameloContract
 import CarameloRuntime
+import CarameloSupport
+import CarameloTime
 import Testing
 
 @testable import CarameloNotifier
@@ -182,7 +183,7 @@ struct FormatTests {
         ])
     func times(_ hour: Int, _ minute: Int, _ offset: Int, _ expected: String) throws {
         let midnight = try #require(Timestamp("2026-01-02T00:00:00Z"))
-        let time = LocalTime(midnight.advanced(bySeconds: (hour * 60 + minute - offset) * 60), offset: offset * 60)
+        let time = WallTime(midnight.advanced(bySeconds: (hour * 60 + minute - offset) * 60), offset: offset * 60)
         #expect(Spanish().time(time) == "2 de enero de 2026, " + expected)
     }
 }

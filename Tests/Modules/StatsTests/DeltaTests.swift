@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloRuntime
+import CarameloTime
 import Testing
 
 @testable import CarameloStats
@@ -11,13 +12,13 @@ import Testing
     private let bookings = 6
     private let amount = 7
 
-    init() throws { clock = try LocalClock(timeZone: "America/Bogota", setting: "") }
+    init() throws { clock = try LocalClock(timeZone: "America/Bogota") }
 
     @Test("A day without a midnight begins when the clocks go forward")
     func start() async {
         // In a process of its own, because the time zone is that of the process.
         await #expect(processExitsWith: .success) {
-            let chile = try LocalClock(timeZone: "America/Santiago", setting: "")
+            let chile = try LocalClock(timeZone: "America/Santiago")
             for (day, start) in [("2024-09-07", "2024-09-07T04:00:00Z"), ("2024-09-08", "2024-09-08T04:00:00Z")] {
                 try #require(chile.start(of: try #require(Day(day))) == Timestamp(start))
             }

@@ -2,6 +2,7 @@ import CarameloContract
 import CarameloRedis
 import CarameloRuntime
 import CarameloSupport
+import CarameloTime
 import Logging
 
 @testable import CarameloStats
@@ -19,7 +20,7 @@ struct StatsHarness {
         _ = try await redis.command("FLUSHDB")
         counting = Counting(
             projection: Projection(address: address, timeZone: zone, isChild: false),
-            clock: try LocalClock(timeZone: zone, setting: "REPORT_TIME_ZONE"), isFast: false,
+            clock: try LocalClock(timeZone: zone), isFast: false,
             logger: Logger(label: "tests") { _ in SwiftLogNoOpLogHandler() })
         try await counting.projection.prepare()
     }

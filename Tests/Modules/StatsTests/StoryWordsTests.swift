@@ -1,25 +1,24 @@
 import CarameloContract
 import CarameloLanguages
-import CarameloRuntime
+import CarameloStory
+import CarameloTime
 import Testing
 
-@testable import CarameloStats
-
-@Suite("The words of a booking's page") struct StoryWordsTests {
+@Suite("The words of a booking's story") struct StoryWordsTests {
     private let english: StoryWords
     private let spanish: StoryWords
     /// 31 December, 21:00 in Bogotá.
     private let time: Timestamp
 
     init() throws {
-        let clock = try LocalClock(timeZone: "America/Bogota", setting: "")
+        let clock = try LocalClock(timeZone: "America/Bogota")
         english = StoryWords(language: .english, clock: clock)
         spanish = StoryWords(language: .spanish, clock: clock)
         time = try #require(Timestamp("2027-01-01T02:00:00Z"))
     }
 
     @Test func aDepartureIsLocal() {
-        let text = spanish.clock.longText(of: time, Words(language: .spanish))
+        let text = Words(language: .spanish).dateAndTime(WallTime(time, offset: -5 * 3_600))
         #expect(text == "jueves, 31 de diciembre de 2026, 21:00 (UTC−5)")
     }
 
@@ -36,8 +35,23 @@ import Testing
         step.after?.departsAt = time.advanced(bySeconds: -28 * 3_600)
         #expect(english.headline(step) == "Changed by operator: the flight was cancelled")
         #expect(spanish.headline(step) == "Modificada por operator: el vuelo fue cancelado")
-        let values = ["was (erased)", "AV20 → AV21", "2026-12-31 21:00 → 2026-12-30 17:00"]
-        #expect(english.details(step).map(\.value) == values)
+        let values = ["E-mail: was (erased)", "Flight: AV20 → AV21", "Departure: 2026-12-31 21:00 → 2026-12-30 17:00"]
+        #expect(english.details(from: step.before, to: step.after) == values)
+        #expect(english.details(from: step.before, to: step.before).isEmpty)
+    }
+
+    @Test(arguments: [
+        (
+            #""step": "requested", "by": "shop", "after": {"passenger_name": "Ana"}"#,
+            ["Requested by shop", "Name: Ana"]
+        ),
+        (#""step": "requested", "after": {"passenger_name": ""}"#, ["Requested", "Name: (erased)"]),
+        (#""step": "mailed", "mail": "changed", "after": {"email": "a@b"}"#, ["Mail sent (change)", "E-mail: a@b"]),
+        (#""step": "mail_failed", "reason": "recipient_refused""#, ["Mail not sent: the address was refused"]),
+    ])
+    func aStepHasAHeadlineAndItsValues(fields: String, lines: [String]) throws {
+        let step = try JSON.decode(HistoryStep.self, from: Array(#"{"at": "\#(time)", \#(fields)}"#.utf8))
+        #expect([english.headline(step)] + english.details(from: step.before, to: step.after) == lines)
     }
 
     @Test func wordsOfALaterReleaseStayAsTheyAre() throws {
@@ -50,6 +64,8 @@ import Testing
         let text = english.wait(for: "price", since: time)
         #expect(text == "It has been waiting since 2026-12-31 21:00 for its price, from the service pricing.")
         #expect(spanish.wait(for: nil, since: nil) == "Está en espera.")
+        #expect(english.waitingCommands(["booking.cancel"]) == "These commands wait for it: booking.cancel.")
+        #expect(english.waitingCommands([]) == nil)
     }
 
     @Test(arguments: [

@@ -1,3 +1,5 @@
+import CarameloTime
+
 /// What the user is told about a list, and asked.
 extension JudgedList {
     /// All that is open, in the order in which it is asked.

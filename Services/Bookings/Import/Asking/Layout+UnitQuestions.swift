@@ -1,3 +1,5 @@
+import CarameloTime
+
 /// What is open about the units of the columns that are used.
 extension Layout {
     var unitQuestions: [Question] {
@@ -39,7 +41,7 @@ extension Layout {
 
     private func zoneQuestion(_ column: Column) -> Question? {
         let heading = column.heading
-        guard rules.zone == nil, heading.unit.zone.flatMap(LocalZone.init(typed:)) == nil, hasLocalTimes(column),
+        guard rules.zone == nil, heading.unit.zone.flatMap(LocalClock.init(typed:)) == nil, hasLocalTimes(column),
             heading.unit.zone != nil || !heading.remarks.isDisjoint(with: [.unknown, .zone])
         else { return nil }
         let choices = [

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloTime
 import CarameloWorkbook
 
 /// Reads the value of a field from its cells, with their formats and the units in their headings.
@@ -8,14 +9,14 @@ import CarameloWorkbook
 struct CellReader {
     private let layout: Layout
     /// The zones that headings name, by column.
-    private let zones: [Int: LocalZone]
+    private let zones: [Int: LocalClock]
 
     private var rules: ListRules { layout.rules }
 
     init(_ layout: Layout) {
         self.layout = layout
-        var zones: [Int: LocalZone] = [:]
-        for column in layout.columns { zones[column.index] = column.heading.unit.zone.flatMap(LocalZone.init(typed:)) }
+        var zones: [Int: LocalClock] = [:]
+        for column in layout.columns { zones[column.index] = column.heading.unit.zone.flatMap(LocalClock.init(typed:)) }
         self.zones = zones
     }
 

@@ -8,7 +8,7 @@ struct ListOptions: ParsableArguments {
     var format: FileFormat?
     @Option(
         help: ArgumentHelp(
-            "What columns mean: 'Viajero=passenger_name,Fase=status'; 'Tipo=' leaves one out, and #3 is the third.",
+            "Map columns: 'Viajero=passenger_name,Fase=status'. 'Tipo=' ignores a column; #3 means column 3.",
             valueName: "names"))
     var columns: [String] = []
     @Option(
@@ -19,29 +19,30 @@ struct ListOptions: ParsableArguments {
     @Option(
         name: .customLong("status"),
         help: ArgumentHelp(
-            "Whether rows with a status, or below a caption, count: 'En espera=no,Abonado=yes'.", valueName: "words"))
+            "Which statuses or section captions to import: 'En espera=no,Abonado=yes'.", valueName: "words"))
     var statuses: [String] = []
     @Option(help: "Which comes first in dates like 03/04/1992: dmy the day, mdy the month.")
     var dates: ImportDate.Order?
     @Option(
         help: ArgumentHelp(
-            "The zone of times that name none, such as UTC or UTC+1; by default Colombia's.", valueName: "zone"))
+            "The zone of times without an offset, such as UTC or UTC+1; by default Colombia's.", valueName: "zone"))
     var timeZone: String?
-    @Option(help: ArgumentHelp("The encoding of a text, such as CP850; by default it is detected.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp("The encoding of a text file, such as CP850; by default it is detected.", valueName: "name"))
     var encoding: String?
     @Option(
         name: .customLong("sheet"),
         help: ArgumentHelp("A workbook's sheet; repeat it for several. By default the first.", valueName: "name"))
     var sheets: [String] = []
-    @Option(help: "What becomes of rows that are struck through; by default they are a problem.")
+    @Option(help: "How to treat struck-through rows; by default they are reported as problems.")
     var struck: Struck?
     @Flag(help: "Stop for every column, caption and sheet that is neither known nor named in an option.")
     var strict = false
-    @Flag(help: "Show and ask nothing on a terminal: go on as in a script.")
+    @Flag(help: "Run non-interactively, without a preview or questions.")
     var yes = false
     @Option(
         help: ArgumentHelp(
-            "Write a CSV file that says what became of each row and what to do; it can be corrected and sent.",
+            "Write a CSV file with each row's result and suggested fix; it can be corrected and imported.",
             valueName: "file"))
     var report: String?
     @Flag(name: .customLong("dry-run"), help: "Only check the file; send nothing.")

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CarameloTime
 
 /// What a list is for, and what the user has said about it by options and answers.
 struct ListRules: Sendable {
@@ -15,7 +16,7 @@ struct ListRules: Sendable {
     /// For rows without a value.
     private(set) var defaults = ImportValues()
     /// The zone of `--time-zone`.
-    private(set) var zone: LocalZone?
+    private(set) var zone: LocalClock?
     /// The roles of `--columns`, by ``Heading/key(_:)`` or by `#` and the column's number.
     private var roles: [String: ColumnRole] = [:]
     /// Whether a row counts, by the key of its status.
@@ -84,8 +85,8 @@ struct ListRules: Sendable {
             defaults[try field(name)] = .text(text)
         case .status: for pair in value.split(separator: ",") { try judge(String(pair)) }
         case .timeZone:
-            zone = LocalZone(typed: value)
-            if zone == nil { throw ValidationError("--time-zone must be \(LocalZone.examples), not \(value.shown).") }
+            zone = LocalClock(typed: value)
+            if zone == nil { throw ValidationError("--time-zone must be \(LocalClock.examples), not \(value.shown).") }
         case .dates: options.dates = ImportDate.Order(rawValue: value)
         case .encoding: options.encoding = value
         case .sheet: options.sheets.append(value)

@@ -1,6 +1,8 @@
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
+import CarameloStory
+import CarameloTime
 import CarameloWebPages
 
 /// Bookings, each with a link to its page.
@@ -23,7 +25,7 @@ struct BookingTable {
     private func row(_ booking: BookingStatus) -> HTML {
         let outcome = booking.outcome
         let name = visit.name(ofPassenger: outcome?.passengerName ?? booking.id)
-        let trip = [outcome?.destination, outcome?.flightID, outcome?.departsAt.map(clock.shortText)]
+        let trip = [outcome?.destination, outcome?.flightID, outcome?.departsAt.map(clock.wallTime)?.withoutZone]
         return tag("tr") {
             tag("td") {
                 if booking.id == current { name } else { link(name, bookingPath(booking.id)) }

@@ -1,5 +1,7 @@
 import CarameloContract
 import CarameloRuntime
+import CarameloStory
+import CarameloTime
 import CarameloWebPages
 
 /// What has happened to a booking, and what belongs to it.
@@ -16,7 +18,7 @@ extension BookingView {
                     }
                 }
                 tag("p", ["class": "quiet"]) {
-                    visit.say("Times are local: ", "Las horas son locales: ") + clock.zoneText(at: .now) + "."
+                    visit.say("Times are local: ", "Las horas son locales: ") + clock.wallTime(.now).zone + "."
                 }
             } else {
                 unanswered(visit.say("The history", "El historial"), by: "booking-intake")
@@ -25,9 +27,10 @@ extension BookingView {
     }
 
     @HTMLBuilder var family: HTML {
-        if story.family?.isEmpty != true {
+        let members = try? story.group.get()
+        if members?.isEmpty != true {
             section(visit.say("Booked together", "Reservas del mismo grupo")) {
-                if let members = story.family {
+                if let members {
                     BookingTable(bookings: members, current: story.requestID, clock: clock, visit: visit).html
                 } else {
                     unanswered(visit.say("The group", "El grupo"), by: "booking-intake")
@@ -39,21 +42,14 @@ extension BookingView {
     /// Nothing if there are certainly none.
     @HTMLBuilder var letters: HTML {
         let title = visit.say("Dead letters", "Mensajes fallidos")
-        if let found = story.letters {
-            if !found.letters.isEmpty || !found.isComplete {
-                section(title) {
-                    tag("ol", ["class": "story"]) { for letter in found.letters { item(letter) } }
-                    if !found.isComplete {
-                        tag("p", ["class": "quiet"]) {
-                            visit.say(
-                                "Not all letters that contain this id could be examined.",
-                                "No se pudieron revisar todos los mensajes que contienen este id.")
-                        }
-                    }
-                }
-            }
-        } else {
+        let letters = story.letters
+        if letters.failure != nil {
             section(title) { unanswered(visit.say("The list", "La lista"), by: "dead-letter") }
+        } else if !letters.found.isEmpty || letters.hasUnexamined {
+            section(title) {
+                tag("ol", ["class": "story"]) { for letter in letters.found { item(letter) } }
+                if letters.hasUnexamined { tag("p", ["class": "quiet"]) { words.unexaminedLetters } }
+            }
         }
     }
 
@@ -66,7 +62,7 @@ extension BookingView {
 
     private func item(at time: Timestamp, @HTMLBuilder _ content: () -> HTML) -> HTML {
         tag("li") {
-            tag("time", ["datetime": time.description]) { clock.shortText(of: time) }
+            tag("time", ["datetime": time.description]) { clock.wallTime(time).withoutZone }
             tag("div", [:], content)
         }
     }
@@ -74,7 +70,7 @@ extension BookingView {
     private func item(_ step: HistoryStep) -> HTML {
         item(at: step.at) {
             tag("p", ["class": step.step == .mailFailed ? "bad" : nil]) { words.headline(step) }
-            for detail in words.details(step) { tag("p", ["class": "quiet"]) { "\(detail.name): \(detail.value)" } }
+            for detail in words.details(from: step.before, to: step.after) { tag("p", ["class": "quiet"]) { detail } }
         }
     }
 

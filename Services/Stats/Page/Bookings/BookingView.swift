@@ -1,11 +1,15 @@
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
+import CarameloStory
+import CarameloTime
 import CarameloWebPages
 
 /// The parts of a booking's page. A part whose query got no reply says so.
 struct BookingView {
     let story: BookingStory
+    /// Nil if the booking has no flight or the query has failed.
+    let bookedFlight: Flight?
     let clock: LocalClock
     /// Where people reach dead-letter's page; nil if that is not set.
     let lettersAddress: String?
@@ -23,12 +27,10 @@ struct BookingView {
     }
 
     @HTMLBuilder private var pending: HTML {
-        let request = story.request
+        let request = story.history?.request
         tag("p", ["class": "note"]) {
             words.wait(for: story.history?.waitsFor, since: request?.at) + " "
-            if let commands = story.history?.waitingCommands?.joined(separator: ", ") {
-                visit.say("These commands wait for it: \(commands). ", "Estas órdenes la esperan: \(commands). ")
-            }
+            if let commands = words.waitingCommands(story.history?.waitingCommands) { commands + " " }
             link(visit.say("See how the services are", "Ver el estado de los servicios"), "/health")
         }
         tag("dl", ["class": "facts"]) {
@@ -65,14 +67,14 @@ struct BookingView {
                 tag("dt") { visit.say("Flight", "Vuelo") }
                 tag("dd") {
                     link(id, flightPath(id))
-                    if story.flight?.status == .cancelled {
+                    if bookedFlight?.status == .cancelled {
                         " "
                         tag("span", ["class": "badge cancelled"]) { visit.say("cancelled", "cancelado") }
                     }
                 }
             }
-            let departure = departsAt ?? story.flight?.departsAt
-            fact(visit.say("Departure", "Salida"), departure.map { clock.longText(of: $0, visit.words) })
+            let departure = departsAt ?? bookedFlight?.departsAt
+            fact(visit.say("Departure", "Salida"), departure.map(clock.wallTime).map(visit.words.dateAndTime))
         }
     }
 

@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloContract
 import CarameloRuntime
+import CarameloStory
 import CarameloWebPages
 import Logging
 
@@ -12,7 +13,10 @@ extension Pages {
             return unknownBooking(id, visit) {}
         }
         let story = await BookingStory(of: id, queries)
-        let view = BookingView(story: story, clock: forecasts.clock, lettersAddress: lettersAddress, visit: visit)
+        var flight: Flight?
+        if let flightID = story.flightID { flight = await queries.read(FlightQuery(flightID: flightID)) }
+        let view = BookingView(
+            story: story, bookedFlight: flight, clock: forecasts.clock, lettersAddress: lettersAddress, visit: visit)
         // A request that could not be read is no booking, but may be a dead letter.
         if story.isUnknown { return unknownBooking(id, visit) { view.letters } }
         let title = visit.say("Booking ", "Reserva ") + (story.booking.map { String($0.number) } ?? id)
@@ -64,7 +68,11 @@ extension Pages {
     func resend(_ visit: Visit) async throws -> Response {
         let command = try BookingResend.read(JSON.encode(BookingResend(requestID: visit.form["id"] ?? "")))
         let id = command.requestID
-        let reply = await queries.send(command, id: "\(id).resend.\(visit.action)")
+        let reply: CommandReply? =
+            switch await queries.ask(command, id: "\(id).resend.\(visit.action)") {
+            case .success(let reply), .failure(.rejected(let reply)): reply
+            case .failure: nil
+            }
         if reply?.ok == true {
             let author = visit.recordedAuthor ?? ""
             logger.info("a confirmation is sent again", metadata: ["request_id": "\(id)", "by": "\(author)"])

@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloContract
 import CarameloRuntime
+import CarameloStory
 import CarameloWebPages
 
 /// The search for bookings.
@@ -22,18 +23,18 @@ extension Pages {
         let text = visit.query["text"]?.trimmed ?? ""
         if text.isEmpty { return searchPage(nil, visit) { searchHint(visit) } }
         let query = FindQuery(text: text, after: visit.query["after"])
-        switch await queries.reply(to: query) {
-        case .answered(let found):
+        switch await queries.ask(query) {
+        case .success(let found):
             if query.after == nil, found.next == nil, found.bookings.count == 1 {
                 return .redirect(to: bookingPath(found.bookings[0].id))
             }
             return searchPage(text, visit) { results(found, of: query, visit) }
-        case .failed(let refusal) where refusal.code == .invalidRequest:
+        case .failure(let failure) where failure.code == .invalidRequest:
             return searchPage(text, visit, .badRequest) {
                 alert(visit.say("That can't be searched for.", "Eso no se puede buscar."))
                 searchHint(visit)
             }
-        case .failed, nil:
+        case .failure:
             return searchPage(text, visit, .serviceUnavailable) { nothing(true, "", visit) }
         }
     }

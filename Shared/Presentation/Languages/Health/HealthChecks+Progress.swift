@@ -26,7 +26,7 @@ extension HealthChecks {
                 "read the log of \(service). Look for a lock in its server, a frozen replica or a lost broker node",
                 "lea el registro de \(service). Busque un bloqueo en su servidor, una réplica congelada "
                     + "o un nodo perdido del broker")
-            return Finding(level: .problem, code: "no_progress", service: service, text: text, mend: advice)
+            return Finding(level: .problem, code: "no_progress", service: service, text: text, fix: advice)
         }
         let text = say(
             "messages of \(stall.queue) fail repeatedly: \(error)",
@@ -34,7 +34,7 @@ extension HealthChecks {
         let advice = say(
             "remove the cause of the error. The messages are retried; replay those that have become dead letters",
             "corrija la causa del error. Los mensajes se reintentan; reenvíe los que ya sean mensajes fallidos")
-        return Finding(level: .problem, code: "messages_fail", service: service, text: text, mend: advice)
+        return Finding(level: .problem, code: "messages_fail", service: service, text: text, fix: advice)
     }
 
     /// Only a note: any publisher can fill a queue of its own, and no other work waits for that queue.
@@ -47,6 +47,6 @@ extension HealthChecks {
         let advice = say(
             "`rabbitmqctl list_bindings` shows the queue. When the queue has room, the events are published again",
             "`rabbitmqctl list_bindings` muestra la cola. Cuando tenga espacio, los eventos se publican de nuevo")
-        return Finding(level: .note, code: "listener_refuses", service: nil, text: text, mend: advice)
+        return Finding(level: .note, code: "listener_refuses", service: nil, text: text, fix: advice)
     }
 }

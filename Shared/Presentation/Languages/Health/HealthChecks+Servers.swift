@@ -11,27 +11,27 @@ extension HealthChecks {
                     "\(server.service) can't use \(server.name): \(detail)",
                     "\(server.service) no puede usar \(server.name): \(detail)")
                 return Finding(
-                    level: .problem, code: "server_fails", service: server.service, text: text, mend: mend(reporter))
+                    level: .problem, code: "server_fails", service: server.service, text: text, fix: fix(reporter))
             }
         }
     }
 
-    private func mend(_ reporter: HealthReporter) -> String {
+    private func fix(_ reporter: HealthReporter) -> String {
         switch reporter {
         case .bookingIntake:
             say(
                 "check that PostgreSQL runs, and has disk space and free connections; then `DATABASE_URL`. "
-                    + "Requests wait, and go on by themselves",
+                    + "Requests wait and resume automatically",
                 "revise que PostgreSQL funcione y tenga disco y conexiones libres; luego `DATABASE_URL`. "
                     + "Las solicitudes esperan y continúan solas")
         case .stats:
             say(
-                "check that Redis runs and is not full; then `REDIS_URL`. Bookings go on, and are counted later",
+                "check that Redis runs and is not full; then `REDIS_URL`. Bookings continue, and are counted later",
                 "revise que Redis funcione y no esté lleno; luego `REDIS_URL`. Las reservas siguen y se cuentan después"
             )
         case .notifier:
             say(
-                "check the mail server, then `SMTP_URL` and its login. Bookings go on, and their mails wait",
+                "check the mail server, then `SMTP_URL` and its login. Bookings continue, and their mails wait",
                 "revise el servidor de correo, luego `SMTP_URL` y su usuario. Las reservas siguen y sus correos esperan"
             )
         case .deadLetter:
@@ -52,18 +52,18 @@ extension HealthChecks {
             level: .problem, code: "nobody_replies", service: nil,
             text: say(
                 "the broker works, but no service replies: they are stopped, wait for a server at their start, "
-                    + "or are of 0.3 or earlier",
+                    + "or run version 0.3 or earlier",
                 "el broker funciona, pero ningún servicio responde: están detenidos, esperan un servidor al arrancar "
                     + "o son de la versión 0.3 o anterior"),
-            mend: say(
+            fix: say(
                 "start the services; if they run, their `/readyz` and logs tell what they wait for",
                 "inicie los servicios; si ya corren, su `/readyz` y sus registros dicen qué esperan"))
     }
 
     /// The finding for an error that is not the service's fault; nil for any other.
     func cause(of error: ClientError, service: String?) -> Finding? {
-        func problem(_ code: String, _ text: String, _ mend: String) -> Finding {
-            Finding(level: .problem, code: code, service: service, text: text, mend: mend)
+        func problem(_ code: String, _ text: String, _ fix: String) -> Finding {
+            Finding(level: .problem, code: code, service: service, text: text, fix: fix)
         }
         switch error {
         case .unreachable(let why):

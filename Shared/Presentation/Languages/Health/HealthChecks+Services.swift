@@ -35,10 +35,10 @@ extension HealthChecks {
         let text = say(
             "\(service) consumes nothing\(backlog(in: idle)). It is stopped, or waits for \(server) at its start",
             "\(service) no consume nada\(backlog(in: idle)). Está detenido, o espera a \(server) al arrancar")
-        let mend = say(
+        let fix = say(
             "start \(service); if it runs, its `/readyz` and its log tell what it waits for",
             "inicie \(service); si ya corre, su `/readyz` y su registro dicen qué espera")
-        return Finding(level: .problem, code: "stopped", service: service, text: text, mend: mend)
+        return Finding(level: .problem, code: "stopped", service: service, text: text, fix: fix)
     }
 
     private func silent(_ reporter: HealthReporter, isConsuming: Bool) -> Finding {
@@ -46,21 +46,21 @@ extension HealthChecks {
         if let cause = replies.failures[reporter].flatMap({ cause(of: $0, service: service) }) { return cause }
         if isConsuming, queues[QueueName.health(of: reporter)]?.consumers == 0 {
             let text = say(
-                "\(service) consumes its queues, but takes no queries about its health: it is of 0.3 or earlier",
+                "\(service) consumes its queues, but does not answer health queries: it runs version 0.3 or earlier",
                 "\(service) consume sus colas, pero no atiende consultas de estado: es de la versión 0.3 o anterior")
-            let mend = say(
-                "finish the upgrade; until then its `/readyz` tells how it is",
+            let fix = say(
+                "finish the upgrade; until then its `/readyz` shows its state",
                 "termine la actualización; mientras tanto, su `/readyz` dice cómo está")
-            return Finding(level: .problem, code: "older_release", service: service, text: text, mend: mend)
+            return Finding(level: .problem, code: "older_release", service: service, text: text, fix: fix)
         }
         let why = say(
             ", although its queues have consumers: it is frozen or overloaded",
             ", aunque sus colas tienen consumidores: está congelado o sobrecargado")
         let text = say("\(service) does not reply", "\(service) no responde") + (isConsuming ? why : "")
-        let mend = say(
+        let fix = say(
             "check again; then read its log, and restart \(service). Nothing is lost",
             "revise de nuevo; luego lea su registro y reinicie \(service). No se pierde nada")
-        return Finding(level: .problem, code: "no_reply", service: service, text: text, mend: mend)
+        return Finding(level: .problem, code: "no_reply", service: service, text: text, fix: fix)
     }
 
     private func unconsumed(_ service: String, _ idle: [String]) -> Finding {
@@ -68,21 +68,21 @@ extension HealthChecks {
         let text = say(
             "\(service) runs, but does not consume \(names)\(backlog(in: idle))",
             "\(service) corre, pero no consume \(names)\(backlog(in: idle))")
-        let mend = say(
+        let fix = say(
             "its `/readyz` and its log tell why; if they don't, restart \(service)",
             "su `/readyz` y su registro dicen por qué; si no, reinicie \(service)")
-        return Finding(level: .problem, code: "no_consumer", service: service, text: text, mend: mend)
+        return Finding(level: .problem, code: "no_consumer", service: service, text: text, fix: fix)
     }
 
     private func untold(_ service: String, _ unknown: [String]) -> Finding {
         let names = unknown.joined(separator: ", ")
         let text = say(
-            "the broker does not tell the consumers and messages of \(names)",
+            "the broker does not report the consumers and messages of \(names)",
             "el broker no informa los consumidores ni los mensajes de \(names)")
-        let mend = say(
-            "a queue needs a leader and most of its nodes: `rabbitmqctl list_queues name leader online`",
+        let fix = say(
+            "a queue needs a leader and a majority of its nodes: `rabbitmqctl list_queues name leader online`",
             "una cola necesita un líder y la mayoría de sus nodos: `rabbitmqctl list_queues name leader online`")
-        return Finding(level: .problem, code: "queue_unknown", service: service, text: text, mend: mend)
+        return Finding(level: .problem, code: "queue_unknown", service: service, text: text, fix: fix)
     }
 
     private func backlog(of healthStep: HealthStep) -> Finding? {
@@ -92,10 +92,10 @@ extension HealthChecks {
         let text = say(
             "the step \(name) has a backlog of \(words.count(messages)) messages",
             "el paso \(name) tiene \(words.count(messages)) mensajes acumulados")
-        let mend = say(
+        let fix = say(
             "nothing, if it shrinks; otherwise run more replicas of \(step.service)",
             "nada, si disminuyen; si no, agregue réplicas de \(step.service)")
-        return Finding(level: .note, code: "backlog", service: step.service, text: text, mend: mend)
+        return Finding(level: .note, code: "backlog", service: step.service, text: text, fix: fix)
     }
 
     /// Such as `; 4 messages wait`. Empty if none is known to wait.

@@ -40,7 +40,7 @@ extension HealthChecks {
     }
 
     private var workedOff: String {
-        say("nothing: the backlog is being worked off", "nada: lo acumulado se está procesando")
+        say("nothing: the backlog is being processed", "nada: lo acumulado se está procesando")
     }
 
     private var overdueBooking: Finding? {
@@ -49,12 +49,12 @@ extension HealthChecks {
         let text = say(
             "the oldest pending booking has waited for \(age)", "la reserva pendiente más antigua espera hace \(age)")
         let isHeldUp = [HealthStep.pricing, .confirmation].contains { step($0).state.isProblem }
-        let mend =
+        let fix =
             if level == .note {
                 workedOff
             } else if isHeldUp {
                 say(
-                    "get pricing and confirmation to work; it then goes on by itself",
+                    "fix pricing and confirmation; the booking then resumes automatically",
                     "resuelva primero precios y confirmación; luego continúa sola")
             } else {
                 say(
@@ -63,7 +63,7 @@ extension HealthChecks {
                     "`bookings status \(id)` dice qué espera. Si tiene un mensaje fallido, reenvíelo. "
                         + "Un mensaje perdido se envía de nuevo a los dos minutos")
             }
-        return Finding(level: level, code: "booking_waits", service: nil, text: text, mend: mend)
+        return Finding(level: level, code: "booking_waits", service: nil, text: text, fix: fix)
     }
 
     private var levelOfCommands: Finding.Level? {
@@ -76,13 +76,13 @@ extension HealthChecks {
     private var overdueCommand: Finding? {
         guard let level = levelOfCommands, let age = commands.age else { return nil }
         let text = say("the oldest command has waited for \(age)", "la orden más antigua espera hace \(age)")
-        let mend = say(
+        let fix = say(
             "a command waits for its pending booking, or for a backlog of requests. "
                 + "If there is neither, search booking-intake's log for `message failed`, and PostgreSQL for locks",
             "una orden espera a su reserva pendiente o a las solicitudes acumuladas. "
                 + "Si no las hay, busque `message failed` en el registro de booking-intake y bloqueos en PostgreSQL")
         return Finding(
-            level: level, code: "command_waits", service: nil, text: text, mend: level == .note ? workedOff : mend)
+            level: level, code: "command_waits", service: nil, text: text, fix: level == .note ? workedOff : fix)
     }
 
     /// Only a note: a publisher's typo makes a letter, and stops nothing.
@@ -92,28 +92,28 @@ extension HealthChecks {
             count == 1
             ? say("1 dead letter is open", "hay 1 mensaje fallido abierto")
             : say("\(words.count(count)) dead letters are open", "hay \(words.count(count)) mensajes fallidos abiertos")
-        let mend = say(
+        let fix = say(
             "`dead-letter summary` tells what has failed and why; replay or discard each",
             "`dead-letter summary` dice qué falló y por qué; reenvíe o descarte cada uno")
-        return Finding(level: .note, code: "open_letters", service: nil, text: text, mend: mend)
+        return Finding(level: .note, code: "open_letters", service: nil, text: text, fix: fix)
     }
 
     private var quarantinedMessages: Finding? {
         guard let filled = filled(quarantines) else { return nil }
         let text = say("messages are in quarantine: \(filled)", "hay mensajes en cuarentena: \(filled)")
-        let mend = say(
+        let fix = say(
             "their consumer was lost three times, so look for crashes in its log. A separate process handles them",
             "su consumidor se perdió tres veces: busque caídas en su registro. Un proceso aparte los atiende")
-        return Finding(level: .note, code: "quarantine", service: nil, text: text, mend: mend)
+        return Finding(level: .note, code: "quarantine", service: nil, text: text, fix: fix)
     }
 
     private var retriedMessages: Finding? {
         guard let filled = filled(retryQueues) else { return nil }
         let text = say("messages wait for a retry: \(filled)", "hay mensajes por reintentar: \(filled)")
-        let mend = say(
-            "they are retried by themselves; `message failed` in the services' logs has the error",
+        let fix = say(
+            "they are retried automatically; `message failed` in the services' logs has the error",
             "se reintentan solos; `message failed` en los registros de los servicios indica el error")
-        return Finding(level: .note, code: "retries", service: nil, text: text, mend: mend)
+        return Finding(level: .note, code: "retries", service: nil, text: text, fix: fix)
     }
 
     /// Such as `3 in retry.30s, 1 in retry.2min`; nil if none of the queues is known to have a message.

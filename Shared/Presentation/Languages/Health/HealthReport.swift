@@ -65,7 +65,12 @@ package struct HealthReport: Encodable, Sendable {
         package let service: String?
         package let text: String
         /// What to do. Commands stand between backticks.
-        package let mend: String
+        package let fix: String
+
+        private enum CodingKeys: String, CodingKey {
+            case level, code, service, text
+            case fix = "mend"
+        }
     }
 
     package let status: Status

@@ -110,6 +110,29 @@ struct BookingPageTests {
         }
     }
 
+    @Test("lists the same group as the terminal, without a pending stranger whose name matches the group's id")
+    func strangerWithTheNameOfAGroup() async throws {
+        try await TestSystem.with(["booking-intake", "stats", "dead-letter"], environment: settings) { system in
+            let request = "request --age 30 --email lara@example.com --destination Cali --no-wait"
+            try await system.command("\(request) --id lara --name", "Ana Lara", "--with", "Eva Lara, 7")
+            try await system.command("\(request) --id stranger --name", "Pedro Lara")
+            try await eventually("all are stored") { try await system.bookings() == 3 }
+            #expect(try await system.command("find lara --json").contains("stranger"))
+
+            let status = "status lara.1 --timeout \(10 * hangSeconds)"
+            let text = try await system.command(status, status: 2)
+            let json = try await system.command("\(status) --json --story", status: 2)
+            var page = ""
+            try await eventually("the page lists the group") {
+                page = try await system.replicas(of: "stats")[0].ask("/booking?id=lara.1", headers: login).body
+                return page.contains("lara.2")
+            }
+            for output in [text, json, page] {
+                #expect(output.contains("lara.2") && !output.contains("stranger"), "\(output)")
+            }
+        }
+    }
+
     @Test("says for what a pending booking waits, and which parts get no reply")
     func pending() async throws {
         try await TestSystem.with(["booking-intake", "stats"], environment: settings) { system in

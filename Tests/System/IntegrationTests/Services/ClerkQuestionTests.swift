@@ -78,7 +78,7 @@ struct ClerkQuestionTests {
             #expect(asked.contains("Booking 1 of Pedro has the id pedro"), "\(asked)")
             #expect(asked.contains("Cancel booking 2 of Sara? [y/N]"), "\(asked)")
             let changed = try await system.command("change 1 --name Sarah \(patient)")
-            #expect(changed.contains("Warning") && changed.contains("name: Sara → Sarah"), "\(changed)")
+            #expect(changed.contains("Warning") && changed.contains("Name: Sara → Sarah"), "\(changed)")
             let cancelled = try await system.onTerminal("cancel 1 \(patient)", typing: "y\n")
             #expect(cancelled.contains("Booking 2 of Sarah is cancelled."), "\(cancelled)")
             try await system.command("status pedro")

@@ -32,7 +32,7 @@ struct ClerkTaskTests {
             }
             try await eventually("the letters") { try await system.deadLetters().count == 2 }
             let story = try await system.command("status f.1 \(patient)")
-            for part in ["requested by bookings", "marta@example.com → m@example.com", "Eva Ruiz", "Dead letters ("] {
+            for part in ["Requested by bookings", "marta@example.com → m@example.com", "Eva Ruiz", "Dead letters ("] {
                 #expect(story.contains(part), "\(story)")
             }
             let json = try JSON.object(Array(await system.command("status f.1 --json --story \(patient)").utf8))
@@ -48,12 +48,12 @@ struct ClerkTaskTests {
             try await eventually("the booking") { try await system.bookings("true") == 1 }
             for (option, why) in [("", "is not running"), ("--publisher shop-7", "can't be limited")] {
                 let story = try await system.command("status night \(option) \(patient)", status: 2)
-                #expect(story.contains("of Marta is not decided") && story.contains("for its price since"), "\(story)")
+                #expect(story.contains("of Marta is not decided") && story.contains("for its price"), "\(story)")
                 #expect(story.contains("Dead letters are left out") && story.contains(why), "\(story)")
             }
             let upstream = system.amqpURL(of: "upstream")
             let refused = try await system.command("status night \(patient)", as: upstream, status: 2)
-            #expect(refused.contains("What has happened to it is left out: this login may not"), "\(refused)")
+            #expect(refused.contains("Steps of the history are left out: this login may not"), "\(refused)")
         }
     }
 

@@ -1,21 +1,14 @@
 import CarameloClient
 import CarameloContract
-import CarameloRuntime
 import Synchronization
 
-/// Queries the other services, as any upstream system does.
-final class QueryClient: Sendable {
-    /// How long a query may take.
-    private static let timeout = Duration.seconds(8)
-    private let client: BookingClient
+/// Collects the facts for an answer from the other services.
+final class FactFinder: Sendable {
+    private let client: QueryClient
     /// The cached list of destinations, and when it was fetched.
     private let cache = Mutex<(fact: Fact, at: ContinuousClock.Instant)?>(nil)
 
-    init(_ settings: Settings) {
-        client = BookingClient(addresses: settings.broker, name: "assistant", isService: true)
-    }
-
-    func close() async { await client.close() }
+    init(_ client: QueryClient) { self.client = client }
 
     /// Sends several queries concurrently.
     func ask(_ queries: [ServiceQuery]) async throws(ClientError) -> [Fact] {
@@ -34,11 +27,11 @@ final class QueryClient: Sendable {
         if case .destinations = query, let cachedDestinations { return .success(cachedDestinations) }
         let (key, body) = query.message
         do throws(ClientError) {
-            let fact = Fact(query: query, reply: try await client.ask(key, body, timeout: Self.timeout))
+            let fact = try await client.send(key, body) { Fact(query: query, reply: $0) }
             if case .destinations = query { cache.withLock { $0 = (fact, .now) } }
             return .success(fact)
         } catch {
-            // The client's own text would send the asker to another login.
+            // The default message recommends another login, which would not help the user.
             if case .refused(let why) = error, why.contains("'\(key)'") {
                 return .failure(.refused("the assistant may not ask \(key). Import this version's definitions"))
             }

@@ -1,0 +1,52 @@
+import CarameloClient
+import CarameloCommandLine
+import CarameloContract
+
+extension QueryClient {
+    /// The flights that could be looked up, by id.
+    func flights(_ ids: [String]) async -> [String: Flight] {
+        var flights: [String: Flight] = [:]
+        for id in Set(ids) { flights[id] = await read(FlightQuery(flightID: id)) }
+        return flights
+    }
+
+    /// The passengers who have a seat on a flight; nil if a page is missing.
+    func passengers(of flightID: String) async -> [Passenger]? {
+        var passengers: [Passenger] = []
+        var after: String?
+        repeat {
+            guard let page = await read(PassengersQuery(flightID: flightID, after: after)) else { return nil }
+            passengers += page.passengers
+            after = page.next
+        } while after != nil
+        return passengers
+    }
+}
+
+extension Broker {
+    /// A client for the queries that only add details to a command's output, and never fail the command. Together they
+    /// get a tenth of `--timeout`, which is 3 s by default, and at least 1 s.
+    func lookups(on client: BookingClient) -> QueryClient {
+        QueryClient(client, deadline: .now + max(timeout / 10, .seconds(1)), scope: scope)
+    }
+
+    /// Connects, and runs such queries.
+    func lookUp<Value>(_ work: (QueryClient) async -> Value) async throws -> Value {
+        try await value { client throws(ClientError) in await work(lookups(on: client)) }
+    }
+}
+
+extension QueryFailure {
+    /// The cause, as the end of a sentence.
+    var why: String {
+        switch self {
+        case .rejected(let reply): reply.detail ?? reply.reason
+        case .outOfScope: "it can't be limited to one publisher"
+        case .notRunning: "its service is not running"
+        case .unanswered(.refused): "this login may not ask for it"
+        case .unanswered(.noAnswer): "no answer came in time"
+        case .unanswered(.nobodyServes): "the services are of an earlier version"
+        case .unanswered(let error): error.description
+        }
+    }
+}

@@ -1,0 +1,84 @@
+import CarameloCommandLine
+import CarameloContract
+import CarameloLanguages
+import CarameloStory
+import CarameloTime
+
+extension StoryWords {
+    static var terminal: StoryWords { StoryWords(language: .english, clock: .shown) }
+}
+
+extension BookingStory {
+    /// Writes what follows the booking's own facts.
+    /// - Parameter relatives: ``otherMembers`` with names and flights.
+    func write(relatives: [BookingSummary]) {
+        let output = Output.standard
+        let words = StoryWords.terminal
+        func heading(_ text: String) { output.line("\n" + output.styled(text, .bold)) }
+        for line in waitingLines(words) { output.line("    " + line.printable) }
+        if let steps = history?.steps, !steps.isEmpty {
+            heading("History")
+            var table = Table([.text(""), .text("")])
+            for step in steps {
+                let style: Style? = step.step == .mailFailed ? .red : nil
+                table.add([.init(step.at.local.toTheSecond, .dim), .init(words.headline(step), style)])
+                for line in words.details(from: step.before, to: step.after) { table.add(["", .init("  " + line)]) }
+            }
+            table.write(to: output, indent: 4)
+        }
+        if !relatives.isEmpty {
+            heading("Booked together with")
+            BookingSummary.table(of: relatives).write(to: output, indent: 4)
+        }
+        if !letters.found.isEmpty {
+            heading("Dead letters (dead-letter show ID)")
+            letterTable.write(to: output, indent: 4)
+        }
+        if letters.hasUnexamined { Output.error.line(words.unexaminedLetters) }
+        for part in missingParts { Output.error.line(part.sentence.printable) }
+    }
+
+    /// Since when a pending booking waits and for what, and which commands wait for its outcome.
+    private func waitingLines(_ words: StoryWords) -> [String] {
+        var lines: [String] = []
+        if booking?.outcome == nil, let since = history?.request?.at {
+            let length = Self.length(seconds: (Timestamp.now.milliseconds - since.milliseconds) / 1000)
+            let hasLetter = letters.found.contains { $0.status == .open }
+            let advice = hasLetter ? "It has an open dead letter: see below." : "`bookings health` explains delays."
+            lines = [words.wait(for: history?.waitsFor, since: since), "It was requested \(length) ago. \(advice)"]
+        }
+        if let commands = words.waitingCommands(history?.waitingCommands) { lines.append(commands) }
+        return lines
+    }
+
+    private static func length(seconds: Int64) -> String {
+        switch seconds {
+        case ..<120: "\(max(seconds, 0)) s"
+        case ..<7200: "\(seconds / 60) min"
+        case ..<172_800: "\(seconds / 3600) h"
+        default: "\(seconds / 86_400) days"
+        }
+    }
+
+    private var letterTable: Table {
+        var table = Table(["ID", "AT", "STATUS", "QUEUE", "WHY"].map(Table.Column.text))
+        for letter in letters.found {
+            let why = "\(letter.reason): \(letter.detail)".cut(to: 70)
+            let cells = [letter.id, letter.at.local.toTheSecond, letter.status.rawValue, letter.queue, why]
+            table.add(cells.map { Table.Cell($0) })
+        }
+        return table
+    }
+}
+
+extension BookingStory.MissingPart {
+    var sentence: String {
+        let what =
+            switch part {
+            case .steps: "Steps of the history are"
+            case .family: "The other bookings of the group are"
+            case .deadLetters: "Dead letters are"
+            }
+        return "\(what) left out: \(why)."
+    }
+}

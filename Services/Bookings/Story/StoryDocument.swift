@@ -1,0 +1,50 @@
+import CarameloClient
+import CarameloContract
+import CarameloStory
+
+/// The output of `bookings status --json --story`.
+struct StoryDocument: Encodable {
+    let story: BookingStory
+
+    private enum CodingKeys: String, CodingKey {
+        case booking, steps, family, missing
+        case waitsFor = "waits_for"
+        case waitingCommands = "waiting_commands"
+        case deadLetters = "dead_letters"
+    }
+
+    func encode(to encoder: any Encoder) throws {
+        var fields = encoder.container(keyedBy: CodingKeys.self)
+        try fields.encodeIfPresent(story.booking, forKey: .booking)
+        try fields.encode(story.history?.steps ?? [], forKey: .steps)
+        try fields.encode(story.otherMembers, forKey: .family)
+        try fields.encode(story.missingParts, forKey: .missing)
+        try fields.encodeIfPresent(story.history?.waitsFor, forKey: .waitsFor)
+        try fields.encodeIfPresent(story.history?.waitingCommands, forKey: .waitingCommands)
+        try fields.encode(story.letters.found, forKey: .deadLetters)
+    }
+}
+
+extension BookingStory {
+    /// A part of the story whose query has failed.
+    struct MissingPart: Encodable {
+        enum Part: String, Encodable {
+            case steps, family
+            case deadLetters = "dead_letters"
+        }
+
+        let part: Part
+        let why: String
+    }
+
+    /// The other bookings of the group.
+    var otherMembers: [BookingStatus] { (try? group.get())?.filter { $0.id != requestID } ?? [] }
+
+    var missingParts: [MissingPart] {
+        var parts: [MissingPart] = []
+        if let historyFailure { parts.append(MissingPart(part: .steps, why: historyFailure.why)) }
+        if case .failure(let failure) = group { parts.append(MissingPart(part: .family, why: failure.why)) }
+        if let failure = letters.failure { parts.append(MissingPart(part: .deadLetters, why: failure.why)) }
+        return parts
+    }
+}

@@ -1,0 +1,29 @@
+import CarameloClient
+import CarameloContract
+import CarameloRuntime
+
+/// The statistics of comments are in booking-intake's database.
+extension QueryClient {
+    /// A client with a short timeout, so that reports stay fast while booking-intake is unavailable.
+    static func forComments(_ settings: Settings) -> QueryClient {
+        QueryClient(
+            "stats comments", broker: settings.broker, timeout: .seconds(1), breaker: CircuitBreaker(pause: .seconds(5))
+        )
+    }
+
+    /// Nil if the query fails.
+    func commentStatistics(_ query: ReportQuery) async -> OpinionAnswer? {
+        try? await ask(RoutingKey.queryOpinions, query, as: OpinionAnswer.self).get()
+    }
+
+    /// Adds the statistics of comments to a report and to its periods.
+    func addCommentStatistics(to report: inout Report, _ query: ReportQuery) async {
+        guard let statistics = await commentStatistics(query) else { return }
+        report.comments = statistics.comments
+        report.periods = report.periods?.map { period in
+            var period = period
+            period.comments = period.from.flatMap { statistics.periods[$0.description] }
+            return period
+        }
+    }
+}
