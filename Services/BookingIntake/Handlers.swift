@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloRuntime
+import CarameloTime
 
 /// The queues of booking-intake, each with its handler.
 struct Handlers: Sendable {
@@ -7,7 +8,7 @@ struct Handlers: Sendable {
     let rebuilds: Rebuilds
     let inbox: CommandInbox
     let executor: InboxExecutor
-    private let store: BookingStore
+    let store: BookingStore
     private let clock: LocalClock
     private let counters = BookingCounters()
 
@@ -48,7 +49,7 @@ struct Handlers: Sendable {
                 begin: store.warmUpForRequests),
             Subscription(QueueName.prices, thread: .ownPublisher, begin: store.warmUpForPrices, handle: prices.handle),
             Subscription(QueueName.replays, handlers: handlers, batchLimit: 1),
-            // A search may take half a second. So no query waits for it in a batch, and it takes one connection.
+            // The batch size is 1, so that a slow search delays no other query.
             Subscription(QueueName.searches, handlers: handlers, logins: logins, batchLimit: 1),
             Subscription(QueueName.groups, handlers: handlers, store: inbox, logins: logins),
         ] + CommandInbox.queues.map { Subscription(inOrder: $0, store: inbox, logins: logins) }

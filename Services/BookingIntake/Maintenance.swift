@@ -6,19 +6,21 @@ import Logging
 
 /// The options with which booking-intake does one job for an operator, and ends.
 struct Maintenance: ParsableArguments {
-    @Flag(help: "Publish the commands in the inbox to their queues, and end. For going back to 0.3 or earlier.")
+    @Flag(
+        help: "Publish the commands in the inbox to their queues, and exit. Use it before a rollback to 0.3 or earlier."
+    )
     var returnCommands = false
 
     @Option(
         help: ArgumentHelp(
-            "Publish all outcomes, changes and cancellations since this time again, and end. For a broker that has "
+            "Publish all outcomes, changes and cancellations since this time again, and exit. Use it after the broker has "
                 + "lost its data.", valueName: "time"), transform: Self.pastTime)
     var publishSince: Timestamp?
 
     @Option(
         help: ArgumentHelp(
-            "Skip all booking numbers and event ids that may have been used since this time, and end. For a "
-                + "database that was restored.", valueName: "time"), transform: Self.pastTime)
+            "Skip all booking numbers and event ids that may have been used since this time, and exit. Use it after "
+                + "restoring the database.", valueName: "time"), transform: Self.pastTime)
     var lostSince: Timestamp?
 
     func validate() throws {

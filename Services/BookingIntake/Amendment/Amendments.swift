@@ -46,7 +46,7 @@ extension LockedBookings {
         guard booking.isVisible(to: command.publisher) else {
             return .ends(.reply(.notFound(.booking(booking.requestID))))
         }
-        let ignored = command.ignored(for: booking.current)
+        let ignored = BookingChange.differences(among: command.ignored, in: command.contents, from: booking.current)
         if keys.areStored { return .ends(.reply(.repeated.ignoring(ignored))) }
         var revisions = earlier.revisions[booking.number]
         let remaining = command.message.without(superseded)

@@ -1,6 +1,7 @@
 import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
+import CarameloTime
 
 extension BookingStore {
     private static let commentPageSize = 100

@@ -36,11 +36,11 @@ struct BackgroundIndex: Sendable {
     static func buildAll(url: String, files: TLSFiles, logger: Logger) async {
         let connection = PostgresConnection(
             url: url, applicationName: "booking-intake index", files: files, statementLimit: .seconds(86_400))
-        for index in all where !Task.isCancelled {
-            let work = BackgroundWork(index.title, logger: logger)
-            repeat {
-                if await work.attempt({ try await index.build(on: connection) }) { break }
-            } while (try? await Task.sleep(for: .seconds(60))) != nil
+        for index in all {
+            await BackgroundJob(index.title, retryDelay: .seconds(60)) {
+                try await index.build(on: connection)
+                return .never
+            }.run(logger: logger)
         }
         await connection.close()
     }

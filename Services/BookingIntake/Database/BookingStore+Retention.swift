@@ -1,16 +1,6 @@
 import CarameloPostgres
-import CarameloRuntime
 
 extension BookingStore {
-    /// Calls ``deleteExpiredRows()`` every hour until the task is cancelled.
-    func enforceRetention() async {
-        // The name is the value of a metric's label.
-        let work = BackgroundWork("old notes", logger: logger)
-        repeat {
-            await work.attempt { try await deleteExpiredRows() }
-        } while (try? await Task.sleep(for: .seconds(3600))) != nil
-    }
-
     /// Deletes reply addresses after a day, the deduplication keys of commands after 30 days, erasures' progress,
     /// and old refused events.
     func deleteExpiredRows() async throws {

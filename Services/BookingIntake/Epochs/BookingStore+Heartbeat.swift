@@ -6,14 +6,6 @@ import Logging
 // The heartbeat tells a restored database until when it is complete, and a replica whether the database has gone back.
 
 extension BookingStore {
-    /// Beats once a second until the task is cancelled.
-    func keepHeartbeat() async {
-        let work = BackgroundWork("heartbeat", logger: logger)
-        while (try? await Task.sleep(for: .seconds(1))) != nil {
-            await work.attempt { try await beat() }
-        }
-    }
-
     /// Writes a heartbeat unless another replica just has, and compares the database with what this process has seen.
     func beat() async throws {
         let before = witness.memory

@@ -1,6 +1,7 @@
 import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
+import CarameloTime
 
 extension BookingStore {
     /// A flight; `nil` if it is not scheduled.

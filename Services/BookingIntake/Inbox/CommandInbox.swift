@@ -39,10 +39,12 @@ final class CommandInbox: MessageStore {
 
     func append(_ batch: [Delivery]) async throws -> [Verdict] {
         let refusals = batch.map { delivery -> Verdict? in
-            guard delivery.body.count > Self.maxBodySize,
-                case .refused(let verdict) = InboxCommand(delivery, logins: logins)
-            else { return nil }
-            return verdict
+            guard delivery.body.count > Self.maxBodySize else { return nil }
+            switch InboxCommand(delivery, logins: logins) {
+            case .refused(let verdict): return verdict
+            case .unknown: return .unknown(delivery)
+            default: return nil
+            }
         }
         try await store.appendToInbox(zip(batch, refusals).compactMap { $1 == nil ? $0 : nil })
         lastAppend.withLock { $0 = .now }

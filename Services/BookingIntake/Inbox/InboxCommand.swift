@@ -11,6 +11,8 @@ enum InboxCommand: Sendable {
     case schedule(Received<FlightSchedule>)
     case cancelFlight(Received<FlightCancel>)
     case forget(Received<CustomerForget>)
+    /// A command of a later release.
+    case unknown(Delivery, Subject?)
     /// It can't be read, or is invalid.
     case refused(Verdict)
 
@@ -32,7 +34,12 @@ enum InboxCommand: Sendable {
 
     init(_ delivery: Delivery, logins: Logins) {
         guard let (route, publisher) = RouteTable.find(delivery.routingKey), let read = Self.readers[route.key] else {
-            self = .refused(.unknown(delivery))
+            // A row with damaged properties has no routing key.
+            self =
+                delivery.routingKey.isEmpty
+                ? .refused(.unknown(delivery))
+                : .unknown(
+                    delivery.vetted(publisher: nil, logins: logins), Subject(ofUnknownCommand: delivery.unpackedBody))
             return
         }
         self = read(delivery, publisher, logins)
@@ -62,6 +69,7 @@ enum InboxCommand: Sendable {
         case .schedule(let command): .flight(command.message.flightID)
         case .cancelFlight: .flightCancellations
         case .forget: .erasures
+        case .unknown(_, let subject): subject
         case .refused: nil
         }
     }
@@ -77,38 +85,8 @@ enum InboxCommand: Sendable {
         case .schedule(let command): command.delivery
         case .cancelFlight(let command): command.delivery
         case .forget(let command): command.delivery
+        case .unknown(let delivery, _): delivery
         case .refused: nil
-        }
-    }
-}
-
-/// What a command is about. Commands about the same subject take effect in their order.
-enum Subject: Hashable, Sendable {
-    case booking(String)
-    case group(String)
-    case destination(String)
-    case flight(String)
-    /// All of `flight.cancel`, because one may move passengers to the flight that the next cancels.
-    case flightCancellations
-    case erasures
-
-    /// The stored form: a word, a blank, and the id.
-    var key: String {
-        switch self {
-        case .booking(let id): "booking " + id
-        case .group(let id): "group " + id
-        case .destination(let name): "destination " + name
-        case .flight(let id): "flight " + id
-        case .flightCancellations: "all flight.cancel"
-        case .erasures: "all customer.forget"
-        }
-    }
-
-    /// Whether its commands may share a transaction: all that they lock is known before.
-    var isBatched: Bool {
-        switch self {
-        case .booking, .group: true
-        case .destination, .flight, .flightCancellations, .erasures: false
         }
     }
 }

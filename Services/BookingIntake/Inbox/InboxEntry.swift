@@ -59,6 +59,8 @@ enum Wait: Sendable {
     case schedules(until: Timestamp)
     /// Its next attempt, after this error.
     case retry(milliseconds: Int, error: String)
+    /// A replica that knows the command.
+    case newerReplica
 
     /// The value of the column `state`.
     var state: String {
@@ -67,7 +69,7 @@ enum Wait: Sendable {
         case .outcome: "outcome"
         case .predecessor: "predecessor"
         case .schedules: "schedules"
-        case .retry: "retry"
+        case .retry, .newerReplica: "retry"
         }
     }
 }

@@ -36,14 +36,11 @@ final class InboxExecutor: Sendable {
         self.retrySchedule = retrySchedule
     }
 
-    /// Runs until the task is cancelled.
-    func run(_ broker: any StoreBroker) async {
-        let work = BackgroundWork("inbox", logger: store.logger)
-        for await _ in inbox.due.rings {
-            isBusy.store(true, ordering: .relaxed)
-            await work.attempt { while !Task.isCancelled, try await executeBatch(broker) {} }
-            isBusy.store(false, ordering: .relaxed)
-        }
+    /// Executes batches until no command is due.
+    func executeDueCommands(_ broker: any StoreBroker) async throws {
+        isBusy.store(true, ordering: .relaxed)
+        defer { isBusy.store(false, ordering: .relaxed) }
+        while !Task.isCancelled, try await executeBatch(broker) {}
     }
 
     /// Gives the commands that this replica has appended up to 3 s before a shutdown. The rest stays in the inbox.
@@ -107,7 +104,7 @@ final class InboxExecutor: Sendable {
         }
         var done = Done()
         for (entry, command) in steps {
-            if let execution = executions[entry.number] { note(execution, of: entry.delivery, broker) }
+            if let execution = executions[entry.number] { record(execution, of: entry, broker) }
             var result = try await entry.result?.load(from: store)
             if case .done(let new) = executions[entry.number] { result = new }
             guard let result else { continue }
@@ -162,7 +159,8 @@ final class InboxExecutor: Sendable {
     }
 
     /// Counts and logs an execution once it is committed.
-    private func note(_ execution: Execution, of delivery: Delivery, _ broker: any StoreBroker) {
+    private func record(_ execution: Execution, of entry: InboxEntry, _ broker: any StoreBroker) {
+        let delivery = entry.delivery
         switch execution {
         case .done(let result):
             counters.cancelled(result.cancelled)
@@ -170,6 +168,7 @@ final class InboxExecutor: Sendable {
             if let key = RouteTable.find(delivery.routingKey)?.route.key { IgnoredFields.count(ignored, in: key) }
         case .waits(let wait):
             if case .retry(_, let error) = wait { broker.noteRetry(of: delivery, after: error) }
+            if case .newerReplica = wait, !entry.hasWaited { delivery.logAsUnknown(to: store.logger) }
             inbox.waiting.ring()
         case .continues:
             break

@@ -62,6 +62,7 @@ struct InboxRound {
         case .schedule(let command): return try connection.schedule(command).ignoring(command.ignored)
         case .cancelFlight(let command): return try connection.cancelFlight(command).ignoring(command.ignored)
         case .forget(let command): return try connection.erase(command)
+        case .unknown: return .waits(.newerReplica)
         case .refused: return .done(CommandResult())
         }
     }

@@ -67,7 +67,7 @@ struct InboxTransaction: Sendable {
         return executions
     }
 
-    /// Decides about a command that names something which is not stored, and may still come.
+    /// Limits how long a command waits for a booking, flight, destination or replica that may still come.
     private func resolve(_ execution: Execution, of step: Step, drainedAt: Timestamp?) -> Execution {
         let delivery = step.command.delivery ?? step.entry.delivery
         // A sender on another channel gets this long to send what is missing: 36 s, or a tenth with `FAST_RETRY`.
@@ -77,6 +77,10 @@ struct InboxTransaction: Sendable {
             let deadline = Timestamp(milliseconds: storedAt.milliseconds + Int64(delivery.isReplay ? 0 : grace))
             guard let drainedAt, drainedAt > deadline else { return .waits(.request(until: deadline)) }
             return .reply(.notFound(step.command.subject))
+        case .waits(.newerReplica)
+        where delivery.isReplay || step.entry.age >= retrySchedule.unknownCommandMilliseconds:
+            return .done(
+                CommandResult(failure: DeadLetterReason.unknownCommand, "routing key '\(delivery.routingKey)'"))
         case .done(let result) where result.reply?.code == .unknownDestination || result.reply?.code == .unknownFlight:
             let isRetried = delivery.message.replyTo?.isEmpty != false && !delivery.isReplay
             // The time counts from its arrival. Otherwise the delays of all commands about one subject would add up.

@@ -10,30 +10,13 @@ struct InboxWatch: Sendable {
 
     /// The time between two rounds: short while a command has just begun to wait, since most waits are short.
     private static let shortInterval = Duration.milliseconds(20)
-    private static let longInterval = Duration.milliseconds(500)
+    static let longInterval = Duration.milliseconds(500)
 
     private var store: BookingStore { inbox.store }
 
     init(inbox: CommandInbox) {
         self.inbox = inbox
         drain = QueueDrain(store: inbox.store)
-    }
-
-    /// Runs rounds until the task is cancelled.
-    func run(_ broker: any StoreBroker) async {
-        let work = BackgroundWork("waiting commands", logger: store.logger)
-        var alarm: Task<Void, any Error>?
-        inbox.waiting.ring()
-        for await _ in inbox.waiting.rings {
-            alarm?.cancel()
-            var interval = Self.longInterval
-            await work.attempt { interval = try await round(broker) }
-            alarm = Task { [interval] in
-                try await Task.sleep(for: interval)
-                inbox.waiting.ring()
-            }
-        }
-        alarm?.cancel()
     }
 
     /// - Returns: the time until the next round.

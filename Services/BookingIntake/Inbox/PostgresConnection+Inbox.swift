@@ -66,6 +66,8 @@ extension PostgresConnection {
         case .retry(let milliseconds, let error):
             delay = milliseconds
             properties = StoredMessage(step.entry.delivery, failedWith: error).properties
+        // With a fixed delay, the same replica could be the first to poll each time.
+        case .newerReplica: delay = .random(in: 500...1_500)
         case .outcome: break
         // The command has made progress, so health counts its wait from now.
         case nil: delay = 0

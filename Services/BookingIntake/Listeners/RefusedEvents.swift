@@ -24,14 +24,6 @@ struct RefusedEvents: Sendable {
         }
     }
 
-    /// Runs a round every second until the task is cancelled.
-    func run(_ offer: Offer) async {
-        let work = BackgroundWork("refused events", logger: store.logger)
-        while (try? await Task.sleep(for: .seconds(1))) != nil {
-            await work.attempt { try await round(offer) }
-        }
-    }
-
     /// Makes an attempt for each routing key that is due.
     func round(_ offer: Offer) async throws {
         while !Task.isCancelled, let key = try await store.claimRefusedKey() { try await publish(key, offer) }

@@ -12,13 +12,10 @@ final class Logins: KnownLogins {
 
     init(store: BookingStore) { self.store = store }
 
-    /// Loads the names that other replicas have stored, every 5 s until the task is cancelled.
-    func follow() async {
-        repeat {
-            guard let rows = try? await store.run("SELECT name FROM logins") else { continue }
-            let known = rows.compactMap { try? $0.string("name") }
-            names.withLock { $0.formUnion(known) }
-        } while (try? await Task.sleep(for: .seconds(5))) != nil
+    /// Loads the names that other replicas have stored.
+    func reload() async throws {
+        let known = try await store.run("SELECT name FROM logins").map { try $0.string("name") }
+        names.withLock { $0.formUnion(known) }
     }
 
     func note(_ batch: [Delivery]) async throws {

@@ -1,6 +1,7 @@
 import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
+import CarameloTime
 
 extension BookingStore {
     /// The most entries on a page of bookings, flights, passengers or destinations.

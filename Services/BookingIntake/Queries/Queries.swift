@@ -1,6 +1,7 @@
 import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
+import CarameloTime
 
 /// The handlers of the queries that read the database.
 struct Queries: Sendable {

@@ -1,6 +1,5 @@
 import CarameloContract
 import CarameloRuntime
-import Logging
 
 /// Publishes counts and checksums of the settled bookings every few seconds. With them stats reconciles its statistics
 /// with the database, and notices if it has missed an event.
@@ -8,18 +7,9 @@ struct CheckpointPublisher: Sendable {
     let store: BookingStore
     /// The time between checkpoints, across all replicas.
     let interval: Duration
-    let logger: Logger
 
     /// The most gaps in a checkpoint. Events of the bookings in older ones have long arrived.
     private static let maxGaps = 8
-
-    /// Publishes checkpoints until the task is cancelled.
-    func run(_ broker: any BackgroundBroker) async {
-        let work = BackgroundWork("checkpoints", logger: logger)
-        repeat {
-            await work.attempt { try await round(broker) }
-        } while (try? await Task.sleep(for: interval / 4)) != nil
-    }
 
     /// Publishes a checkpoint if one is due.
     func round(_ broker: any BackgroundBroker) async throws {

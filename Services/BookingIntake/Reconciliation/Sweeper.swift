@@ -7,45 +7,33 @@ import Metrics
 ///
 /// A booking is stuck if it stays pending although the queues of its next steps are empty. The sweeper publishes its
 /// `booking.accepted` again; a duplicate is harmless. Each round also runs the ``OutboxRelay``.
-struct Sweeper: Sendable {
+actor Sweeper {
     let store: BookingStore
     /// A booking that is pending for longer is stuck. It is also the time between rounds.
     let timeout: Duration
-    let logger: Logger
 
     /// How often a booking is published again. After that it is only counted in the metric.
     private static let maxAttempts = 5
 
     /// By booking number: how often it was published again, and when the next attempt is due.
-    fileprivate typealias Attempts = [Int: (count: Int, next: ContinuousClock.Instant)]
+    private var attempts: [Int: (count: Int, next: ContinuousClock.Instant)] = [:]
+    /// No booking with a lower number is pending.
+    private var lowest = 0
 
-    /// What one round leaves for the next.
-    struct Progress {
-        /// No booking with a lower number is pending.
-        fileprivate var lowest = 0
-        fileprivate var attempts: Attempts = [:]
-
-        init() {}
+    init(store: BookingStore, timeout: Duration) {
+        self.store = store
+        self.timeout = timeout
     }
 
-    /// Runs rounds until the task is cancelled.
-    func run(_ broker: any BackgroundBroker) async {
-        var progress = Progress()
-        let work = BackgroundWork("stuck bookings", logger: logger)
-        while (try? await Task.sleep(for: timeout)) != nil {
-            await work.attempt { try await round(&progress, broker) }
-        }
-    }
-
-    func round(_ progress: inout Progress, _ broker: any BackgroundBroker) async throws {
-        try await OutboxRelay(store: store, minAge: timeout, logger: logger).round(broker)
+    func round(_ broker: any BackgroundBroker) async throws {
+        try await OutboxRelay(store: store, minAge: timeout, logger: store.logger).round(broker)
         // Bookings that wait behind a backlog are not stuck.
         guard await broker.isIdle(QueueName.accepted), await broker.isIdle(QueueName.prices) else { return }
-        progress.lowest = try await store.lowestPending(from: progress.lowest)
-        try await republish(from: progress.lowest, &progress.attempts, broker)
+        lowest = try await store.lowestPending(from: lowest)
+        try await republish(broker)
     }
 
-    private func republish(from lowest: Int, _ attempts: inout Attempts, _ broker: any BackgroundBroker) async throws {
+    private func republish(_ broker: any BackgroundBroker) async throws {
         let gauge = Gauge(label: "caramelo.stuck_bookings")
         var numbers: Set<Int> = []
         var page = try await store.stuck(from: lowest, olderThan: timeout)
@@ -58,7 +46,7 @@ struct Sweeper: Sendable {
             }
             if !due.isEmpty {
                 let ids = due.prefix(10).map(\.requestID).joined(separator: " ")
-                logger.warning(
+                store.logger.warning(
                     "stuck bookings are sent on their way again",
                     metadata: ["count": "\(due.count)", "request_ids": "\(ids)"])
                 try await broker.publish(due.map { .event($0.accepted, causedBy: nil) })

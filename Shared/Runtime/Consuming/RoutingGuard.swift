@@ -6,10 +6,16 @@ import CarameloContract
 /// Up to RabbitMQ 3.13, topic permissions check only the routing key, not the headers CC and BCC, which route further
 /// copies. A publisher that may send one command could use them to put any other command into its queue.
 extension ServiceContext {
-    /// Passes the messages whose keys the queue is bound for to the handler, and rejects the others.
+    /// Passes the messages whose keys the queue is bound for to the handler. Unknown commands wait for a newer
+    /// replica, and all other messages are rejected.
     /// - Throws: what the handler throws.
     func handle(_ batch: [Delivery], by subscription: Subscription) async throws -> [Verdict] {
-        let refusals = batch.map(topology.refusal)
+        let refusals = batch.map { delivery -> Verdict? in
+            guard let refusal = topology.refusal(of: delivery) else { return nil }
+            guard delivery.isUnknownCommand, !delivery.isDeadLetteredReply else { return refusal }
+            // A command of an ordered queue waits in the service's store, where it keeps its position.
+            return subscription.lease == nil ? delivery.deferredAsUnknown(on: retrySchedule, logger: logger) : nil
+        }
         let welcome = zip(batch, refusals).compactMap { $1 == nil ? $0 : nil }
         guard welcome.count < batch.count else { return try await subscription.handle(batch) }
         var rest = welcome.isEmpty ? [] : try await subscription.handle(welcome)[...]

@@ -33,6 +33,8 @@ package enum DeadLetterReason {
     package static let exhausted = "retries_exhausted"
     /// Its handling started several times and never ended.
     package static let killedConsumer = "killed_consumer"
+    /// No replica had a handler for its routing key.
+    package static let unknownCommand = "unknown_command"
     /// Its queue is not bound for its routing key.
     static let wrongRoutingKey = "wrong_routing_key"
 }

@@ -37,10 +37,3 @@ extension Reply {
         return Reply(to: address, correlationID: correlationID, traceparent: traceparent, type: type, body: draft.body)
     }
 }
-
-extension Received<BookingChange> {
-    /// ``ignored`` without the fields of `booking.request` whose values are the booking's.
-    package func ignored(for booking: BookingOutcome) -> [String] {
-        BookingChange.differences(among: ignored, in: contents, from: booking)
-    }
-}

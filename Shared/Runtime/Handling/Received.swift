@@ -12,7 +12,7 @@ package struct Received<Message: Sendable>: Sendable {
     /// The names in its body that are no field of it.
     package internal(set) var ignored: [String] = []
     /// Its body, unpacked.
-    var contents: [UInt8] = []
+    package internal(set) var contents: [UInt8] = []
 
     /// The verdict that only sends a reply.
     package func reply(_ body: some Encodable) -> Verdict { .done(replies: Reply.to(delivery, body)) }

@@ -37,7 +37,8 @@ struct Router: Sendable {
 
     private func isStored(_ delivery: Delivery) -> Bool {
         if storedKeys.isEmpty || handlers.contains(where: { $0.route.key == delivery.routingKey }) { return false }
-        return RouteTable.find(delivery.routingKey).map { storedKeys.contains($0.route.key) } ?? false
+        return RouteTable.find(delivery.routingKey).map { storedKeys.contains($0.route.key) }
+            ?? (handlers.isEmpty && delivery.isUnknownCommand)
     }
 
     private func match(_ delivery: Delivery) -> (handler: Int, publisher: String?)? {

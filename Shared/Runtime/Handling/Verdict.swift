@@ -55,7 +55,7 @@ extension Verdict {
 
     /// The verdict for a message whose routing key has no handler.
     package static func unknown(_ delivery: Delivery) -> Verdict {
-        .deadLetter(reason: "unknown_command", detail: "routing key '\(delivery.routingKey)'")
+        .deadLetter(reason: DeadLetterReason.unknownCommand, detail: "routing key '\(delivery.routingKey)'")
     }
 
     /// Replies to a command. A refused command without a `reply_to` becomes a dead letter.

@@ -8,20 +8,20 @@ import CarameloContract
 extension Publication {
     /// Whether only listeners receive this message. Our own services receive events in bundles, under other keys.
     var isForListeners: Bool {
-        if listenersExchange == Exchange.bookingOutcomes { return true }
+        if listenersExchange == PublisherQueue.exchange { return true }
         return RouteTable.find(routingKey)?.route.kind == .event && exchange != Exchange.deadLetters
     }
 
     /// The exchange to which listeners bind for this message.
     var listenersExchange: String {
-        exchange == Exchange.eventBundles && message.headers["BCC"] != nil ? Exchange.bookingOutcomes : exchange
+        exchange == Exchange.eventBundles && message.headers["BCC"] != nil ? PublisherQueue.exchange : exchange
     }
 
     /// What to publish instead of this message after a refusal; `nil` if it must be published as it is.
-    var detour: [Publication]? { isForListeners ? handedToIntake : direct }
+    var detour: [Publication]? { isForListeners ? wrappedForStorage : direct }
 
-    /// An event as `event.refused`. booking-intake stores the event, and publishes it later.
-    private var handedToIntake: [Publication]? {
+    /// An event as `event.refused`. The consumer of that message stores the event, and publishes it later.
+    private var wrappedForStorage: [Publication]? {
         let event = RefusedEvent(
             exchange: listenersExchange, routingKey: routingKey, eventID: message.messageID ?? MessageID.random(),
             properties: Base64.encode(message.encodedProperties ?? []),
@@ -51,7 +51,7 @@ extension RefusedEvent {
             var message = AMQPMessage(body: Array(body.utf8), encodedProperties: encoded)
         else { return nil }
         // The broker routes by these headers, so they are not taken from the sender.
-        let isForPublisher = exchange == Exchange.bookingOutcomes
+        let isForPublisher = exchange == PublisherQueue.exchange
         message.headers["CC"] = nil
         message.headers["BCC"] = isForPublisher ? .array([.text(RoutingKey.forPublishers)]) : nil
         return Publication(

@@ -103,8 +103,11 @@ struct ReceptionTests {
         booking.hasPet = false
         booking.hasPromotion = false
         let same = #"{"requestId": "a", \#(passenger), "has_pet": false, "hasPromotion": null}"#
-        #expect(try routes.bookingChange.received(massTransit(same)).ignored(for: booking).isEmpty)
+        func differences(_ change: Received<BookingChange>) -> [String] {
+            BookingChange.differences(among: change.ignored, in: change.contents, from: booking)
+        }
+        #expect(try differences(routes.bookingChange.received(massTransit(same))).isEmpty)
         let other = #"{"request_id": "a", "email": "a@b", "PassengerAge": 4, "hasPet": "no", "seat": 1}"#
-        #expect(try routes.bookingChange.received(other).ignored(for: booking) == ["PassengerAge", "hasPet", "seat"])
+        #expect(try differences(routes.bookingChange.received(other)) == ["PassengerAge", "hasPet", "seat"])
     }
 }

@@ -53,29 +53,25 @@ struct Subscription {
 extension ServicePlan {
     init(
         _ subscriptions: [Subscription], prepare: @escaping @Sendable () async throws -> Void = {},
-        probe: ServerProbe? = nil, background: @escaping @Sendable (BrokerAccess) async -> Void,
+        probe: ServerProbe? = nil, jobs: @escaping @Sendable (BrokerAccess) -> [BackgroundJob],
         finish: @escaping @Sendable (BrokerAccess) async -> Void
     ) {
-        let both: @Sendable (BrokerAccess) async -> Void = { broker in
-            async let late: Void = storeLate(broker)
-            await background(broker)
-            await late
+        let both: @Sendable (BrokerAccess) -> [BackgroundJob] = { broker in
+            jobs(broker) + [BackgroundJob("late requests", every: .milliseconds(250)) { await storeLate(broker) }]
         }
-        self.init(subscriptions.map(\.real), prepare: prepare, probe: probe, background: both, finish: finish)
+        self.init(subscriptions.map(\.real), prepare: prepare, probe: probe, jobs: both, finish: finish)
     }
 }
 
 private let unstored = Mutex<[@Sendable () async throws -> [CarameloRuntime.Verdict]]>([])
 
 private func storeLate(_ broker: BrokerAccess) async {
-    while (try? await Task.sleep(for: .milliseconds(250))) != nil {
-        let work = unstored.withLock { unstored in
-            defer { unstored = [] }
-            return unstored
-        }
-        for store in work {
-            for case .done(let messages, _) in (try? await store()) ?? [] { try? await broker.publish(messages) }
-        }
+    let work = unstored.withLock { unstored in
+        defer { unstored = [] }
+        return unstored
+    }
+    for store in work {
+        for case .done(let messages, _) in (try? await store()) ?? [] { try? await broker.publish(messages) }
     }
 }
 

@@ -1,0 +1,50 @@
+import CarameloContract
+
+/// What a command is about. Commands about the same subject take effect in their order.
+enum Subject: Hashable, Sendable {
+    case booking(String)
+    case group(String)
+    case destination(String)
+    case flight(String)
+    /// All of `flight.cancel`, because one may move passengers to the flight that the next cancels.
+    case flightCancellations
+    case erasures
+
+    /// The stored form: a word, a blank, and the id.
+    var key: String {
+        switch self {
+        case .booking(let id): "booking " + id
+        case .group(let id): "group " + id
+        case .destination(let name): "destination " + name
+        case .flight(let id): "flight " + id
+        case .flightCancellations: "all flight.cancel"
+        case .erasures: "all customer.forget"
+        }
+    }
+
+    /// Whether its commands may share a transaction: all that they lock is known before.
+    var isBatched: Bool {
+        switch self {
+        case .booking, .group: true
+        case .destination, .flight, .flightCancellations, .erasures: false
+        }
+    }
+}
+
+extension Subject {
+    /// The subject of a command of a later release: the first of these fields that it has.
+    init?(ofUnknownCommand body: [UInt8]) {
+        let fields: [(name: String, subject: (String) -> Subject)] = [
+            ("request_id", Subject.booking), ("group_id", Subject.group), ("flight_id", Subject.flight),
+            ("destination", Subject.destination),
+        ]
+        guard let object = try? JSON.object(body) else { return nil }
+        for (name, subject) in fields {
+            // The subject is stored in an indexed text column.
+            guard let id = object[name]?.string, id.utf8.count <= 400, !id.utf8.contains(0) else { continue }
+            self = subject(id)
+            return
+        }
+        return nil
+    }
+}

@@ -1,0 +1,34 @@
+import CarameloRuntime
+
+extension Handlers {
+    /// The background jobs of booking-intake. Every replica runs all of them.
+    func jobs(_ broker: BrokerAccess, databaseURL: String, settings: Settings) -> [BackgroundJob] {
+        let sweeper = Sweeper(store: store, timeout: .seconds(settings.fastRetry ? 12 : 120))
+        let checkpoints = CheckpointPublisher(store: store, interval: .seconds(settings.fastRetry ? 1 : 10))
+        let watch = InboxWatch(inbox: inbox)
+        return [
+            // The next job wakes this job whenever commands are due.
+            BackgroundJob("inbox", retryDelay: .seconds(60), wokenBy: inbox.due) {
+                try await executor.executeDueCommands(broker)
+                return .after(.seconds(60))
+            },
+            BackgroundJob("waiting commands", retryDelay: InboxWatch.longInterval, wokenBy: inbox.waiting) {
+                .after(try await watch.round(broker))
+            },
+            BackgroundJob("heartbeat", every: .seconds(1), work: store.beat),
+            BackgroundJob("refused events", every: .seconds(1)) {
+                try await RefusedEvents(store: store).round(broker.offer)
+            },
+            BackgroundJob("logins", every: .seconds(5), startsAtOnce: true, work: logins.reload),
+            BackgroundJob("checkpoints", every: checkpoints.interval / 4, startsAtOnce: true) {
+                try await checkpoints.round(broker)
+            },
+            BackgroundJob("stuck bookings", every: sweeper.timeout) { try await sweeper.round(broker) },
+            BackgroundJob("old notes", every: .seconds(3_600), startsAtOnce: true, work: store.deleteExpiredRows),
+            BackgroundJob("indexes", retryDelay: .seconds(60)) {
+                await BackgroundIndex.buildAll(url: databaseURL, files: settings.files, logger: store.logger)
+                return .never
+            },
+        ]
+    }
+}

@@ -1,0 +1,45 @@
+import CarameloAMQP
+import CarameloContract
+import Logging
+
+// During an upgrade, a queue can hold commands that only the newer replicas know. An older replica leaves such a
+// command to them for a limited time. So a new kind of command does not need a new queue.
+
+extension RetryLadder {
+    /// How long an unknown command waits for a newer replica: 10 minutes, or 1 minute with `FAST_RETRY`.
+    package var unknownCommandMilliseconds: Int { rungs[rungs.count - 1].milliseconds }
+
+    /// The delay before an unknown command is delivered again.
+    package var unknownCommandDelay: Rung { rungs[1] }
+}
+
+extension Delivery {
+    private static let unknownError = "unknown command, waiting for a newer replica"
+
+    /// Whether the message may be a command of a later release.
+    var isUnknownCommand: Bool {
+        exchange == Exchange.main && RouteTable.find(routingKey) == nil && Topology.isGuarded(queue)
+    }
+
+    /// Sends an unknown command through a retry queue, or makes it a dead letter when its time is over.
+    ///
+    /// Only the first delay counts as a failed attempt. That records the start of the wait, and tells the newer replica
+    /// that the command may have been handled before.
+    func deferredAsUnknown(on schedule: RetryLadder, logger: Logger, now: Timestamp = .now) -> Verdict {
+        let isWaiting = isFromOurselves && message.headers[FailureHeader.lastError]?.text == Self.unknownError
+        let since = isWaiting ? message.headers[FailureHeader.failedAt]?.text.flatMap { Timestamp($0) } : nil
+        let waited = abs(now.milliseconds - (since ?? now).milliseconds)
+        guard !isReplay, waited < schedule.unknownCommandMilliseconds else { return .unknown(self) }
+        if since == nil { logAsUnknown(to: logger) }
+        let next = since == nil ? failed(Self.unknownError) : copy
+        return .done([OutgoingMessage(to: schedule.unknownCommandDelay.name, routingKey: queue, message: next.fitting)])
+    }
+
+    /// Logs that the command has begun to wait.
+    package func logAsUnknown(to logger: Logger) {
+        logger.warning("\(Self.unknownError)", metadata: ["queue": "\(queue)", "routing_key": "\(routingKey)"])
+    }
+
+    /// The body without the compression or envelope of the sender's library.
+    package var unpackedBody: [UInt8] { Unpacking.command(in: body) ?? body }
+}
