@@ -7,10 +7,10 @@ readonly QUICKLY=(
     -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
 )
 
-# The compiler is faster with huge pages. Every SwiftPM command gets this variable, because SwiftPM recompiles all
-# manifests when the environment changes.
+# The compiler is faster with huge pages. Every SwiftPM command gets the same variables, because SwiftPM recompiles
+# all manifests when the environment changes.
 swiftpm() {
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 swift "$@"
+    CARAMELO_WARNINGS_AS_ERRORS=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 swift "$@"
 }
 
 # Installs Debian's packages. Before the first build it fetches Swift's at the same time: each uses only one CPU.

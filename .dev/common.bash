@@ -103,6 +103,7 @@ take_folder() {
 stop_folder() {
     end_services "$1"
     "$servers" stop "$1"
+    if [[ -d $1/tests ]]; then remove_folder "$1/tests"; fi
 }
 
 # Stops what runs in folder $1, and the servers that single tests keep in folders below it, and deletes the data.

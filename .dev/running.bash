@@ -18,6 +18,9 @@ up_command() {
     curl -fsS --noproxy '*' -u guest:guest -H 'Content-Type: application/json' \
         --data-binary "@$root/helm/caramelo/files/policies.json" "$ADMIN_URL/api/definitions"
     start_services "$folder" "$configuration"
+    # `swift test` gets servers of its own, so that no test can touch the data of the running system.
+    "$servers" start "$folder/tests" postgres
+    "$servers" start "$folder/tests" redis
     starting=''
     step "${green}Everything is ready$plain"
     print_addresses "$folder"

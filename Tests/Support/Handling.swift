@@ -8,6 +8,7 @@ import Synchronization
 package struct SampleMessage: Sendable {
     package let key: String
     package var message: AMQPMessage
+    package var exchange = Exchange.bookings
     package var isRedelivered = false
     /// How often it has come back from a retry queue.
     package var attempts = 0
@@ -34,7 +35,7 @@ package struct SampleMessage: Sendable {
         }
         let delivery = AMQPDelivery(
             channel: 1, tag: UInt64(place), isRedelivered: isRedelivered,
-            exchange: attempts > 0 ? "" : Exchange.bookings,
+            exchange: attempts > 0 ? "" : exchange,
             routingKey: key, message: message)
         return Delivery(delivery, from: queue, epoch: 1, term: term)
     }

@@ -1,16 +1,44 @@
 import CarameloPostgres
 import Foundation
 
-/// The private servers and executables that `./dev test` names in the environment.
+/// The private servers and executables of the tests. `./dev test` names them in the environment. Under `swift test` or
+/// in an editor, the tests use the PostgreSQL and Redis that `./dev up` has started for them.
 package enum TestEnvironment {
-    static func value(_ name: String) -> String {
-        ProcessInfo.processInfo.environment["CARAMELO_TEST_" + name] ?? ""
+    package static func value(_ name: String) -> String {
+        ProcessInfo.processInfo.environment["CARAMELO_TEST_" + name] ?? settingsOfDevUp[name] ?? ""
     }
 
-    /// The private servers run. Tests that need them are skipped otherwise.
-    package static let hasServers = !value("AMQP_URL").isEmpty
-    /// The reason that skipped tests give.
-    package static let hint = "needs the private servers that ./dev test starts"
+    private static let settingsOfDevUp: [String: String] = {
+        let folder = projectFile(".local/up/tests").path
+        guard ProcessInfo.processInfo.environment["CARAMELO_TEST_FOLDER"] == nil,
+            let record = try? String(contentsOfFile: folder + "/run/postgres", encoding: .utf8),
+            let process = record.split(separator: " ").first, access("/proc/\(process)", F_OK) == 0,
+            let lines = try? String(contentsOfFile: folder + "/env", encoding: .utf8)
+        else { return [:] }
+        var settings = ["FOLDER": folder]
+        for line in lines.split(separator: "\n") {
+            let parts = line.split(separator: "=", maxSplits: 1).map(String.init)
+            if parts.count == 2 { settings[parts[0]] = parts[1] }
+        }
+        return settings
+    }()
+
+    /// Whether PostgreSQL and Redis are running. The tests of handlers and drivers need nothing else.
+    package static let hasDatabases: Bool = {
+        guard value("DATABASE_URL").isEmpty else { return true }
+        atexit { print("SKIPPED: the tests of handlers and database drivers. Each \(TestEnvironment.databaseHint).") }
+        return false
+    }()
+    package static let databaseHint = "needs PostgreSQL and Redis: run ./dev up first, or use ./dev test"
+
+    /// Whether RabbitMQ is running too, and the services are built.
+    package static let hasServers: Bool = {
+        guard value("AMQP_URL").isEmpty || binaries.isEmpty else { return true }
+        atexit { print("SKIPPED: the tests of running services. Each \(TestEnvironment.hint).") }
+        return false
+    }()
+    package static let hint = "needs RabbitMQ and the services: use ./dev test GROUP or ./dev test --filter NAME"
+
     /// Tests take more cases (`./dev test --all`).
     package static let isThorough = value("ALL") == "1"
     /// Services and command-line programs log in at the broker as users with the least permissions.

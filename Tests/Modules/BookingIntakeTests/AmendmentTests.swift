@@ -6,7 +6,9 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("Changes and the states of a booking", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite(
+    "Changes and the states of a booking", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)")
+)
 struct AmendmentTests {
     @Test("a revision counts for each field by itself, and one that 0.3 has stored for all")
     func revisions() async throws {

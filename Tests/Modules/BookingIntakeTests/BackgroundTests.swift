@@ -8,15 +8,14 @@ import Testing
 
 @Suite(
     "Background work of booking-intake, one round at a time",
-    .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+    .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct BackgroundTests {
-    /// What one round of the sweeper publishes. A booking counts as stuck after an hour.
+    /// What one round of the sweeper publishes.
     private func sweep(
-        _ intake: Intake, _ progress: inout Sweeper.Progress, backlogs: [String: Int?] = [:]
+        _ sweeper: Sweeper, backlogs: [String: Int?] = [:]
     ) async throws -> [OutgoingMessage] {
         let broker = RecordingBroker(backlogs: backlogs)
-        try await Sweeper(store: intake.store, timeout: .seconds(3_600), logger: intake.store.logger).round(
-            &progress, broker)
+        try await sweeper.round(broker)
         return broker.messages
     }
 
@@ -28,16 +27,16 @@ struct BackgroundTests {
                 _ = try await intake.stored("SELECT setval('bookings_number_seq', \(number), false)")
                 try await intake.handle(SampleRequest().message)
             }
-            var progress = Sweeper.Progress()
-            #expect(try await sweep(intake, &progress).isEmpty)
+            let sweeper = Sweeper(store: intake.store, timeout: .seconds(3_600))
+            #expect(try await sweep(sweeper).isEmpty)
             try await intake.execute("UPDATE bookings SET accepted_at = accepted_at - interval '2 hours'")
             for backlogs in [[QueueName.accepted: 1], [QueueName.prices: 1], [QueueName.accepted: Int?.none]] {
-                #expect(try await sweep(intake, &progress, backlogs: backlogs).isEmpty)
+                #expect(try await sweep(sweeper, backlogs: backlogs).isEmpty)
             }
-            let sent = try await sweep(intake, &progress).bodies(RoutingKey.bookingAccepted, as: BookingAccepted.self)
+            let sent = try await sweep(sweeper).bodies(RoutingKey.bookingAccepted, as: BookingAccepted.self)
             #expect(sent.map(\.bookingNumber) == numbers)
             // The next try is due after twice the time.
-            #expect(try await sweep(intake, &progress).isEmpty)
+            #expect(try await sweep(sweeper).isEmpty)
         }
     }
 
@@ -54,10 +53,10 @@ struct BackgroundTests {
                 VALUES ('\(earlier.eventID)', \(earlier.bookingNumber), now() - interval '2 hours')
                 """)
             try await intake.execute("UPDATE announcements SET since = since - interval '2 hours'")
-            var progress = Sweeper.Progress()
-            let sent = try await sweep(intake, &progress).filter { $0.routingKey == RoutingKey.bookingConfirmed }
+            let sweeper = Sweeper(store: intake.store, timeout: .seconds(3_600))
+            let sent = try await sweep(sweeper).filter { $0.routingKey == RoutingKey.bookingConfirmed }
             #expect(sent.map(\.message.body) == [lost[0].messages[0].message.body, JSON.encode(earlier)])
-            #expect(try await sweep(intake, &progress).isEmpty)
+            #expect(try await sweep(sweeper).isEmpty)
         }
     }
 
@@ -70,10 +69,10 @@ struct BackgroundTests {
             let change = SampleMessage("booking.change", #"{"request_id": "\#(id)", "passenger_name": "Ana"}"#)
             let first = try await intake.handle(change, isPublished: false).messages
             try await intake.execute("UPDATE booking_changes SET changed_at = changed_at - interval '2 hours'")
-            var progress = Sweeper.Progress()
+            let sweeper = Sweeper(store: intake.store, timeout: .seconds(3_600))
             let keys = isPublished ? ["booking.changed", "tests.changed"] : ["bundled.booking.changed"]
-            for messages in [first, try await sweep(intake, &progress)] { #expect(messages.map(\.routingKey) == keys) }
-            #expect(try await sweep(intake, &progress).isEmpty)
+            for messages in [first, try await sweep(sweeper)] { #expect(messages.map(\.routingKey) == keys) }
+            #expect(try await sweep(sweeper).isEmpty)
         }
     }
 
@@ -101,7 +100,7 @@ struct BackgroundTests {
             try await intake.book()
             try await intake.book(SampleRequest(flight: "none"))
             let publisher = CheckpointPublisher(
-                store: intake.store, interval: .seconds(3_600), logger: intake.store.logger)
+                store: intake.store, interval: .seconds(3_600))
             let behind = RecordingBroker(backlogs: [QueueName.checkpoints: 1])
             let idle = RecordingBroker()
             for broker in [behind, idle, idle] { try await publisher.round(broker) }

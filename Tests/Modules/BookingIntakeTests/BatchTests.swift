@@ -7,7 +7,8 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("Commands that share a transaction", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite(
+    "Commands that share a transaction", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct BatchTests {
     private func request(_ id: String, on flight: String = "A") -> String {
         """

@@ -4,7 +4,7 @@ import CarameloRuntime
 import CarameloSupport
 import Testing
 
-@Suite("Handlers of cancellations", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Handlers of cancellations", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct CancellationHandlerTests {
     @Test("cancel a pending booking when it is confirmed, and refuse a rejected one")
     func states() async throws {

@@ -4,7 +4,9 @@ import CarameloRuntime
 import CarameloSupport
 import Testing
 
-@Suite("Changes of flights and destinations", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite(
+    "Changes of flights and destinations", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)")
+)
 struct CatalogTests {
     @Test("a flight with passengers needs force to move by more than a day between past and future")
     func force() async throws {

@@ -6,7 +6,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("The departure of a booking", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("The departure of a booking", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct DepartureTests {
     private let first = "2100-01-01T00:00:00Z"
     private let second = "2100-01-02T00:00:00Z"

@@ -4,7 +4,7 @@ import CarameloRuntime
 import CarameloSupport
 import Testing
 
-@Suite("A dry run without a preview", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("A dry run without a preview", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct DryRunHandlerTests {
     @Test("is refused, stores nothing, and uses up no id")
     func refused() async throws {

@@ -9,7 +9,7 @@ import Testing
 @testable import CarameloBookingIntake
 
 /// These tests edit `lineage` as if the server had changed. `TimeTravelTests` has real servers.
-@Suite("Epochs", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Epochs", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct EpochTests {
     private let restart = "UPDATE lineage SET server_start = 'epoch'"
     private let failover = "UPDATE lineage SET server_start = 'epoch', history = 'another'"

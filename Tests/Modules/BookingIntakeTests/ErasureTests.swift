@@ -6,7 +6,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("Erasure in the database", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Erasure in the database", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct ErasureTests {
     private func request(_ email: String, flight: String? = nil) -> SampleRequest {
         var request = flight.map(SampleRequest.init(flight:)) ?? SampleRequest()

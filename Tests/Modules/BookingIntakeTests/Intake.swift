@@ -4,6 +4,7 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 import CarameloSupport
+import CarameloTime
 import Logging
 
 @testable import CarameloBookingIntake
@@ -30,7 +31,7 @@ struct Intake: Sendable {
                     url: url, files: TLSFiles(), publishesChanges: publishesChanges,
                     logger: Logger(label: "tests") { _ in SwiftLogNoOpLogHandler() })
                 try await store.migrate()
-                let clock = try LocalClock(timeZone: "America/Bogota", setting: "REPORT_TIME_ZONE")
+                let clock = try LocalClock(timeZone: "America/Bogota")
                 let handlers = Handlers(store: store, clock: clock, retrySchedule: RetryLadder(fast: false))
                 try await body(Intake(url: url, store: store, handlers: handlers))
             } finally: {

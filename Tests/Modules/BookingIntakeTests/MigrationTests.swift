@@ -10,7 +10,7 @@ import Testing
 
 /// During an update, old replicas run on the new schema. So a migration may only add what the previous version can
 /// ignore.
-@Suite("Migrations", .enabled(if: TestEnvironment.hasServers, Comment(rawValue: TestEnvironment.hint)))
+@Suite("Migrations", .enabled(if: TestEnvironment.hasDatabases, Comment(rawValue: TestEnvironment.databaseHint)))
 struct MigrationTests {
     @Test("Each leaves the version before it working")
     func expand() async throws {

@@ -7,7 +7,9 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("Stored events that a listener refused", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite(
+    "Stored events that a listener refused",
+    .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct RefusedEventTests {
     private func refusal(
         _ id: String, of body: [UInt8] = Array("{}".utf8), exchange: String = "booking_outcomes",

@@ -6,7 +6,7 @@ import Testing
 
 @Suite(
     "A refused change or a comment that is published again",
-    .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+    .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct RepeatedCommandTests {
     private let request = SampleRequest()
 

@@ -6,7 +6,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("Events that are published again", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Events that are published again", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct RepublicationTests {
     private func lines(_ messages: [OutgoingMessage]) -> [String] {
         messages.filter { $0.routingKey != RoutingKey.bookingAccepted }.map { sent in

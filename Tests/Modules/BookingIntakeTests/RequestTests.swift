@@ -4,7 +4,7 @@ import CarameloRuntime
 import CarameloSupport
 import Testing
 
-@Suite("Handler of requests", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Handler of requests", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct RequestTests {
     @Test("rejects an impossible request with a reason")
     func rejected() async throws {

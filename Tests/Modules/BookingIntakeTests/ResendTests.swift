@@ -6,7 +6,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("Mails in booking-intake", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Mails in booking-intake", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct ResendTests {
     @Test("booking.resend asks for the booking as it is now, with an id for each command")
     func resend() async throws {

@@ -6,7 +6,9 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("What every handler of booking-intake gets", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite(
+    "What every handler of booking-intake gets",
+    .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct RouterTests {
     /// The routes to its queues, by each form of their key. The runtime handles that of its health.
     private static let routes = RouteTable.all.filter {
@@ -66,8 +68,9 @@ struct RouterTests {
         try await Intake.with { intake in
             func handle(from queue: String) async throws -> Verdict {
                 let subscription = try #require(intake.handlers.subscriptions.first { $0.queue == queue })
-                return try await subscription.handle([SampleMessage(queue, SampleRequest().body).delivery(from: queue)]
-                )[0]
+                var message = SampleMessage(queue, SampleRequest().body)
+                message.exchange = ""
+                return try await subscription.handle([message.delivery(from: queue)])[0]
             }
             #expect(
                 try await handle(from: QueueName.requests).messages.map(\.routingKey) == [RoutingKey.bookingAccepted])

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("The search for bookings", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("The search for bookings", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct SearchTests {
     @Test("finds words of a name, or their beginnings, in any order, letter case and accents")
     func names() async throws {

@@ -8,14 +8,23 @@ import Testing
 
 /// A mistyped column shows only when its statement runs and returns a row. These tests run the statements that the
 /// other suites of this module don't.
-@Suite("Statements of booking-intake", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Statements of booking-intake", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct StatementTests {
     @Test("none is a plain string, into which a value could be interpolated as SQL")
-    func noStrings() async throws {
-        let folder = projectFile("Services/BookingIntake").path
-        let pattern = #"\bquery\(|execute\(script: "[^"]*\\\("#
-        let found = try await run("/bin/grep", ["-rnP", "--include=*.swift", pattern, folder])
-        #expect(found.status == 1, "\(found.output)\(found.errors)")
+    func noStrings() throws {
+        // A call of `query`, or a script literal of one or several lines with an interpolation.
+        let unsafe = try Regex(#"(?s)\Wquery\(|script:\s*(?:"{3}(?:(?!"{3}).)*?|"[^"\n]*)\\\("#)
+        let quotes = "\"\"\""
+        for sample in ["c.query(sql)", #"(script: "SET a = \(b)")"#, "(script: \(quotes)\nBEGIN;\n\\(b)\n\(quotes))"] {
+            #expect(sample.contains(unsafe), "\(sample)")
+        }
+        let folder = projectFile("Services/BookingIntake")
+        let files = try FileManager.default.subpathsOfDirectory(atPath: folder.path).filter { $0.hasSuffix(".swift") }
+        #expect(!files.isEmpty)
+        for file in files {
+            let found = try String(contentsOf: folder.appending(path: file), encoding: .utf8).firstMatch(of: unsafe)
+            #expect(found == nil, "\(file)")
+        }
     }
 
     @Test("list destinations, flights and the audit log")

@@ -6,7 +6,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("The history of a booking", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("The history of a booking", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct StoryTests {
     private typealias Details = HistoryStep.Details
 

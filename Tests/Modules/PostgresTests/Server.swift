@@ -1,3 +1,4 @@
+import CarameloSupport
 import Glibc
 import Synchronization
 import Testing
@@ -5,10 +6,10 @@ import Testing
 @testable import CarameloPostgres
 
 /// The PostgreSQL server of the tests, `nil` where none is given.
-let serverURL = getenv("CARAMELO_TEST_DATABASE_URL").map { String(cString: $0) }
+let serverURL = TestEnvironment.hasDatabases ? TestEnvironment.value("DATABASE_URL") : nil
 
 /// Shown for the suites that are skipped without a server.
-let serverIsMissing: Comment = "CARAMELO_TEST_DATABASE_URL names no PostgreSQL server"
+let serverIsMissing = Comment(rawValue: TestEnvironment.databaseHint)
 
 /// A connection of the test's own.
 func connect(_ option: String = "", statementLimit: Duration = .seconds(30)) -> PostgresConnection {

@@ -1,13 +1,14 @@
+import CarameloSupport
 import Glibc
 import Testing
 
 @testable import CarameloRedis
 
 /// The Redis server of the tests, `nil` where none is given.
-let serverURL = getenv("CARAMELO_TEST_REDIS_URL").map { String(cString: $0) }
+let serverURL = TestEnvironment.hasDatabases ? TestEnvironment.value("REDIS_URL") : nil
 
 /// Shown for the suites that are skipped without a server.
-let serverIsMissing: Comment = "CARAMELO_TEST_REDIS_URL names no Redis server"
+let serverIsMissing = Comment(rawValue: TestEnvironment.databaseHint)
 
 /// A connection of the test's own.
 func connect(commandSeconds: Int = 10) throws -> RedisConnection {

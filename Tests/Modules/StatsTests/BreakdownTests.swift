@@ -6,7 +6,8 @@ import Testing
 @testable import CarameloStats
 
 @Suite(
-    "Rejections by reason and sales by publisher", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+    "Rejections by reason and sales by publisher",
+    .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct BreakdownTests {
     /// In the middle of 21 September 2026 in Bogotá.
     private let time = Timestamp(milliseconds: 1_790_010_000_000)

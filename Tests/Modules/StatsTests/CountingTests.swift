@@ -4,7 +4,7 @@ import CarameloRuntime
 import CarameloSupport
 import Testing
 
-@Suite("Handlers of stats", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Handlers of stats", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct CountingTests {
     private enum Kind { case confirmed, cancelled, candies, replayed }
 

@@ -3,7 +3,7 @@ import CarameloRedis
 import CarameloSupport
 import Testing
 
-@Suite("Gaps in the booking numbers", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("Gaps in the booking numbers", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct GapTests {
     private let gaps = [NumberGap(first: 11, last: 100_002)]
 

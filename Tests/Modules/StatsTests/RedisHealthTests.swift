@@ -3,7 +3,7 @@ import CarameloRedis
 import CarameloSupport
 import Testing
 
-@Suite("The health of stats", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+@Suite("The health of stats", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct RedisHealthTests {
     @Test("comes from Redis, and notes that statistics are missing")
     func health() async throws {

@@ -89,15 +89,24 @@ struct AftersalesTests {
             let log = try await system.ask("query.changes", #"{"flight_id": "F1"}"#, as: ChangeList.self).changes
             #expect(log.map { $0.after.cancelled ?? false } == [true, false, false])
             #expect(log.last?.before == nil && log.allSatisfy { $0.by == system.login })
-            // The confirmation keeps its bytes; the twin is answered with the booking as it is now.
+            // A duplicate is answered with the current booking, but a retry publishes the original confirmation.
             #expect(try await system.book(last).flightID == "F2")
-            #expect(outcome.flightID == "F1")
+            var channel = try RawChannel(system.amqpURL)
+            var retry = AMQPMessage(body: last.body)
+            retry.appID = outcome.publisher
+            retry.headers["caramelo-attempts"] = .int(1)
+            retry.headers["caramelo-user-id"] = outcome.publisher.map(AMQPValue.text)
+            try channel.publish(retry, to: "", key: QueueName.requests)
+            var repeated = await stream.next()
+            while let other = repeated, other.message.messageID != outcome.eventID { repeated = await stream.next() }
+            #expect(repeated?.message.body == JSON.encode(outcome))
             try await eventually("all is counted") {
                 let report = try await system.report()
                 return report.bookingsConfirmed == 2 && report.bookingsCancelled == 2
             }
-            let mails = system.replicas(of: "notifier").map(\.logged).joined()
-            #expect(mails.contains("change announced"))
+            try await eventually("the change is mailed") {
+                system.replicas(of: "notifier").map(\.logged).joined().contains("change announced")
+            }
         }
     }
 
