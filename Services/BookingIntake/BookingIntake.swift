@@ -17,6 +17,9 @@ struct BookingIntake: AsyncParsableCommand {
                 "DATABASE_URL": "PostgreSQL connection URI (postgres://postgres@127.0.0.1:5432/bookings)",
                 "REPORT_TIME_ZONE": "the time zone of the dates in queries (America/Bogota)",
                 "PUBLISH_BOOKING_CHANGED": "0 hides booking.changed from listeners, but still mails passengers (1)",
+                "REQUIRE_FLIGHT": "1 rejects requests without a flight_id (0)",
+                "HOLD_MAX_SECONDS": "the longest time for which seats can be held (1800)",
+                "HOLD_MAX_SEATS": "the most seats that one publisher can hold at a time (2000)",
             ]),
         version: Contract.version)
 
@@ -31,7 +34,8 @@ struct BookingIntake: AsyncParsableCommand {
             let clock = try service.settings.localClock()
             let store = BookingStore(
                 url: url, files: service.settings.files,
-                publishesChanges: try service.settings.flag("PUBLISH_BOOKING_CHANGED", default: true), logger: logger)
+                publishesChanges: try service.settings.flag("PUBLISH_BOOKING_CHANGED", default: true),
+                sale: try SaleSettings(service.settings), logger: logger)
             let handlers = Handlers(store: store, clock: clock, retrySchedule: service.retrySchedule)
             if let plan = maintenance.plan(handlers.inbox) { return plan }
             let health = Subscription(healthOf: .bookingIntake, service, dependency: "PostgreSQL") { health in

@@ -33,7 +33,7 @@ struct Handlers: Sendable {
             Handler(batches: \.bookingRecord, isDefault: true, Records(store: store).handle),
             Handler(\.figuresReplay, isDefault: true, rebuilds.handle),
             Handler(batches: \.eventRefused, RefusedEvents(store: store).handle),
-        ] + Queries(store: store, clock: clock).handlers + Mails(store: store).handlers
+        ] + Queries(store: store, clock: clock).handlers + Mails(store: store).handlers + Holds(store: store).handlers
     }
 
     var subscriptions: [Subscription] {
@@ -41,7 +41,7 @@ struct Handlers: Sendable {
         let prices = Prices(store: store, counters: counters, logger: store.logger)
         let others = [
             QueueName.records, QueueName.aftersalesQueries, QueueName.intakeQueries, QueueName.lists, QueueName.mails,
-            QueueName.refusedEvents,
+            QueueName.refusedEvents, QueueName.holds,
         ]
         return [
             Subscription(

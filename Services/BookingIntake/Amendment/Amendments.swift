@@ -34,7 +34,7 @@ struct EarlierChanges {
 }
 
 extension LockedBookings {
-    /// `booking.change`: corrects the name, address or flight of a confirmed booking. It moves the seat.
+    /// `booking.change`: corrects the passenger's details or the flight of a confirmed booking. It moves the seat.
     /// - Parameter superseded: the fields that later changes have set since an earlier copy was refused.
     /// - Returns: `nil` if no such request is stored.
     mutating func decide(
@@ -67,8 +67,12 @@ extension LockedBookings {
             }
             before.email = booking.email ?? ""
         }
+        if let phone = change.phone, phone != booking.phone { before.phone = booking.phone ?? "" }
+        if let language = change.language, language != booking.language { before.language = booking.language ?? "" }
         if let flightID = change.flightID, change.movesFlight(of: booking) {
-            if let refusal = moveSeat(of: booking, to: flightID) { return .ends(.reply(refusal)) }
+            if let refusal = moveSeat(of: booking, to: flightID, isByAirline: command.publisher == nil) {
+                return .ends(.reply(refusal))
+            }
             before.flightID = booking.flightID ?? ""
             let former = flights[booking.flightID]?.departsAt
             if flights[flightID]?.departsAt != former { before.departsAt = former }
@@ -81,11 +85,18 @@ extension LockedBookings {
 
     /// Takes a seat on another flight, and frees the one on the current flight.
     /// - Returns: the refusal, if there is no seat for the booking.
-    private mutating func moveSeat(of booking: StoredBooking, to flightID: String) -> CommandReply? {
+    private mutating func moveSeat(of booking: StoredBooking, to flightID: String, isByAirline: Bool) -> CommandReply? {
         if booking.isRecord { return .failed(.notConfirmed, "a booking of another system has no flight") }
-        if let reason = flights.takeSeat(on: flightID, to: booking.destination) {
-            return .failed(reason.code, "\(flightID): \(reason.rawValue)")
+        let current = flights[booking.flightID]?.stored
+        let demand = SeatDemand(destination: booking.destination, origin: current?.origin, isByAirline: isByAirline)
+        if let refusal = demand.refusal(by: flights[flightID]) { return refusal.reply(about: flightID) }
+        // A change keeps the price. So a publisher could otherwise book a cheap flight and move to an expensive one.
+        if !isByAirline, let new = flights[flightID], new.stored.hasOwnFare || current?.hasOwnFare == true,
+            new.fare.price().total > booking.fare.price().total
+        {
+            return SaleRefusal.priceChanged.reply(about: flightID)
         }
+        flights.takeSeat(on: flightID)
         flights.freeSeat(on: booking.flightID)
         return nil
     }
@@ -101,6 +112,7 @@ extension BookingChange {
         var actions: [BookingState.Action] = [.change]
         if let passengerName, passengerName != booking.passengerName { actions.append(.changeName) }
         if let email, email != booking.email { actions.append(.changeAddress) }
+        if let phone, phone != booking.phone { actions.append(.changeAddress) }
         if movesFlight(of: booking) { actions.append(.changeFlight) }
         return actions
     }

@@ -34,11 +34,14 @@ extension PostgresConnection {
             InputColumn("new_name", "text", .texts(names)),
             InputColumn("new_email", "text", .texts(amendments.map { $0.change.email ?? $0.booking.email })),
             InputColumn("new_flight", "text", .texts(amendments.map { $0.change.flightID ?? $0.booking.flightID })),
+            InputColumn("new_phone", "text", .texts(amendments.map(\.change.phone))),
+            InputColumn("new_language", "text", .texts(amendments.map(\.change.language))),
             InputColumn("customer", "text", .texts(amendments.map(\.booking.customer))),
         ]
         return try bookings(
             returnedBy: """
                 UPDATE bookings b SET passenger_name = r.new_name, email = r.new_email, flight_id = r.new_flight,
+                    phone = coalesce(r.new_phone, b.phone), language = coalesce(r.new_language, b.language),
                     customer = nullif(r.customer, r.new_email), \(Revisions.assignments),
                     confirmed_as = \(ConfirmedAs.preserved)
                 FROM \((input + Revisions.input(amendments.map(\.revisions))).allRows)

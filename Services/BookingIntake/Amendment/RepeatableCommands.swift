@@ -13,7 +13,7 @@ struct RepeatableCommands {
         case name = "passenger_name"
         case email
         case flight = "flight_id"
-        case comment
+        case phone, language, comment
     }
 
     /// One field of one command.
@@ -115,7 +115,9 @@ struct RepeatableCommands {
 
 extension BookingChange {
     var givenFields: [RepeatableCommands.Field] {
-        zip([.name, .email, .flight], [passengerName, email, flightID]).compactMap { $1 == nil ? nil : $0 }
+        zip([.name, .email, .flight, .phone, .language], [passengerName, email, flightID, phone, language]).compactMap {
+            $1 == nil ? nil : $0
+        }
     }
 
     func without(_ fields: [RepeatableCommands.Field]) -> BookingChange {
@@ -123,6 +125,8 @@ extension BookingChange {
         if fields.contains(.name) { change.passengerName = nil }
         if fields.contains(.email) { change.email = nil }
         if fields.contains(.flight) { change.flightID = nil }
+        if fields.contains(.phone) { change.phone = nil }
+        if fields.contains(.language) { change.language = nil }
         return change
     }
 }

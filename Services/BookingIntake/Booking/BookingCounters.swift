@@ -20,16 +20,18 @@ final class BookingCounters: Sendable {
     }
 
     private let destinations = Mutex<[String: Destination]>([:])
-    private let rejections: [BookingOutcome.Reason: Counter]
+    private let rejections: [String: Counter]
     private let duration = Timer(label: "caramelo.booking.duration")
 
     /// The most destinations with counters of their own; further ones are counted as `other`.
     private static let maxDestinations = 50
 
     init() {
+        let reasons = Set(BookingOutcome.Reason.allCases.map(\.rawValue))
+            .union(SaleRefusal.allCases.filter(\.rejectsBookings).map(\.rawValue))
         rejections = Dictionary(
-            uniqueKeysWithValues: BookingOutcome.Reason.allCases.map { reason in
-                (reason, Counter(label: "caramelo.rejected.bookings", dimensions: [("reason", reason.rawValue)]))
+            uniqueKeysWithValues: reasons.map { reason in
+                (reason, Counter(label: "caramelo.rejected.bookings", dimensions: [("reason", reason)]))
             })
     }
 
@@ -58,9 +60,7 @@ final class BookingCounters: Sendable {
 
     /// Counts a request that was stored just now, if it was rejected.
     func stored(_ booking: StoredBooking) {
-        guard booking.status == .rejected, let reason = booking.reason.flatMap(BookingOutcome.Reason.init) else {
-            return
-        }
+        guard booking.status == .rejected, let reason = booking.reason else { return }
         rejections[reason]?.increment()
     }
 

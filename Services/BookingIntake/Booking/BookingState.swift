@@ -23,6 +23,7 @@ enum BookingState: Equatable, Sendable {
         /// Any `booking.change`, even one that sets what is so already.
         case change
         case changeName
+        /// Of the e-mail address or the phone number.
         case changeAddress
         case changeFlight
         case comment

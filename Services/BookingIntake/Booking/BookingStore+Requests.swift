@@ -15,13 +15,15 @@ struct Acceptances: Sendable {
 
 extension BookingStore {
     /// Stores the new requests, takes their seats, and stores the reply addresses of pending ones. This is one
-    /// transaction, or one statement if no request wants a seat or a reply.
+    /// transaction, or one statement if no request wants a seat, a firm price or a reply.
     func accept(_ entries: [Requests.Entry]) async throws -> Acceptances {
         if entries.isEmpty { return Acceptances() }
         let first = Dictionary(entries.map { ($0.message.requestID, $0) }, uniquingKeysWith: { first, _ in first })
         let creators = first.mapValues(\.delivery.id)
         let distinct = first.values.map {
-            NewBooking(request: $0.message, publisher: $0.sender, hasReplyAddress: ReplyAddress($0.delivery) != nil)
+            NewBooking(
+                request: sale.validated($0.message), publisher: $0.sender,
+                hasReplyAddress: ReplyAddress($0.delivery) != nil)
         }
         let accept: @Sendable (isolated PostgresConnection) throws(PostgresError) -> Acceptances = { connection in
             var acceptances = Acceptances()
@@ -43,15 +45,17 @@ extension BookingStore {
                 else { continue }
                 acceptances.conflicts.insert(entry.delivery.id)
             }
-            let travellers = new.filter { $0.flightID != nil }.sorted { $0.number < $1.number }
-            for booking in try connection.seat(travellers.map { [$0] }) {
+            // Seats go by arrival. The booking numbers of a batch follow the request ids instead.
+            let arrivals = entries.filter { $0.message.needsSale && acceptances.creators.contains($0.delivery.id) }
+            let parties = arrivals.compactMap { acceptances.bookings[$0.message.requestID] }.map { [$0] }
+            for booking in try connection.seat(parties) {
                 acceptances.bookings[booking.requestID] = booking
             }
             try connection.storeReplyAddresses(Self.waiting(entries, acceptances))
             return acceptances
         }
         let isOneStatement = entries.allSatisfy {
-            $0.message.contents.flightID == nil && $0.delivery.message.replyTo == nil
+            !$0.message.needsSale && $0.delivery.message.replyTo == nil
         }
         let acceptances = try await isOneStatement ? inStatements(accept) : inTransaction(accept)
         if let highest = acceptances.bookings.values.lazy.map(\.number).max() { witness.saw(booking: highest) }
@@ -70,4 +74,9 @@ extension BookingStore {
             return (booking.number, address)
         }
     }
+}
+
+extension ReceivedRequest {
+    /// Whether a seat or a price must be checked after the request is inserted.
+    fileprivate var needsSale: Bool { contents.flightID != nil || contents.expectedTotal != nil }
 }

@@ -87,7 +87,8 @@ extension PostgresStatement {
 
     /// Whoever changes a departure locks the flight's bookings first. So either the function sees the new departure, or
     /// that transaction sees the booking confirmed and publishes `booking.changed`.
-    private static let keepDeparture: PostgresStatement = "confirmed_departure = departure_of(b.flight_id)"
+    private static let keepDeparture: PostgresStatement =
+        "confirmed_departure = departure_of(b.flight_id), confirmed_schedule = schedule_of(b.flight_id)"
 
     private static let bonus: PostgresStatement = "\(constant: Loyalty.firstBookingBonus)"
 }

@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloPostgres
 
-// The rule for duplicates of requests, group members and records: the contents are the same except for `expires_at`,
+// The rule for duplicates of requests, group members and records: the compared fields are the same,
 // and the sender may see the booking. Duplicate or not, the unique id keeps a message from booking anything again.
 
 /// A message that creates one booking.
@@ -48,7 +48,7 @@ extension ReceivedRequest: BookingSource {
         return booking.agrees(name: contents.passengerName, age: contents.passengerAge, to: contents.destination)
             && booking.hasPet == contents.hasPet && booking.hasPromotion == contents.hasPromotion
             && isSame(flight, contents.flightID)
-            && invalid.symmetricDifference(problems.map(\.field)).isSubset(of: ["expires_at"])
+            && invalid.symmetricDifference(problems.map(\.field)).isSubset(of: BookingRequest.uncomparedNames)
     }
 }
 

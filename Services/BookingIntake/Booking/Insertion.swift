@@ -57,6 +57,8 @@ extension BookingStore {
             InputColumn("group_id", "text", .texts(bookings.map(\.groupID))),
             InputColumn("has_askers", "boolean", .bools(bookings.map(\.hasReplyAddress))),
             InputColumn("expires_ms", "bigint", .times(contents.map(\.expiresAt))),
+            InputColumn("phone", "text", .texts(contents.map(\.phone))),
+            InputColumn("language", "text", .texts(contents.map(\.language))),
         ]
         return """
             INSERT INTO bookings AS b (\(stored.names), base_fare, tax, pet_tax,

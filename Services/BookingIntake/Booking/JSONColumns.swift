@@ -7,17 +7,18 @@ struct ConfirmedAs: Decodable {
     let passengerName: String?
     let email: String?
     let flightID: String?
+    let language: String?
 
     private enum CodingKeys: String, CodingKey {
         case passengerName = "passenger_name"
-        case email
+        case email, language
         case flightID = "flight_id"
     }
 
     /// The column's new value in an UPDATE that changes one of these details.
     static let preserved: PostgresStatement = """
         coalesce(confirmed_as,
-            jsonb_build_object('passenger_name', passenger_name, 'email', email, 'flight_id', flight_id))
+            jsonb_build_object('passenger_name', passenger_name, 'email', email, 'flight_id', flight_id, 'language', language))
         """
 
     init?(json: String) {

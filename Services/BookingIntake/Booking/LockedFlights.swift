@@ -15,16 +15,15 @@ struct LockedFlights {
     /// `nil` if there is no such flight, or no id.
     subscript(id: String?) -> SeatedFlight? { id.flatMap { flights[StoredKey($0)] } }
 
-    /// - Returns: the reason if there is no seat for a booking to this destination.
-    mutating func takeSeat(on id: String, to destination: String?) -> BookingOutcome.Reason? {
-        if let reason = BookingStore.refusal(to: destination, self[id]) { return reason }
-        count(1, on: StoredKey(id))
-        return nil
+    /// Takes a seat that a ``SeatDemand`` has found available.
+    /// - Parameter id: `nil` for a booking without a flight.
+    mutating func takeSeat(on id: String?, isHeld: Bool = false) {
+        if let id { count(1, on: StoredKey(id), isHeld: isHeld) }
     }
 
-    /// - Parameter id: `nil` for a booking without a flight.
-    mutating func freeSeat(on id: String?) {
-        if let id { count(-1, on: StoredKey(id)) }
+    /// - Parameter isHeld: whether the seat returns to its hold.
+    mutating func freeSeat(on id: String?, isHeld: Bool = false) {
+        if let id { count(-1, on: StoredKey(id), isHeld: isHeld) }
     }
 
     mutating func store(on connection: isolated PostgresConnection) throws(PostgresError) {
@@ -39,8 +38,9 @@ struct LockedFlights {
         taken = [:]
     }
 
-    private mutating func count(_ seats: Int, on id: StoredKey) {
-        flights[id]?.free -= seats
+    private mutating func count(_ seats: Int, on id: StoredKey, isHeld: Bool) {
+        flights[id]?.taken += seats
+        if isHeld { flights[id]?.held -= seats }
         taken[id, default: 0] += seats
     }
 }

@@ -1,77 +1,72 @@
 import CarameloContract
 import CarameloPostgres
 
-/// The columns of a flight that decide who gets a seat.
+/// A flight with its seats and its fare. Searches, quotes, holds and bookings all read flights through this type.
 struct SeatedFlight {
-    let destination: String
+    /// The flight as it was read, without the derived fields of ``reply``.
+    private(set) var stored: Flight
+    /// The flight's own amounts, or else those of its destination.
+    let fare: FareAmounts
     let hasDeparted: Bool
-    var free: Int
-    let isCancelled: Bool
-    let seats: Int
-    let departsAt: Timestamp
+    let isSaleClosed: Bool
+    var taken: Int
+    var held: Int
+    /// The time at which the holds of a locked flight were counted; nil if it has no holds.
+    var heldAt: Timestamp?
 
-    /// Selects flights in the order of their ids.
-    static func select(_ ids: [String]) -> PostgresStatement {
+    var isCancelled: Bool { stored.status == .cancelled }
+    var departsAt: Timestamp { stored.departsAt }
+    var free: Int { max(0, stored.seats - taken - held) }
+
+    /// The held seats of a flight `f`. A flight without recent holds needs no lookup.
+    static let heldSeats: PostgresStatement =
+        "CASE WHEN f.held_until > now() THEN seats_held_on(f.flight_id, now()) ELSE 0 END"
+
+    /// Selects flights, and returns them in the order of their departures.
+    /// - Parameter condition: what follows `FROM flights f WHERE`, with any ORDER BY, LIMIT or locking clause.
+    static func select(where condition: PostgresStatement, held: PostgresStatement = heldSeats) -> PostgresStatement {
         """
-        SELECT flight_id, destination, departs_at <= now() AS has_departed, seats - seats_taken AS free,
-            cancelled_at IS NOT NULL AS is_cancelled, seats,
-            (date_part('epoch', departs_at) * 1000)::bigint AS departs_ms
-        FROM flights WHERE flight_id = ANY(\(ids)::text[]) ORDER BY flight_id
+        WITH f AS MATERIALIZED (SELECT * FROM flights f WHERE \(condition))
+        SELECT f.flight_id, f.origin, f.destination, f.seats, f.seats_taken, \(held) AS seats_held,
+            \(milliseconds: "f.departs_at") AS departs_ms, \(milliseconds: "f.arrives_at") AS arrives_ms,
+            \(milliseconds: "f.sale_ends_at") AS sale_ends_ms, f.departs_at <= now() AS has_departed,
+            f.cancelled_at IS NOT NULL AS is_cancelled, (f.sale_ends_at <= now()) IS TRUE AS is_sale_closed,
+            (f.held_until > now()) IS TRUE AS has_holds, f.base_fare AS own_fare, f.tax AS own_tax,
+            coalesce(f.base_fare, d.base_fare) AS base_fare, coalesce(f.tax, d.tax) AS tax, d.pet_tax
+        FROM f LEFT JOIN LATERAL (SELECT * FROM destinations WHERE destination = f.destination LIMIT 1) d ON true
+        ORDER BY f.departs_at, f.flight_id
         """
     }
 
     init(_ row: PostgresRow) throws(PostgresError) {
-        destination = try row.string("destination")
+        fare = try FareAmounts(row)
         hasDeparted = try row.bool("has_departed")
-        free = try row.int("free")
-        isCancelled = try row.bool("is_cancelled")
-        seats = try row.int("seats")
-        departsAt = try row.time("departs_ms")
+        isSaleClosed = try row.bool("is_sale_closed")
+        taken = try row.int("seats_taken")
+        held = try row.int("seats_held")
+        stored = Flight(
+            flightID: try row.string("flight_id"), destination: try row.string("destination"),
+            departsAt: try row.time("departs_ms"), seats: try row.int("seats"), seatsTaken: taken,
+            status: try row.bool("is_cancelled") ? .cancelled : hasDeparted ? .departed : .scheduled)
+        stored.origin = try row.optionalString("origin")
+        stored.arrivesAt = try row.optionalTime("arrives_ms")
+        stored.baseFare = try row.optionalInt("own_fare")
+        stored.tax = try row.optionalInt("own_tax")
+        stored.saleEndsAt = try row.optionalTime("sale_ends_ms")
     }
 
-    /// What `flight.schedule` can change, for the audit log.
-    var terms: SaleTerms {
-        var terms = SaleTerms()
-        terms.destination = destination
-        terms.departsAt = departsAt
-        terms.seats = seats
-        return terms
-    }
-}
-
-extension PostgresConnection {
-    /// Locks flights in the order of their ids.
-    /// - Returns: those that exist.
-    func lockFlights(_ ids: Set<StoredKey>) throws(PostgresError) -> [StoredKey: SeatedFlight] {
-        var flights: [StoredKey: SeatedFlight] = [:]
-        if ids.isEmpty { return flights }
-        for row in try run("\(SeatedFlight.select(ids.map(\.text))) FOR UPDATE") {
-            flights[StoredKey(try row.string("flight_id"))] = try SeatedFlight(row)
-        }
-        return flights
+    /// The flight as queries show it.
+    var reply: Flight {
+        var flight = stored
+        flight.seatsHeld = held
+        flight.seatsFree = free
+        flight.totalPrice = fare.price().total
+        return flight
     }
 }
 
-extension BookingStore {
-    /// The first reason, in the contract's order, why a booking gets no seat.
-    static func refusal(to destination: String?, _ flight: SeatedFlight?) -> BookingOutcome.Reason? {
-        guard let flight else { return .unknownFlight }
-        if flight.isCancelled { return .flightCancelled }
-        if flight.destination != destination { return .wrongDestination }
-        if flight.hasDeparted { return .flightDeparted }
-        return flight.free > 0 ? nil : .flightFull
-    }
-}
-
-extension BookingOutcome.Reason {
-    /// The same reason as the error code of a command that names a flight.
-    var code: CommandReply.Code {
-        switch self {
-        case .flightCancelled: .flightCancelled
-        case .wrongDestination: .wrongDestination
-        case .flightDeparted: .flightDeparted
-        case .flightFull: .flightFull
-        default: .unknownFlight
-        }
+extension FareAmounts {
+    init(_ row: PostgresRow) throws(PostgresError) {
+        self.init(baseFare: try row.int("base_fare"), tax: try row.int("tax"), petTax: try row.int("pet_tax"))
     }
 }

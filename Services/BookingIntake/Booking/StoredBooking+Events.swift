@@ -36,11 +36,19 @@ extension StoredBooking {
 
     /// One message for all listeners and our own services, and a copy for the booking's publisher.
     func events(of outcome: BookingOutcome, causedBy cause: Delivery?) -> [OutgoingMessage] {
-        let differs = !hasKnownDestination || outcome.reason == .group || outcome.reason == .flightCancelled
         let event = OutgoingMessage.event(
-            outcome, to: Exchange.bookingNotifications, causedBy: cause,
-            eventForUs: differs ? (hasKnownDestination ? outcome : outcome.withoutDestination).forServices : nil)
+            outcome, to: Exchange.bookingNotifications, causedBy: cause, eventForUs: copyForServices(of: outcome))
         return [event, event.copy(forPublisher: publisher ?? "unknown", outcome.status.rawValue)]
+    }
+
+    /// The outcome for our own services; nil if they get the public event.
+    private func copyForServices(of outcome: BookingOutcome) -> BookingOutcome? {
+        guard !hasKnownDestination || isUnmailed || outcome.reason == .group || outcome.reason == .flightCancelled
+        else { return nil }
+        var copy = (hasKnownDestination ? outcome : outcome.withoutDestination).forServices
+        // notifier sends no mail without an address.
+        if isUnmailed { copy.email = nil }
+        return copy
     }
 
     /// `customer.registered`, if this is the first confirmed booking of the address.
@@ -48,9 +56,11 @@ extension StoredBooking {
         guard firstBooking == true, let email = confirmedAs?.email ?? email,
             let passengerName = confirmedAs?.passengerName ?? passengerName, let settledAt
         else { return nil }
-        return CustomerRegistered(
+        var event = CustomerRegistered(
             requestID: requestID, bookingNumber: number, occurredAt: settledAt, email: email,
             passengerName: passengerName)
+        event.language = if let confirmedAs { confirmedAs.language } else { language }
+        return event
     }
 
     /// `loyalty.awarded`, if the booking earned points.

@@ -11,8 +11,10 @@ extension StoredBooking {
         case .confirmed: return [confirmation(at: settledAt)]
         case .cancelled:
             var cancellation = current.cancelled(at: cancelledAt ?? settledAt).inEpoch(cancelledEpoch)
-            cancellation.reason = reason.flatMap(BookingOutcome.Reason.init)
+            cancellation.rawReason = reason
             cancellation.departsAt = cancelledDeparture
+            cancellation.setRoute(cancelledSchedule)
+            cancellation.phone = nil
             return [confirmation(at: settledAt), cancellation]
         }
     }
@@ -24,14 +26,23 @@ extension StoredBooking {
         outcome.email = email
         outcome.flightID = flightID
         outcome.departsAt = departsAt
+        outcome.setRoute(schedule)
+        outcome.language = language
+        outcome.phone = phone
         return outcome
     }
 
     /// The reply to a query for the booking, or to a duplicate of its request.
     var reply: BookingStatus {
-        if status == .confirmed { return .decided(current) }
-        guard var outcome = outcomes.last else { return .pending(requestID: requestID, bookingNumber: number) }
-        if status == .cancelled { outcome.departsAt = departsAt }
+        guard var outcome = status == .confirmed ? current : outcomes.last else {
+            return .pending(requestID: requestID, bookingNumber: number)
+        }
+        if status == .cancelled {
+            outcome.departsAt = departsAt
+            outcome.setRoute(schedule)
+        }
+        outcome.phone = phone
+        outcome.change = latestChange
         return .decided(outcome)
     }
 
@@ -46,7 +57,10 @@ extension StoredBooking {
         outcome.loyaltyPoints = loyaltyPoints
         outcome.firstBooking = firstBooking
         if publisher != nil { outcome.departsAt = confirmedDeparture }
+        outcome.setRoute(confirmedSchedule)
+        outcome.movedFrom = movedFrom
         if let confirmedAs {
+            outcome.language = confirmedAs.language
             outcome.passengerName = confirmedAs.passengerName
             // The first address may be erased.
             outcome.email = confirmedAs.email ?? email
@@ -57,7 +71,8 @@ extension StoredBooking {
 
     private func rejection(at time: Timestamp) -> BookingOutcome {
         var outcome = commonFields(.rejected, at: time)
-        outcome.reason = reason.flatMap(BookingOutcome.Reason.init)
+        outcome.rawReason = reason
+        outcome.currentTotal = currentTotal
         outcome.problems = problems.flatMap(StoredProblems.read)
         return outcome
     }
@@ -70,6 +85,7 @@ extension StoredBooking {
         outcome.destination = destination
         outcome.hasPet = hasPet
         outcome.hasPromotion = hasPromotion
+        outcome.language = language
         if let publisher {
             outcome.publisher = publisher
             outcome.flightID = flightID

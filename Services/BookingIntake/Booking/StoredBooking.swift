@@ -48,8 +48,24 @@ final class StoredBooking: Sendable {
     let groupID: String?
     /// Nil unless the booking was changed after its confirmation.
     let confirmedAs: ConfirmedAs?
-    /// When its flight departs, as far as is known now; nil without a flight, and for a request that was just inserted.
-    let departsAt: Timestamp?
+    let phone: String?
+    let language: String?
+    /// The price that differed from the request's `expected_total`.
+    let currentTotal: Int?
+    /// Whether its rejection is not mailed, because a price has changed.
+    let isUnmailed: Bool
+    /// The requested flight, if that was cancelled while the booking was pending.
+    let movedFrom: BookingChanged.Before?
+    /// The number of its latest `booking.changed`.
+    let latestChange: Int?
+    /// These two fields of the request are not stored. Only a booking that was just inserted has them.
+    let holdID: String?
+    let expectedTotal: Int?
+    /// The current schedule of its flight; nil without a flight, and for a request that was just inserted.
+    let schedule: Schedule?
+    /// The schedules in its confirmation and cancellation. Nil if a release up to 0.4 has made the event.
+    let confirmedSchedule: Schedule?
+    let cancelledSchedule: Schedule?
     /// The departure in its confirmation. Nil if a release up to 0.3 has confirmed it.
     let confirmedDeparture: Timestamp?
     /// The departure in its cancellation. Nil if a release up to 0.3 has cancelled it.
@@ -72,10 +88,18 @@ final class StoredBooking: Sendable {
         b.passenger_age, b.destination, b.has_pet, b.has_promotion, b.base_fare, b.tax, b.pet_tax, b.discount,
         b.total_price, b.loyalty_points, b.first_booking, b.problems, b.is_record, b.publisher, b.group_id,
         b.confirmed_as, b.reads_spellings, b.accepted_epoch, b.settled_epoch, b.cancelled_epoch,
-        (date_part('epoch', departure_of(b.flight_id)) * 1000)::bigint AS departs_ms,
+        b.phone, b.language, b.current_total, b.is_unmailed, b.moved_from, \(latestChange) AS latest_change,
+        schedule_of(b.flight_id) AS schedule, b.confirmed_schedule, b.cancelled_schedule,
         (date_part('epoch', b.confirmed_departure) * 1000)::bigint AS confirmed_departure_ms,
         (date_part('epoch', b.cancelled_departure) * 1000)::bigint AS cancelled_departure_ms,
         (date_part('epoch', b.erased_at) * 1000)::bigint AS erased_ms
+        """
+
+    /// A booking without a flight has `confirmed_as` from its first change on, so most plain bookings need no lookup.
+    static let latestChange: PostgresStatement = """
+        CASE WHEN b.flight_id IS NOT NULL OR b.confirmed_as IS NOT NULL THEN (
+            SELECT change FROM booking_changes WHERE booking_number = b.number AND change > 0
+            ORDER BY change DESC LIMIT 1) END
         """
 
     init(_ row: PostgresRow) throws(PostgresError) {
@@ -112,7 +136,20 @@ final class StoredBooking: Sendable {
         publisher = try row.optionalString("publisher")
         groupID = try row.optionalString("group_id")
         confirmedAs = try row.optionalString("confirmed_as").flatMap(ConfirmedAs.init(json:))
-        departsAt = try row.optionalTime("departs_ms")
+        // An erasure by a replica of 0.4 leaves the column `phone`.
+        phone = try row.optionalTime("erased_ms") == nil ? row.optionalString("phone") : nil
+        language = try row.optionalString("language")
+        currentTotal = try row.optionalInt("current_total")
+        isUnmailed = try row.optionalBool("is_unmailed") ?? false
+        movedFrom = try row.optionalString("moved_from").flatMap {
+            try? JSON.decode(BookingChanged.Before.self, from: Array($0.utf8))
+        }
+        latestChange = try row.optionalInt("latest_change")
+        holdID = nil
+        expectedTotal = nil
+        schedule = Schedule(try row.optionalString("schedule"))
+        confirmedSchedule = Schedule(try row.optionalString("confirmed_schedule"))
+        cancelledSchedule = Schedule(try row.optionalString("cancelled_schedule"))
         confirmedDeparture = try row.optionalTime("confirmed_departure_ms")
         cancelledDeparture = try row.optionalTime("cancelled_departure_ms")
         erasedAt = try row.optionalTime("erased_ms")
@@ -149,6 +186,10 @@ final class StoredBooking: Sendable {
         destination = contents.destination
         hasPet = contents.hasPet
         hasPromotion = contents.hasPromotion
+        phone = contents.phone
+        language = contents.language
+        holdID = contents.holdID
+        expectedTotal = contents.expectedTotal
 
         number = try row.int("number")
         status = Status(rawValue: try row.string("status")) ?? .pending
@@ -170,11 +211,19 @@ final class StoredBooking: Sendable {
         loyaltyPoints = nil
         firstBooking = nil
         confirmedAs = nil
-        departsAt = nil
+        currentTotal = nil
+        isUnmailed = false
+        movedFrom = nil
+        latestChange = nil
+        schedule = nil
+        confirmedSchedule = nil
+        cancelledSchedule = nil
         confirmedDeparture = nil
         cancelledDeparture = nil
         erasedAt = nil
     }
+
+    var departsAt: Timestamp? { schedule?.departsAt }
 
     /// Whether its destination was registered when it was stored. Only then does it have a fare, rejected or not.
     var hasKnownDestination: Bool { baseFare != nil }

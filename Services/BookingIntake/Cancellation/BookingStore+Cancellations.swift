@@ -36,7 +36,8 @@ extension PostgresConnection {
         return try bookings(
             returnedBy: """
                 UPDATE bookings b SET status = 'cancelled', cancelled_at = now(), cancelled_epoch = \(PostgresStatement.epoch),
-                    cancelled_departure = departure_of(flight_id), cancelled_by = coalesce(cancelled_by, \(author))
+                    cancelled_departure = departure_of(flight_id), cancelled_schedule = schedule_of(flight_id),
+                    cancelled_by = coalesce(cancelled_by, \(author))
                 WHERE number = ANY(\(confirmed.map(\.number))::bigint[])
                 RETURNING \(StoredBooking.columns)
                 """)

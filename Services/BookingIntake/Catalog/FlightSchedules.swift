@@ -7,7 +7,7 @@ extension PostgresConnection {
     /// If the departure changes, each confirmed booking gets an event.
     ///
     /// It refuses an outdated revision, a cancelled flight, an unknown destination, fewer seats than are taken,
-    /// another destination while seats are taken, and a move that needs `force`.
+    /// another route while seats are taken or held, and a move that needs `force`.
     func schedule(_ received: Received<FlightSchedule>) throws(PostgresError) -> Execution {
         let command = received.message
         let id = StoredKey(command.flightID)
@@ -20,68 +20,74 @@ extension PostgresConnection {
             """
         ).first
         if let revision = command.revision, let last = try last?.optionalInt("revision"), revision <= last {
-            let terms = try lockFlights([id])[id]?.terms
-            return .superseded(received.delivery, isConflict: revision == last && terms != command.terms)
+            let stored = try lockFlights([id])[id]?.stored
+            let isConflict = revision == last && stored?.terms != command.terms(after: stored)
+            return .superseded(received.delivery, isConflict: isConflict)
         }
         let former = try last?.time("departs_ms") ?? command.departsAt
         let (affected, flights) =
             try former == command.departsAt ? ([], lockFlights([id])) : lockWithPassengers(id)
-        let stored = flights[id]
-        if let refusal = try refusal(of: command, stored) { return .reply(refusal) }
+        let flight = flights[id]
+        if let refusal = try refusal(of: command, flight) { return .reply(refusal) }
+        let terms = command.terms(after: flight?.stored)
         try run(
             """
-            INSERT INTO flights AS f (flight_id, destination, departs_at, seats, revision)
+            INSERT INTO flights AS f (
+                flight_id, destination, departs_at, seats, revision, origin, arrives_at, base_fare, tax, sale_ends_at)
             VALUES (\(command.flightID), \(command.destination), \(time: command.departsAt), \(command.seats),
-                \(command.revision))
+                \(command.revision), \(terms.origin), \(time: terms.arrivesAt), \(terms.baseFare), \(terms.tax),
+                \(time: terms.saleEndsAt))
             ON CONFLICT (flight_id) DO UPDATE SET
                 destination = excluded.destination, departs_at = excluded.departs_at, seats = excluded.seats,
-                revision = coalesce(excluded.revision, f.revision)
+                revision = coalesce(excluded.revision, f.revision), origin = excluded.origin,
+                arrives_at = excluded.arrives_at, base_fare = excluded.base_fare, tax = excluded.tax,
+                sale_ends_at = excluded.sale_ends_at
             """)
-        try audit(.flight(command.flightID), from: stored?.terms, to: command.terms, by: received.author)
+        try audit(.flight(command.flightID), from: flight?.stored.terms, to: terms, by: received.author)
         var result = CommandResult(.done)
-        result.changes = try reschedule(affected, from: former, to: command.departsAt, by: received.author)
+        result.changes = try reschedule(affected, from: former, to: terms, by: received.author)
         return .done(result)
     }
 
     /// Why the command can't be applied to the stored flight; nil if it can.
     private func refusal(
-        of command: FlightSchedule, _ stored: SeatedFlight?
+        of command: FlightSchedule, _ flight: SeatedFlight?
     ) throws(PostgresError) -> CommandReply? {
-        if stored?.isCancelled == true {
+        if flight?.isCancelled == true {
             return .failed(.flightCancelled, "the flight was cancelled: schedule another one")
         }
         let known = try run("SELECT 1 FROM destinations WHERE destination = \(command.destination)")
         if known.isEmpty { return .failed(.unknownDestination, "'\(command.destination)' is not registered") }
-        let taken = stored.map { $0.seats - $0.free } ?? 0
-        if command.seats < taken { return .failed(.seatsBelowTaken, "\(taken) seats are taken") }
-        if taken > 0, let destination = stored?.destination, destination != command.destination {
-            return .failed(.seatsTaken, "seats to '\(destination)' are taken: \(taken)")
+        guard let flight else { return nil }
+        let taken = flight.taken + flight.held
+        let state = flight.held > 0 ? "taken or held" : "taken"
+        if command.seats < taken { return .failed(.seatsBelowTaken, "\(taken) seats are \(state)") }
+        if taken > 0, flight.stored.destination != command.destination {
+            return .failed(.seatsTaken, "seats to '\(flight.stored.destination)' are \(state): \(taken)")
         }
-        guard let stored, taken > 0, command.force != true else { return nil }
+        if taken > 0, let origin = flight.stored.origin, case .set(let new) = command.origin, new != origin {
+            return .failed(.seatsTaken, "seats from '\(origin)' are \(state): \(taken)")
+        }
+        guard flight.taken > 0, command.force != true else { return nil }
         let now = try run("SELECT (date_part('epoch', now()) * 1000)::bigint AS now_ms")[0].time("now_ms")
-        guard command.needsForce(from: stored.departsAt, now: now) else { return nil }
-        let move = stored.hasDeparted ? "has left: only force moves it" : "has not left: only force moves it back"
+        guard command.needsForce(from: flight.departsAt, now: now) else { return nil }
+        let move = flight.hasDeparted ? "has left: only force moves it" : "has not left: only force moves it back"
         return .failed(.flightDeparted, "\(command.flightID) has passengers and \(move) by more than a day")
     }
 
     /// Adds an event with the new departure to the outbox, for each confirmed booking.
     private func reschedule(
-        _ seated: [StoredBooking], from former: Timestamp, to departure: Timestamp, by author: String
+        _ seated: [StoredBooking], from former: Timestamp, to terms: SaleTerms, by author: String
     ) throws(PostgresError) -> [BookingChanged] {
         var before = BookingChanged.Before()
         before.departsAt = former
-        let confirmed = seated.filter { $0.status == .confirmed }
+        let confirmed = seated.filter { $0.status == .confirmed }.map { booking in
+            var outcome = booking.current
+            outcome.origin = terms.origin
+            outcome.arrivesAt = terms.arrivesAt
+            return outcome
+        }
         return try addToOutbox(
-            changes: confirmed.map { ($0.current, departure, before) }, reason: .flightRescheduled, by: author)
-    }
-}
-
-extension FlightSchedule {
-    fileprivate var terms: SaleTerms {
-        var terms = SaleTerms()
-        terms.destination = destination
-        terms.departsAt = departsAt
-        terms.seats = seats
-        return terms
+            changes: confirmed.map { ($0, terms.departsAt, before) }, reason: .flightRescheduled, by: author)
     }
 }

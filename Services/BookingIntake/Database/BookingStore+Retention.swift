@@ -2,7 +2,7 @@ import CarameloPostgres
 
 extension BookingStore {
     /// Deletes reply addresses after a day, the deduplication keys of commands after 30 days, erasures' progress,
-    /// and old refused events.
+    /// old refused events, and old holds.
     func deleteExpiredRows() async throws {
         // One statement for all rows could time out. So delete in chunks, oldest bookings first.
         let deleteChunk: PostgresStatement = """
@@ -19,5 +19,6 @@ extension BookingStore {
         }
         try await deleteExpiredErasures()
         try await deleteExpiredRefusals()
+        try await deleteExpiredHolds()
     }
 }

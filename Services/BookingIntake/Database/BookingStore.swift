@@ -6,20 +6,25 @@ import Logging
 /// The database of booking-intake. Each subject's folder extends it with that subject's statements.
 ///
 /// All replicas take locks in the same order, so that they don't deadlock: the inbox, a group, new request ids
-/// (sorted), stored bookings (by number), customers (by address), flights (by id).
+/// (sorted), stored bookings (by number), customers (by address), flights (by id), the holds of publishers (by name).
+/// The lock of a flight also protects its held seats.
 struct BookingStore: Sendable {
     private let pool: PostgresPool
     let logger: Logger
     /// Whether other systems get `booking.changed`. Our own services always do.
     let publishesChanges: Bool
+    let sale: SaleSettings
     let witness = Witness()
 
     /// - Parameters:
     ///   - url: libpq's URI.
     ///   - files: for TLS, unless the URL names others.
-    init(url: String, files: TLSFiles, publishesChanges: Bool = true, logger: Logger) {
+    init(
+        url: String, files: TLSFiles, publishesChanges: Bool = true, sale: SaleSettings = SaleSettings(), logger: Logger
+    ) {
         pool = PostgresPool(url: url, applicationName: "booking-intake", files: files, size: 6)
         self.publishesChanges = publishesChanges
+        self.sale = sale
         self.logger = logger
     }
 

@@ -42,7 +42,7 @@ extension PostgresConnection {
     func markApplied(_ amendments: [Amendment]) throws(PostgresError) {
         // An erasure deletes the keys that are hashes of personal data.
         let erasable = amendments.map(\.command.message).map { change in
-            change.passengerName != nil || change.email != nil ? change.requestID : nil
+            change.passengerName != nil || change.email != nil || change.phone != nil ? change.requestID : nil
         }
         try run(
             """

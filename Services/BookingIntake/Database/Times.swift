@@ -31,6 +31,11 @@ extension PostgresStatement.StringInterpolation {
         appendInterpolation("to_timestamp(\(milliseconds)::bigint / 1000.0)" as PostgresStatement)
     }
 
+    /// A `timestamptz` expression in milliseconds.
+    mutating func appendInterpolation(milliseconds time: PostgresStatement) {
+        appendInterpolation("(date_part('epoch', \(time)) * 1000)::bigint" as PostgresStatement)
+    }
+
     /// The database's time, whole seconds ago.
     mutating func appendInterpolation(ago age: Duration) {
         let seconds = Int(age.components.seconds)

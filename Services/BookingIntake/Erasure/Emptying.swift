@@ -12,14 +12,14 @@ extension PostgresConnection {
         try run("DELETE FROM refused_events WHERE booking_number = ANY(\(numbers)::bigint[])")
     }
 
-    /// Removes all names and addresses of bookings, the former ones too.
+    /// Removes all names, addresses and phone numbers of bookings, the former ones too.
     /// - Parameter author: `nil` if an earlier release has erased them.
     private func empty(_ bookings: [StoredBooking], by author: String?) throws(PostgresError) {
         if bookings.isEmpty { return }
         let numbers = PostgresBinding(.ints(bookings.map(\.number)))
         try run(
             """
-            UPDATE bookings SET passenger_name = NULL, email = NULL, customer = NULL,
+            UPDATE bookings SET passenger_name = NULL, email = NULL, customer = NULL, phone = NULL,
                 confirmed_as = confirmed_as - 'passenger_name' - 'email',
                 erased_at = CASE WHEN \(author != nil)::boolean THEN now() END, erased_by = \(author)
             WHERE number = ANY(\(numbers)::bigint[])
@@ -28,8 +28,8 @@ extension PostgresConnection {
         try run(
             """
             UPDATE booking_changes SET
-                details = details #- '{before,passenger_name}' #- '{before,email}'
-                    #- '{after,passenger_name}' #- '{after,email}',
+                details = details #- '{before,passenger_name}' #- '{before,email}' #- '{before,phone}'
+                    #- '{after,passenger_name}' #- '{after,email}' #- '{after,phone}',
                 event = (event::jsonb #- '{passenger_name}' #- '{email}'
                     #- '{before,passenger_name}' #- '{before,email}')::text
             WHERE booking_number = ANY(\(numbers)::bigint[])

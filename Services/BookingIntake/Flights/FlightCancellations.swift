@@ -22,25 +22,29 @@ extension PostgresConnection {
         if flight.hasDeparted, command.force != true {
             return .reply(.failed(.flightDeparted, "\(id.text) has left: only force cancels it"))
         }
-        if let target, let reason = BookingStore.refusal(to: flight.destination, flights[target]), reason != .flightFull
-        {
-            return .reply(.failed(reason.code, "\(target.text): \(reason.rawValue)"))
+        let demand = SeatDemand(
+            destination: flight.stored.destination, origin: flight.stored.origin, seats: 0, isByAirline: true)
+        if let target, let refusal = demand.refusal(by: flights[target]) {
+            return .reply(refusal.reply(about: target.text))
         }
         let (moving, staying) = FlightCancel.share(target.flatMap { flights[$0]?.free } ?? 0, among: seated) {
             FlightCancel.Traveller(group: $0.groupID, email: $0.email, age: $0.passengerAge)
         }
         var result = CommandResult(.cancelled(moved: moving.count, cancelled: staying.count))
+        result.reply?.list(
+            try brokenTrips(on: flight, moving: moving, to: target.flatMap { flights[$0] }, staying: staying))
         if command.preview == true { return .done(result) }
         if let target {
             result.changes = try move(moving, to: target, from: flight.departsAt, by: received.author)
         }
         let pending = staying.filter { $0.status == .pending }
-        let rejected = try reject(Dictionary(uniqueKeysWithValues: pending.map { ($0.number, .flightCancelled) }))
+        let rejected = try reject(
+            Dictionary(uniqueKeysWithValues: pending.map { ($0.number, Rejection(.flightCancelled)) }))
         let addresses = try replyAddresses(of: rejected)
         result.replies = rejected.flatMap { $0.replies(to: addresses[$0.number], causedBy: received.delivery) }
         result.cancelled = try cancel(flight: id, with: staying.filter { $0.status == .confirmed }, by: received.author)
         result.settled = rejected + result.cancelled
-        var before = flight.terms
+        var before = flight.stored.terms
         before.destination = nil
         var after = SaleTerms()
         after.cancelled = true
@@ -57,19 +61,25 @@ extension PostgresConnection {
         try run("UPDATE bookings SET reason = 'flight_cancelled' WHERE number = ANY(\(numbers)::bigint[])")
         let cancelled = try cancel(confirmed, by: author)
         try run("UPDATE flights SET cancelled_at = now(), seats = 0, seats_taken = 0 WHERE flight_id = \(flight.text)")
+        try run("DELETE FROM held_seats WHERE flight_id = \(flight.text) AND seats > 0")
         return cancelled
     }
 
-    /// Moves bookings to another flight. A pending one gets no event: it will be confirmed with its new flight.
+    /// Moves bookings to another flight. A pending booking gets no event, but `moved_from` in its confirmation.
     private func move(
         _ moving: [StoredBooking], to target: StoredKey, from former: Timestamp, by author: String
     ) throws(PostgresError) -> [BookingChanged] {
         if moving.isEmpty { return [] }
         try run("UPDATE flights SET seats_taken = seats_taken + \(moving.count) WHERE flight_id = \(target.text)")
+        var requested = BookingChanged.Before()
+        requested.flightID = moving.first?.flightID
+        requested.departsAt = former
+        let movedFrom = String(decoding: JSON.encode(requested), as: UTF8.self)
         let moved = try bookings(
             returnedBy: """
                 UPDATE bookings b SET flight_id = \(target.text),
-                    confirmed_as = CASE WHEN status = 'confirmed' THEN \(ConfirmedAs.preserved) END
+                    confirmed_as = CASE WHEN status = 'confirmed' THEN \(ConfirmedAs.preserved) END,
+                    moved_from = coalesce(moved_from, CASE WHEN status = 'pending' THEN \(movedFrom)::text END)
                 WHERE number = ANY(\(moving.map(\.number))::bigint[])
                 RETURNING \(StoredBooking.columns)
                 """)

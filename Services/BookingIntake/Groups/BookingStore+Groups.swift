@@ -48,7 +48,7 @@ extension BookingStore {
             if new.isEmpty { return [:] }
             let requests = new.flatMap { command in
                 command.message.requests.map {
-                    NewBooking(request: $0, publisher: command.sender, groupID: command.message.groupID)
+                    NewBooking(request: sale.validated($0), publisher: command.sender, groupID: command.message.groupID)
                 }
             }
             let inserted = try connection.insert(requests)
@@ -61,7 +61,7 @@ extension BookingStore {
                 command.message.requests.compactMap { bookings[$0.requestID] }
             }
             try connection.storeMembers(new.flatMap(members))
-            for rejected in try connection.seat(new.map(members)) { bookings[rejected.requestID] = rejected }
+            for changed in try connection.seat(new.map(members)) { bookings[changed.requestID] = changed }
             try connection.storeReplyAddresses(ofGroups: new.filter { members(of: $0).hasPending })
             return Dictionary(uniqueKeysWithValues: new.map { ($0.delivery.id, members(of: $0)) })
         }

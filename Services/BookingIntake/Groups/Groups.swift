@@ -47,9 +47,12 @@ extension GroupAnswer {
         self.init(
             groupID: groupID,
             bookings: bookings.map { booking in
-                Line(
+                var line = Line(
                     requestID: booking.requestID, status: booking.status.line, totalPrice: booking.totalPrice,
-                    reason: booking.reason.flatMap(BookingOutcome.Reason.init))
+                    reason: nil)
+                line.rawReason = booking.reason
+                line.currentTotal = booking.currentTotal
+                return line
             })
     }
 }

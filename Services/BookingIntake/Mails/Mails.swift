@@ -20,6 +20,8 @@ struct Mails: Sendable {
         guard booking.email != nil, case .decided(var outcome) = booking.reply else {
             throw CommandReply.failed(.notConfirmed, "the booking has no address")
         }
+        // No mail shows the phone number.
+        outcome.phone = nil
         // Points stay with the address under which the booking was confirmed.
         if let first = booking.confirmedAs, first.email?.lowercased() != booking.email?.lowercased() {
             outcome.loyaltyPoints = nil

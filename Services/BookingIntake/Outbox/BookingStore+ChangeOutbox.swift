@@ -41,14 +41,17 @@ extension PostgresConnection {
                 change: try row.int("change"), reason: reason, before: change.before)
             events.append(event.inEpoch(epoch))
         }
+        let arrivals = PostgresBinding(.times(events.map(\.booking.arrivesAt)))
         let bodies = events.map { String(decoding: JSON.encode($0), as: UTF8.self) }
         let details = changes.map { ChangeDetails(from: $0.before, to: $0.booking, departsAt: $0.departsAt).json }
         try run(
             """
-            INSERT INTO booking_changes (booking_number, change, event, details, by, reason, epoch)
-            SELECT number, change, event, details::jsonb, \(author)::text, \(reason.rawValue)::text, \(epoch)::bigint
-            FROM unnest(\(numbers)::bigint[], \(events.map(\.change))::int[], \(bodies)::text[], \(details)::text[])
-                AS c(number, change, event, details)
+            INSERT INTO booking_changes (booking_number, change, event, details, by, reason, epoch, origin, arrives_ms)
+            SELECT number, change, event, details::jsonb, \(author)::text, \(reason.rawValue)::text, \(epoch)::bigint,
+                origin, arrives_ms
+            FROM unnest(\(numbers)::bigint[], \(events.map(\.change))::int[], \(bodies)::text[], \(details)::text[],
+                \(events.map(\.booking.origin))::text[], \(arrivals)::bigint[])
+                AS c(number, change, event, details, origin, arrives_ms)
             """)
         return events
     }

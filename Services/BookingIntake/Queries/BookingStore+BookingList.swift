@@ -28,9 +28,9 @@ extension BookingStore {
         let start = PostgresBinding(.time(days?.lowerBound))
         let rows = try await run(
             """
-            SELECT number, request_id, status, total_price,
+            SELECT number, request_id, status, total_price, \(StoredBooking.latestChange) AS latest_change,
                 (extract(epoch FROM coalesce(cancelled_at, settled_at, accepted_at)) * 1000)::bigint AS occurred_ms
-            FROM bookings WHERE number > \(after) AND number <= \(end)
+            FROM bookings b WHERE number > \(after) AND number <= \(end)
                 AND (\(publisher)::text IS NULL OR publisher = \(publisher))
                 AND (\(status)::text IS NULL OR status = \(status))
                 AND (\(start)::bigint IS NULL OR accepted_at >= to_timestamp(\(start)::bigint / 1000.0)
@@ -38,10 +38,12 @@ extension BookingStore {
             ORDER BY number LIMIT \(constant: Self.maxPageSize)
             """)
         let lines = try rows.map { row in
-            BookingLine(
+            var line = BookingLine(
                 requestID: try row.string("request_id"),
                 status: StoredBooking.Status(rawValue: try row.string("status"))?.line ?? .pending,
                 totalPrice: try row.optionalInt("total_price"), occurredAt: try row.time("occurred_ms"))
+            line.change = try row.optionalInt("latest_change")
+            return line
         }
         let reached = lines.count == Self.maxPageSize ? try rows[lines.count - 1].int("number") : end
         return BookingList(bookings: lines, next: reached < last ? "\(reached)" : nil)

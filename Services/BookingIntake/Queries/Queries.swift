@@ -18,7 +18,7 @@ struct Queries: Sendable {
             Handler(\.queryQuote, quote),
             Handler(\.queryDestination) { $0.reply(ifFound: try await store.destination($0.message.destination)) },
             Handler(\.queryDestinations, destinations),
-            Handler(\.queryFlight) { $0.reply(ifFound: try await store.flight($0.message.flightID)) },
+            Handler(\.queryFlight) { $0.reply(ifFound: try await store.flight($0.message.flightID)?.reply) },
             Handler(\.queryFlights) { $0.reply(try await store.flights($0.message, clock)) },
             Handler(\.queryPassengers) { $0.reply(ifFound: try await store.passengers($0.message)) },
             Handler(\.queryChanges) { $0.reply(try await store.auditLog($0.message)) },
@@ -35,6 +35,10 @@ struct Queries: Sendable {
     private func booking(_ query: Received<BookingQuery>) async throws -> Verdict {
         let booking = try await store.booking(query.message.requestID)
         let isVisible = query.publisher == nil || booking?.publisher == query.publisher
+        if isVisible, query.message.withTrip == true, case .decided(var outcome)? = booking?.reply {
+            outcome.trip = try await store.trip(of: outcome)
+            return query.reply(outcome)
+        }
         return query.reply(ifFound: isVisible ? booking?.reply : nil)
     }
 
@@ -74,8 +78,12 @@ struct Queries: Sendable {
                 .between(services: RoutingKey.quoteFared, fared, causedBy: delivery, replyTo: delivery.message.replyTo)
             ])
         }
-        let reason = try await store.refusal(of: flightID, to: request.destination)
-        return query.reply(
-            Quote(destination: fared.destination, price: fared.price, flightID: flightID, reason: reason))
+        let flight = try await store.flight(flightID)
+        let refusal = SeatDemand(destination: request.destination).refusal(by: flight)
+        let fare = refusal == .wrongDestination ? nil : flight?.fare
+        let price = fare?.price(hasPet: request.hasPet, hasPromotion: request.hasPromotion) ?? fared.price
+        var quote = Quote(destination: fared.destination, price: price, flightID: flightID)
+        quote.rawReason = refusal?.rawValue
+        return query.reply(quote)
     }
 }

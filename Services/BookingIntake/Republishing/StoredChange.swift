@@ -9,6 +9,8 @@ struct StoredChange: Sendable {
     /// Nil if a release up to 0.3 has stored it.
     let reason: BookingChanged.Reason?
     let details: ChangeDetails?
+    let origin: String?
+    let arrivesAt: Timestamp?
 
     init(_ row: PostgresRow) throws(PostgresError) {
         change = try row.int("change")
@@ -16,15 +18,18 @@ struct StoredChange: Sendable {
         epoch = try row.optionalInt("epoch")
         reason = try row.optionalString("reason").flatMap { BookingChanged.Reason(rawValue: $0) }
         details = try row.optionalString("details").flatMap(ChangeDetails.init(json:))
+        origin = try row.optionalString("origin")
+        arrivesAt = try row.optionalTime("arrives_ms")
     }
 
     /// The former values as its event had them; nil if they are not stored, or erased.
     fileprivate var before: BookingChanged.Before? {
         guard let details, var before = details.before, let after = details.after else { return nil }
-        guard (before.email == nil) == (after.email == nil), before != BookingChanged.Before() || after.flightID != nil
-        else { return nil }
+        guard (before.email == nil) == (after.email == nil) else { return nil }
         if after.flightID != nil, before.flightID == nil { before.flightID = "" }
-        return before
+        if after.phone != nil, before.phone == nil { before.phone = "" }
+        if after.language != nil, before.language == nil { before.language = "" }
+        return before.orNil
     }
 }
 
@@ -34,7 +39,7 @@ extension PostgresConnection {
         let rows = try run(
             """
             SELECT booking_number, change, (date_part('epoch', changed_at) * 1000)::bigint AS changed_ms, epoch, reason,
-                details
+                details, origin, arrives_ms
             FROM booking_changes
             WHERE booking_number = ANY(\(numbers)::bigint[]) AND change > 0 AND changed_at >= \(time: since)
             ORDER BY booking_number, change
@@ -56,6 +61,8 @@ extension StoredBooking {
         var events: [BookingChanged] = []
         for change in changes.reversed() {
             guard let before = change.before, let reason = change.reason else { break }
+            booking.origin = change.origin
+            booking.arrivesAt = change.arrivesAt
             let event = BookingChanged(
                 booking, at: change.changedAt, departsAt: departure, change: change.change, reason: reason,
                 before: before)
@@ -63,6 +70,7 @@ extension StoredBooking {
             booking.passengerName = before.passengerName ?? booking.passengerName
             booking.email = before.email ?? booking.email
             booking.flightID = before.flightID == "" ? nil : before.flightID ?? booking.flightID
+            booking.language = before.language == "" ? nil : before.language ?? booking.language
             departure = before.flightID == "" ? nil : before.departsAt ?? departure
         }
         return events.reversed()

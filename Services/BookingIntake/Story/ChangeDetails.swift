@@ -17,9 +17,13 @@ extension ChangeDetails {
         var before = former
         if former.email == "" { before.email = nil }
         if former.flightID == "" { before.flightID = nil }
+        if former.phone == "" { before.phone = nil }
+        if former.language == "" { before.language = nil }
         var after = HistoryStep.Details()
         if former.passengerName != nil { after.passengerName = booking.passengerName }
         if former.email != nil { after.email = booking.email }
+        if former.phone != nil { after.phone = booking.phone }
+        if former.language != nil { after.language = booking.language }
         if former.flightID != nil { after.flightID = booking.flightID }
         if former.departsAt != nil || former.flightID == "" { after.departsAt = departsAt }
         self.init(before: before, after: after)

@@ -55,6 +55,7 @@ extension BookingChanged.Before {
         var details = self
         details.passengerName = nil
         details.email = nil
+        details.phone = nil
         return details.orNil
     }
 }

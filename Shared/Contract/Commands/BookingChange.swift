@@ -10,6 +10,10 @@ public struct BookingChange: TableMessage {
     public var flightID: String?
     /// Orders the changes. A change is superseded unless its revision is greater than the stored one.
     public var revision: Int?
+    /// The passenger's phone number, up to 32 characters. An unusable value is ignored.
+    public var phone: String?
+    /// The language of the passenger's mails: `es` or `en`. An unusable value is ignored.
+    public var language: String?
 
     /// A change without fields.
     public init() {}
@@ -33,12 +37,15 @@ public struct BookingChange: TableMessage {
         MessageField("email", \Self.email, Rules.email),
         MessageField("flight_id", \Self.flightID, Rules.flightID),
         MessageField("revision", \Self.revision, Rules.revision),
+        MessageField("phone", lenient: \Self.phone, Rules.phone),
+        MessageField("language", lenient: \Self.language, Rules.mailLanguage),
     ]
 
     /// Reads a body, which must change something.
     public static func read(_ body: [UInt8]) throws(CommandError) -> BookingChange {
         try readFields(body) { change, fields in
-            guard change.passengerName == nil, change.email == nil, change.flightID == nil else { return }
+            let values = [change.passengerName, change.email, change.flightID, change.phone, change.language]
+            guard values.allSatisfy({ $0 == nil }) else { return }
             fields.report("passenger_name", "is missing, as are email and flight_id: nothing would change", .missing)
         }
     }
@@ -66,6 +73,10 @@ public struct BookingChanged: Event {
         public var flightID: String?
         /// The flight's departure.
         public var departsAt: Timestamp?
+        /// The phone number. Only a booking's history has the value; the event only names the field.
+        public var phone: String?
+        /// The language of the mails.
+        public var language: String?
 
         /// Nothing.
         public init() {}
@@ -75,6 +86,7 @@ public struct BookingChanged: Event {
             case email
             case flightID = "flight_id"
             case departsAt = "departs_at"
+            case phone, language
         }
     }
 
@@ -104,10 +116,13 @@ public struct BookingChanged: Event {
         self.departsAt = departsAt
         self.change = change
         rawReason = reason.rawValue
-        self.before = before
+        var published = before
+        published.phone = nil
+        self.before = published
         changed = [
             ("passenger_name", before.passengerName != nil), ("email", before.email != nil),
             ("flight_id", before.flightID != nil), ("departs_at", before.departsAt != nil),
+            ("phone", before.phone != nil), ("language", before.language != nil),
         ].filter(\.1).map(\.0)
     }
 

@@ -15,29 +15,14 @@ public struct BookingGroup: Sendable, Equatable {
     public static func read(_ body: [UInt8]) throws(CommandError) -> BookingGroup {
         var fields = try Fields.of(body, named: fieldNames)
         let groupID = fields.required("group_id", Rules.requestID)
-        let objects = fields.required(
-            "requests",
-            Rule<[JSON.Object]>(
-                expectation:
-                    "a list of \(sizes.lowerBound) to \(sizes.upperBound) objects, each like a booking.request",
-                flaw: { value in
-                    guard let count = value.array?.count, !sizes.contains(count) else { return .wrongType }
-                    return count < sizes.lowerBound ? .tooShort : .tooLong
-                }
-            ) { value in
-                guard let values = value.array, sizes.contains(values.count) else { return nil }
-                let objects = values.compactMap(\.object)
-                return objects.count == values.count ? objects : nil
-            })
+        let objects = fields.required("requests", .objects(sizes, each: "like a booking.request"))
         var requests: [ReceivedRequest] = []
         for (index, object) in (objects ?? []).enumerated() {
             var member = Fields(object, named: BookingRequest.fieldNames)
             if member.required("request_id", Rules.requestID) != nil {
                 requests.append(ReceivedRequest(object))
             } else {
-                for problem in member.problems {
-                    fields.report("requests[\(index)].\(problem.field)", problem.problem, problem.code ?? .malformed)
-                }
+                fields.report(member.problems, in: "requests[\(index)]")
             }
         }
         guard let groupID else { throw .invalid(fields.problems) }
@@ -66,7 +51,9 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
         /// In minor units; absent unless it was confirmed.
         public let totalPrice: Int?
         /// Why it was rejected, as on the wire; absent unless it was rejected.
-        public let rawReason: String?
+        public package(set) var rawReason: String?
+        /// The price that differs from the request's `expected_total`; only with the reason `price_changed`.
+        public package(set) var currentTotal: Int?
         /// ``rawReason`` as a case; nil if it is absent or unknown.
         public var reason: BookingOutcome.Reason? { rawReason.flatMap(BookingOutcome.Reason.init) }
 
@@ -83,6 +70,7 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
             case status
             case totalPrice = "total_price"
             case rawReason = "reason"
+            case currentTotal = "current_total"
         }
     }
 

@@ -14,7 +14,8 @@ public struct BookingRecord: Encodable, Sendable, Equatable {
     /// nevertheless, because they may have stored it.
     package private(set) var problems: [Problem] = []
 
-    static let fieldNames = BookingRequest.fieldNames + ["confirmed_at", "base_fare", "discount", "tax", "pet_tax"]
+    static let fieldNames =
+        BookingRequest.hashedFields.map(\.name) + ["confirmed_at", "base_fare", "discount", "tax", "pet_tax"]
 
     /// Checks nothing: ``read(_:now:)`` does.
     public init(request: BookingRequest, confirmedAt: Timestamp, price: Price) {
@@ -42,7 +43,8 @@ public struct BookingRecord: Encodable, Sendable, Equatable {
     }
 
     private static func read(_ fields: inout Fields, now: Timestamp) throws(CommandError) -> BookingRecord {
-        let request = BookingRequest(&fields)
+        var request = BookingRequest()
+        for field in BookingRequest.hashedFields { field.read(&fields, &request) }
         let confirmedAt = fields.required("confirmed_at", Rules.time)
         let baseFare = fields.required("base_fare", Rules.amount)
         let discount = fields.required("discount", Rules.amount)

@@ -18,6 +18,14 @@ public struct BookingRequest: FieldTable {
     public var flightID: String?
     /// The request is rejected if it is accepted after this time.
     public var expiresAt: Timestamp?
+    /// The request is rejected with `price_changed` if its total price would differ from this amount.
+    public var expectedTotal: Int?
+    /// A ``SeatHold`` of the same publisher, from which the request takes its seat and its fare.
+    public var holdID: String?
+    /// The passenger's phone number, up to 32 characters. An unusable value is ignored.
+    public var phone: String?
+    /// The language of the passenger's mails: `es` or `en`. An unusable value is ignored.
+    public var language: String?
 
     /// A message without fields.
     public init() {}
@@ -41,15 +49,29 @@ public struct BookingRequest: FieldTable {
     /// The e-mail address in lower case, the form in which addresses are compared.
     public var customerKey: String { email.lowercased() }
 
-    /// A stable hash of everything but the `request_id`. It tells a duplicate from a different request with the same
-    /// id.
+    /// A stable hash that tells a duplicate from a different request with the same id. It leaves out `request_id`,
+    /// `expected_total`, `hold_id`, `phone` and `language`.
     ///
     /// It covers the normalised fields. So these make no difference: white space, the order of members, `9.0` for `9`,
     /// the spelling of names, unknown fields, another UTC offset for the same time, and the case of the e-mail address.
     public var contentHash: Int { hash() }
 
-    /// Its fields. Add new ones at the end, because stored hashes depend on the order.
-    public static let fields = [
+    /// The fields of a request.
+    public static let fields = hashedFields + checkoutFields
+
+    /// The names of the fields in which a duplicate may differ from the original request.
+    package static let uncomparedNames = Set(["expires_at"] + checkoutFields.map(\.name))
+
+    /// These fields are not hashed, and `booking.record` does not have them.
+    private static let checkoutFields = [
+        MessageField("expected_total", \Self.expectedTotal, Rules.total),
+        MessageField("hold_id", \Self.holdID, Rules.requestID),
+        MessageField("phone", lenient: \Self.phone, Rules.phone),
+        MessageField("language", lenient: \Self.language, Rules.mailLanguage),
+    ]
+
+    /// Add new fields at the end, because stored hashes depend on the order.
+    static let hashedFields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("passenger_name", required: \Self.passengerName, Rules.passengerName),
         MessageField("passenger_age", required: \Self.passengerAge, Rules.passengerAge),
@@ -75,7 +97,7 @@ public struct BookingRequest: FieldTable {
     /// - Parameter others: further fields.
     func hash(invalid: [String] = [], in source: Fields? = nil, and others: [String] = []) -> Int {
         var hash = ContentHash()
-        for (index, field) in Self.fields.enumerated().dropFirst() {
+        for (index, field) in Self.hashedFields.enumerated().dropFirst() {
             let text = field.compared(self)
             let isInvalid = invalid.contains(field.name)
             if index >= Self.fieldsOfFirstRelease {

@@ -102,6 +102,10 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     public private(set) var moved: Int?
     /// How many bookings `flight.cancel` has cancelled or rejected.
     public private(set) var cancelled: Int?
+    /// The trips that `flight.cancel` breaks, as many as fit into the reply; absent if there are none.
+    public package(set) var brokenTrips: [BrokenTrip]?
+    /// How many broken trips did not fit into the reply; absent if all are listed.
+    public package(set) var moreBrokenTrips: Int?
     /// How many bookings `customer.forget` has erased.
     public private(set) var bookings: Int?
     /// The dead letters that are about the bookings of `customer.forget`, or still contain its address.
@@ -159,6 +163,10 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
         CommandReply(ok: false, superseded: nil, rawCode: code.rawValue, detail: detail, problems: nil)
     }
 
+    package static func refused(_ refusal: SaleRefusal, _ detail: String) -> CommandReply {
+        CommandReply(ok: false, superseded: nil, rawCode: refusal.rawValue, detail: detail, problems: nil)
+    }
+
     /// `{"ok": false, "code": "not_understood", "detail", "suggestions"}`
     public static func notUnderstood(_ detail: String, suggestions: [String]) -> CommandReply {
         var reply = failed(.notUnderstood, detail)
@@ -177,6 +185,8 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
         case ok, superseded
         case rawCode = "code"
         case detail, problems, moved, cancelled, bookings, letters, upcoming, pending, repeated, ignored, suggestions
+        case brokenTrips = "broken_trips"
+        case moreBrokenTrips = "more_broken_trips"
     }
 }
 

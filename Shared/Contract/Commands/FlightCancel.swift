@@ -86,6 +86,8 @@ public struct Passenger: Codable, Sendable, Equatable {
     public let groupID: String?
     /// Who requested the booking.
     public let publisher: String?
+    /// The phone number, if the booking has one.
+    public var phone: String?
 
     /// A passenger as it is now.
     public init(
@@ -110,7 +112,7 @@ public struct Passenger: Codable, Sendable, Equatable {
         case email
         case hasPet = "has_pet"
         case groupID = "group_id"
-        case publisher
+        case publisher, phone
     }
 }
 

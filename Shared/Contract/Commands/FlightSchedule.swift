@@ -14,6 +14,16 @@ public struct FlightSchedule: TableMessage {
     /// Whether a flight with passengers may move by more than a day from the past to the future, or back. Without it
     /// such a move is refused with `flight_departed`.
     public var force: Bool?
+    /// Where the flight departs. Replacing an origin while seats are taken is refused with `seats_taken`.
+    public var origin = FieldUpdate<String>.keep
+    /// The arrival, after the departure. If it is kept, it moves by as much as the departure.
+    public var arrivesAt = FieldUpdate<Timestamp>.keep
+    /// Replaces the destination's fare, in minor units.
+    public var baseFare = FieldUpdate<Int>.keep
+    /// Replaces the destination's tax, in minor units.
+    public var tax = FieldUpdate<Int>.keep
+    /// From this time on, requests, holds and publishers' changes onto the flight get `sale_closed`.
+    public var saleEndsAt = FieldUpdate<Timestamp>.keep
 
     /// A message without fields.
     public init() {}
@@ -35,7 +45,37 @@ public struct FlightSchedule: TableMessage {
         MessageField("seats", required: \Self.seats, Rules.seats),
         MessageField("revision", \Self.revision, Rules.revision),
         MessageField("force", \Self.force, Rules.flag),
+        MessageField("origin", update: \Self.origin, Rules.destination),
+        MessageField("arrives_at", update: \Self.arrivesAt, Rules.time),
+        MessageField("base_fare", update: \Self.baseFare, Rules.amount),
+        MessageField("tax", update: \Self.tax, Rules.amount),
+        MessageField("sale_ends_at", update: \Self.saleEndsAt, Rules.time),
     ]
+
+    /// Reads a body, whose arrival must be after its departure.
+    public static func read(_ body: [UInt8]) throws(CommandError) -> FlightSchedule {
+        try readFields(body) { command, fields in
+            guard case .set(let arrival) = command.arrivesAt, arrival <= command.departsAt else { return }
+            fields.report("arrives_at", "must be after departs_at", .outOfRange)
+        }
+    }
+
+    /// The terms of the flight after this command.
+    /// - Parameter stored: nil for a new flight.
+    package func terms(after stored: Flight?) -> SaleTerms {
+        let delay = departsAt.milliseconds - (stored?.departsAt ?? departsAt).milliseconds
+        var terms = SaleTerms()
+        terms.destination = destination
+        terms.departsAt = departsAt
+        terms.seats = seats
+        terms.origin = origin.applied(to: stored?.origin)
+        terms.arrivesAt = arrivesAt.applied(
+            to: stored?.arrivesAt.map { Timestamp(milliseconds: $0.milliseconds + delay) })
+        terms.baseFare = baseFare.applied(to: stored?.baseFare)
+        terms.tax = tax.applied(to: stored?.tax)
+        terms.saleEndsAt = saleEndsAt.applied(to: stored?.saleEndsAt)
+        return terms
+    }
 
     /// Whether moving a flight with passengers from its `former` departure needs ``force``. A shorter move is a delay
     /// or an early departure that is entered late.

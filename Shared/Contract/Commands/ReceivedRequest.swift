@@ -5,7 +5,7 @@ public struct ReceivedRequest: Sendable, Equatable {
     /// The valid fields.
     public let contents: BookingContents
     /// What is wrong, in the order of the fields in the contract; empty for a valid request.
-    public let problems: [Problem]
+    public private(set) var problems: [Problem]
     /// As ``BookingRequest/contentHash``; invalid fields count with their raw JSON.
     public let contentHash: Int
     /// The hash by the rules of 0.1, which accepted blank names; nil if it equals ``contentHash``.
@@ -45,6 +45,12 @@ public struct ReceivedRequest: Sendable, Equatable {
         var request = contents.request
         request.expiresAt = deadline
         return request.hash(invalid: contents.invalid.filter { $0 != "expires_at" }, in: source)
+    }
+
+    /// Makes the request invalid if it has no `flight_id`. The hashes stay, so duplicates are recognised as before.
+    package mutating func requireFlight() {
+        guard contents.request.flightID == nil, !contents.invalid.contains("flight_id") else { return }
+        problems.append(Problem(field: "flight_id", problem: "is missing", code: .missing))
     }
 
     /// The hash of a request whose blank name counts as valid; nil if its name is not blank.

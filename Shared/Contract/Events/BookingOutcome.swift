@@ -83,6 +83,22 @@ public struct BookingOutcome: Event {
     public var departsAt: Timestamp?
     /// The group with which it was booked.
     public var groupID: String?
+    /// Where its flight departs, if the flight has an origin.
+    public var origin: String?
+    /// When its flight arrives, if the flight has an arrival.
+    public var arrivesAt: Timestamp?
+    /// The language of the passenger's mails, if the booking has one.
+    public var language: String?
+    /// The requested flight and its departure, if `flight.cancel` moved the booking while it was pending.
+    public var movedFrom: BookingChanged.Before?
+    /// The price that differs from the request's `expected_total`; only with the reason `price_changed`.
+    public var currentTotal: Int?
+    /// The passenger's phone number; only in replies.
+    public var phone: String?
+    /// The number of the latest `booking.changed`; only in replies, and absent if the booking has not changed.
+    public var change: Int?
+    /// The bookings that share its confirmation mail; only in the reply to a `query.booking` with `with_trip`.
+    package var trip: [TripMember]?
     /// Stands for ``Reason/flightCancelled``; see ``forServices``.
     private var isFlightCancelled: Bool?
 
@@ -131,6 +147,8 @@ public struct BookingOutcome: Event {
         outcome.event = RoutingKey.bookingChanged
         outcome.eventID = EventID.of(requestID, change: change)
         outcome.departsAt = nil
+        outcome.phone = nil
+        outcome.change = nil
         outcome.occurredAt = time
         return outcome
     }
@@ -183,6 +201,14 @@ public struct BookingOutcome: Event {
         // The departure of a change is ``BookingChanged/departsAt``.
         departsAt = event == RoutingKey.bookingChanged ? nil : try members[.departsAt]
         groupID = try members[.groupID]
+        origin = try members[.origin]
+        arrivesAt = try members[.arrivesAt]
+        language = try members[.language]
+        movedFrom = try members[.movedFrom]
+        currentTotal = try members[.currentTotal]
+        phone = try members[.phone]
+        trip = try members[.trip]
+        change = event == RoutingKey.bookingChanged ? nil : try members[.change]
         // See ``forServices``.
         let isFlightCancelled: Bool? = try members[.isFlightCancelled]
         if isFlightCancelled == true { reason = .flightCancelled }
@@ -217,47 +243,12 @@ public struct BookingOutcome: Event {
         case flightID = "flight_id"
         case departsAt = "departs_at"
         case groupID = "group_id"
+        case origin
+        case arrivesAt = "arrives_at"
+        case language
+        case movedFrom = "moved_from"
+        case currentTotal = "current_total"
+        case phone, change, trip
         case isFlightCancelled = "flight_cancelled"
-    }
-}
-
-/// The reply to `query.booking` and to a duplicate request: the booking's current state.
-public enum BookingStatus: Codable, Sendable, Equatable {
-    /// `{"request_id", "booking_number", "status": "pending"}`
-    case pending(requestID: String, bookingNumber: Int)
-    /// The outcome as it was published.
-    case decided(BookingOutcome)
-
-    private enum CodingKeys: String, CodingKey {
-        case requestID = "request_id"
-        case bookingNumber = "booking_number"
-        case status
-    }
-
-    private static let pending = "pending"
-
-    /// Tells them apart by `status`.
-    public init(from decoder: any Decoder) throws {
-        let container = try decoder.container(keyedBy: CodingKeys.self)
-        if try container.decode(String.self, forKey: .status) == Self.pending {
-            self = .pending(
-                requestID: try container.decode(String.self, forKey: .requestID),
-                bookingNumber: try container.decode(Int.self, forKey: .bookingNumber))
-        } else {
-            self = .decided(try BookingOutcome(from: decoder))
-        }
-    }
-
-    /// Encodes the outcome, or the three fields of a pending booking.
-    public func encode(to encoder: any Encoder) throws {
-        switch self {
-        case .decided(let outcome):
-            try outcome.encode(to: encoder)
-        case .pending(let requestID, let bookingNumber):
-            var container = encoder.container(keyedBy: CodingKeys.self)
-            try container.encode(requestID, forKey: .requestID)
-            try container.encode(bookingNumber, forKey: .bookingNumber)
-            try container.encode(Self.pending, forKey: .status)
-        }
     }
 }

@@ -164,6 +164,8 @@ public struct CustomerRegistered: Event {
     public let requestID: String
     /// Grows with every stored request.
     public let bookingNumber: Int
+    /// The `language` of that booking.
+    public var language: String?
 
     /// The registration with a first booking.
     public init(
@@ -188,5 +190,6 @@ public struct CustomerRegistered: Event {
         case passengerName = "passenger_name"
         case requestID = "request_id"
         case bookingNumber = "booking_number"
+        case language
     }
 }

@@ -287,3 +287,10 @@ extension [Problem]: JSONReadable {
         try? self.init(from: JSONDecoding(value: value, field: "problems"))
     }
 }
+
+extension BookingChanged.Before: JSONReadable {
+    static var expectation: String { "an object" }
+    init?(_ value: JSON.Value) {
+        try? self.init(from: JSONDecoding(value: value, field: "moved_from"))
+    }
+}

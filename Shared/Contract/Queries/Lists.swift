@@ -50,6 +50,8 @@ public struct BookingLine: Codable, Sendable, Equatable {
     public let totalPrice: Int?
     /// Since when it has this status.
     public let occurredAt: Timestamp
+    /// The number of its latest `booking.changed`; absent if it has not changed.
+    public var change: Int?
 
     /// A booking as it is now.
     public init(requestID: String, status: Status, totalPrice: Int?, occurredAt: Timestamp) {
@@ -64,6 +66,7 @@ public struct BookingLine: Codable, Sendable, Equatable {
         case status
         case totalPrice = "total_price"
         case occurredAt = "occurred_at"
+        case change
     }
 }
 
@@ -85,6 +88,10 @@ public struct BookingList: Codable, Sendable, Equatable {
 public struct FlightsQuery: TableMessage {
     /// Only those to this destination, in NFC; nil for all.
     public var destination: String?
+    /// Only flights from this origin, in NFC; nil for all.
+    public var origin: String?
+    /// Only flights that are on sale and have at least this many free seats.
+    public var seats: Int?
     /// Only flights that depart on this day or later. It is set exactly when ``to`` is.
     public var from: Day?
     /// Only up to this day, which is included.
@@ -111,6 +118,8 @@ public struct FlightsQuery: TableMessage {
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField(from: \Self.from, to: \.to),
         MessageField("after", \Self.after, FlightCursor.rule),
+        MessageField("origin", \Self.origin, Rules.destination),
+        MessageField("seats", \Self.seats, Rules.seats),
     ]
 }
 

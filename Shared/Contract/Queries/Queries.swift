@@ -2,6 +2,8 @@
 public struct BookingQuery: TableMessage {
     /// The booking asked for.
     public var requestID = ""
+    /// Asks for ``BookingOutcome/trip``. Releases up to 0.4 ignore this field.
+    package var withTrip: Bool?
 
     /// A message without fields.
     public init() {}
@@ -10,7 +12,10 @@ public struct BookingQuery: TableMessage {
     public init(requestID: String) { self.requestID = requestID }
 
     /// Its fields.
-    public static let fields = [MessageField("request_id", required: \Self.requestID, Rules.requestID)]
+    public static let fields = [
+        MessageField("request_id", required: \Self.requestID, Rules.requestID),
+        MessageField("with_trip", \Self.withTrip, Rules.flag),
+    ]
 }
 
 /// The query `query.destination`.
@@ -153,61 +158,6 @@ public struct Destination: Codable, Sendable, Equatable {
         case tax
         case petTax = "pet_tax"
         case currency
-    }
-}
-
-/// The reply to `query.flight`.
-public struct Flight: Codable, Sendable, Equatable {
-    /// What became of a flight. Later statuses get no case: see ``Flight/rawStatus``.
-    public enum Status: String, Codable, Sendable, CaseIterable {
-        /// It is still to come.
-        case scheduled
-        /// Its departure has passed.
-        case departed
-        /// `flight.cancel` has ended it. It stays cancelled when its departure passes.
-        case cancelled
-    }
-
-    /// The flight.
-    public let flightID: String
-    /// Where it goes, in NFC.
-    public let destination: String
-    /// The departure.
-    public let departsAt: Timestamp
-    /// How many seats it has.
-    public let seats: Int
-    /// How many of them are taken, by pending bookings too.
-    public let seatsTaken: Int
-    /// Its status, as on the wire; absent in the replies of releases up to 0.3.
-    public private(set) var rawStatus: String?
-    /// ``rawStatus`` as a case; nil if it is absent or unknown.
-    public var status: Status? { rawStatus.flatMap(Status.init) }
-
-    /// A flight as it is now.
-    public init(
-        flightID: String, destination: String, departsAt: Timestamp, seats: Int, seatsTaken: Int, status: Status
-    ) {
-        self.init(
-            flightID: flightID, destination: destination, departsAt: departsAt, seats: seats, seatsTaken: seatsTaken)
-        rawStatus = status.rawValue
-    }
-
-    /// A flight without a status.
-    public init(flightID: String, destination: String, departsAt: Timestamp, seats: Int, seatsTaken: Int) {
-        self.flightID = flightID
-        self.destination = destination
-        self.departsAt = departsAt
-        self.seats = seats
-        self.seatsTaken = seatsTaken
-    }
-
-    private enum CodingKeys: String, CodingKey {
-        case flightID = "flight_id"
-        case destination
-        case departsAt = "departs_at"
-        case seats
-        case seatsTaken = "seats_taken"
-        case rawStatus = "status"
     }
 }
 

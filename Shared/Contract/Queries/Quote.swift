@@ -64,7 +64,7 @@ public struct Quote: Codable, Sendable, Equatable {
     /// The flight asked about; absent for none.
     public let flightID: String?
     /// Why a booking on the flight would be rejected now, as on the wire; absent if it would be accepted.
-    public let rawReason: String?
+    public package(set) var rawReason: String?
     /// ``rawReason`` as a case. Nil means that the flight can be booked, so an unknown reason reads as
     /// `invalidRequest`. A quote never has that reason otherwise.
     public var reason: BookingOutcome.Reason? {

@@ -32,9 +32,9 @@ public struct ChangesQuery: TableMessage {
 
 /// The changeable terms of a destination or a flight. Those that don't apply are absent.
 public struct SaleTerms: Codable, Sendable, Equatable {
-    /// Of a destination, in minor units.
+    /// Of a destination or a flight, in minor units.
     public var baseFare: Int?
-    /// Of a destination, in minor units.
+    /// Of a destination or a flight, in minor units.
     public var tax: Int?
     /// Of a destination, in minor units.
     public var petTax: Int?
@@ -44,6 +44,12 @@ public struct SaleTerms: Codable, Sendable, Equatable {
     public var departsAt: Timestamp?
     /// Of a flight.
     public var seats: Int?
+    /// Of a flight.
+    public var origin: String?
+    /// Of a flight.
+    public var arrivesAt: Timestamp?
+    /// Of a flight.
+    public var saleEndsAt: Timestamp?
     /// Whether the flight was cancelled.
     public var cancelled: Bool?
 
@@ -56,7 +62,9 @@ public struct SaleTerms: Codable, Sendable, Equatable {
         case petTax = "pet_tax"
         case destination
         case departsAt = "departs_at"
-        case seats, cancelled
+        case seats, cancelled, origin
+        case arrivesAt = "arrives_at"
+        case saleEndsAt = "sale_ends_at"
     }
 }
 

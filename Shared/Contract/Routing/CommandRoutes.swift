@@ -8,7 +8,8 @@ package struct CommandRoutes: Sendable {
             details: """
                 The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
                 is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
-                duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`.
+                duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`,
+                `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply.
 
                 A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
                 `invalid_request`. A different request with a known id is refused with `request_id_reused`, or becomes a
@@ -25,7 +26,9 @@ package struct CommandRoutes: Sendable {
                 | `flight_cancelled` | names a flight that was cancelled |
                 | `wrong_destination` | names a flight to a different destination |
                 | `flight_departed` | names a flight that has departed |
+                | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold |
                 | `flight_full` | names a flight without a free seat |
+                | `price_changed` | has an `expected_total` that differs from the price, which is in `current_total` |
                 | `group` | belongs to a group in which another request cannot be booked |
                 """))
 
@@ -86,10 +89,15 @@ package struct CommandRoutes: Sendable {
         documentation: .init(
             title: "Booking change", summary: "Correct a confirmed booking.",
             details: """
-                The command changes the passenger's name, the e-mail address or the flight. A new flight must go to the
-                same destination, and the flight cannot be changed after departure. The booking number, price, loyalty
-                points and date of sale stay the same. A change to the current values succeeds, but publishes no event.
-                An address that SMTP cannot carry, such as `ana@example,com`, is refused with `invalid_request`.
+                The command changes the passenger's name, e-mail address, phone number, language or flight. The booking
+                number, price, loyalty points and date of sale stay the same. A change to the current values succeeds,
+                but publishes no event. An address that SMTP cannot carry, such as `ana@example,com`, is refused with
+                `invalid_request`.
+
+                The flight cannot be changed after departure. A new flight must have the same destination and, if both
+                flights have an origin, the same origin. With a publisher's name in the key, the change is also refused
+                with `sale_closed` after the new flight's `sale_ends_at`, and with `price_changed` if either flight has
+                its own fare and the new fare and tax exceed the booking's.
 
                 To change a field that affects the price, cancel the booking and book again. The reply lists such fields
                 in `ignored` if they differ from the booking's values.
@@ -149,14 +157,16 @@ package struct CommandRoutes: Sendable {
         documentation: .init(
             title: "Flight", summary: "Register or change a flight.",
             details: """
+                An omitted `origin`, `arrives_at`, `base_fare`, `tax` or `sale_ends_at` keeps its stored value, and
+                `null` removes the value. An omitted `arrives_at` moves by as much as the departure.
+
                 `revision` works as in `destination.set`. Every request that is accepted after the reply `{"ok": true}`
                 uses the new values. An invalid command without `reply_to` becomes a dead letter. The command is refused
                 in these cases:
 
-                - `seats_below_taken`: the flight would have fewer seats than are taken.
+                - `seats_below_taken`: the flight would have fewer seats than are taken or held.
                 - `unknown_destination`: the destination is not registered.
-                - `seats_taken`: the destination would change while seats are taken, so passengers would fly to a place
-                  that they did not book.
+                - `seats_taken`: the destination or the origin would be replaced while seats are taken or held.
                 - `flight_cancelled`: the flight was cancelled.
                 - `flight_departed`: a flight with passengers would move by more than a day from the past to the future,
                   or the reverse. `"force": true` overrides this check.
@@ -169,8 +179,11 @@ package struct CommandRoutes: Sendable {
             details: """
                 A single transaction moves the flight's bookings to the flight `move_to`, in order of booking number,
                 while seats are available. The remaining bookings are cancelled, or rejected if they are still pending.
-                A group moves together or not at all. Up to nine bookings with the same e-mail address are treated as a
-                group if one of the passengers is a child.
+                A group moves together or not at all, and so does a family with a child that was booked with separate
+                requests. `move_to` must have the same destination and, if both flights have an origin, the same origin.
+
+                Holds on the flight end. In the reply, `broken_trips` lists the groups with other flights that lose a
+                seat, or whose new flight conflicts with another flight of the group.
 
                 With `preview` or `dry_run`, the reply only reports what would happen. Repeating the command has no
                 further effect. If the flight has departed, the command is refused with `flight_departed`, unless it
@@ -182,14 +195,42 @@ package struct CommandRoutes: Sendable {
         documentation: .init(
             title: "Erasure of personal data", summary: "Erase a person's data (GDPR).",
             details: """
-                The command erases names, e-mail addresses and comments from the person's bookings that have an outcome.
-                Booking numbers, amounts and dates are kept, so the statistics do not change. If only a former address
-                of a booking matches, only that address is erased.
+                The command erases names, e-mail addresses, phone numbers and comments from the person's bookings that
+                have an outcome. Booking numbers, amounts and dates are kept, so the statistics do not change. If only a
+                former address of a booking matches, only that address is erased.
 
                 In the reply, `upcoming` lists the erased bookings whose flights have not departed, and `pending` lists
                 the pending bookings, which are not erased. `letters` lists the dead letters that concern the erased
                 bookings or contain the address; an operator must decide what to do with them. With `preview` or
                 `dry_run`, the reply only reports what would happen.
+                """))
+
+    package let seatsHold = TypedRoute(
+        .command, RoutingKey.seatsHold, SeatHold.read, to: QueueName.holds, from: .upstreamAndOperator,
+        named: .init(queue: QueueName.holds, senders: .everybody, details: "The hold belongs to that publisher."),
+        documentation: .init(
+            title: "Seat hold", summary: "Hold seats and fares while a customer pays.",
+            details: """
+                The seats are held on all of the flights or on none. A request of the same publisher with this `hold_id`
+                takes one held seat at the held amounts. Unused seats are free again at `expires_at`.
+
+                A hold is refused with `unknown_flight`, `flight_cancelled`, `flight_departed`, `sale_closed` or
+                `flight_full`, or with `too_many_holds` if the publisher would hold more than `HOLD_MAX_SEATS` seats. A
+                refused hold without `reply_to` becomes a dead letter.
+
+                For at least a day, the same hold gets the same reply, even if the reply was a refusal, and holds
+                nothing more. A new attempt therefore needs a new `hold_id`. Other contents under a known `hold_id` are
+                refused with `request_id_reused`.
+                """))
+
+    package let seatsRelease = TypedRoute(
+        .command, RoutingKey.seatsRelease, SeatRelease.read, to: QueueName.holds, from: .upstreamAndOperator,
+        named: .init(queue: QueueName.holds, senders: .everybody, details: "Other publishers' holds are not affected."),
+        documentation: .init(
+            title: "Seat release", summary: "Release the unused seats of a hold.",
+            details: """
+                The reply is `{"ok": true}` even if the hold is unknown or has expired. Holds and releases are not
+                ordered, so wait for the reply to a hold before releasing it.
                 """))
 
     package let bookingResend = TypedRoute(

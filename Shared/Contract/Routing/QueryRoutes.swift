@@ -8,8 +8,8 @@ package struct QueryRoutes: Sendable {
         documentation: .init(
             title: "Booking query", summary: "Get a booking.",
             details: """
-                The reply is the booking's current state: the fields of its outcome with the current `departs_at`, or
-                the `status` `pending`. An unknown booking gets `not_found`.
+                The reply is the booking's current state: the fields of its outcome with the flight's current times, the
+                `phone` and the latest `change`, or the `status` `pending`. An unknown booking gets `not_found`.
                 """))
 
     package let queryBookings = TypedRoute(
@@ -45,9 +45,9 @@ package struct QueryRoutes: Sendable {
         documentation: .init(
             title: "Quote query", summary: "Get the price of a booking without making it.",
             details: """
-                The quote uses the current fare and taxes. If the query has a `flight_id`, the reply repeats the id, and
-                includes a `reason` if the flight cannot be booked now. An unregistered destination gets
-                `unknown_destination`.
+                The quote uses the current fare and taxes. If the query has a `flight_id`, the reply has that flight's
+                price, repeats the id, and includes a `reason` if the flight cannot be booked now. An unregistered
+                destination gets `unknown_destination`.
                 """))
 
     package let queryDestination = TypedRoute(
@@ -65,15 +65,15 @@ package struct QueryRoutes: Sendable {
         .query, RoutingKey.queryFlight, FlightQuery.read, to: QueueName.intakeQueries, from: .everybody,
         documentation: .init(
             title: "Flight query", summary: "Get a flight.",
-            details: "The reply includes `seats` and `seats_taken`. An unknown flight gets `not_found`."))
+            details: "The reply includes the price and the free seats. An unknown flight gets `not_found`."))
 
     package let queryFlights = TypedRoute(
         .query, RoutingKey.queryFlights, FlightsQuery.read, to: QueueName.lists, from: .everybody,
         documentation: .init(
-            title: "Flight list query", summary: "List flights by departure time.",
+            title: "Flight list query", summary: "Search for flights by route, dates and free seats.",
             details: """
                 To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
-                `next`. `from` and `to` are dates in `REPORT_TIME_ZONE`.
+                `next`. `from` and `to` are dates in `REPORT_TIME_ZONE`. Flights are sorted by departure time.
                 """))
 
     package let queryCustomer = TypedRoute(

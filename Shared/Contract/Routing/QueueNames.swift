@@ -10,6 +10,8 @@ public enum QueueName {
     /// `booking.group` and `booking.group_cancel`, for booking-intake. They share a queue as requests and cancellations
     /// do.
     public static let groups = "booking-intake.groups"
+    /// `seats.hold` and `seats.release`, which must not wait behind a backlog of requests.
+    public static let holds = "booking-intake.holds"
     /// `destination.set` and `flight.schedule`, for booking-intake.
     public static let changes = "booking-intake.changes"
     /// Queries that the database answers, and `query.quote`, for its fare.

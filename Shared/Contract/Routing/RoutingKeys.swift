@@ -25,6 +25,10 @@ public enum RoutingKey {
     public static let customerForget = "customer.forget"
     /// Command: mail a booking as it is now (``BookingResend``).
     public static let bookingResend = "booking.resend"
+    /// Command: hold seats and fares while a customer pays (``SeatHold``).
+    public static let seatsHold = "seats.hold"
+    /// Command: release the unused seats of a hold (``SeatRelease``).
+    public static let seatsRelease = "seats.release"
 
     /// Query: bookings by number, id, address or name (``FindQuery``).
     public static let queryFind = "query.find"

@@ -31,6 +31,7 @@ package struct ServiceQueue: Sendable {
     private static let messageQueues: [ServiceQueue] = [
         ServiceQueue(QueueName.requests, .guarded, "Booking requests and their cancellations, in order."),
         ServiceQueue(QueueName.groups, .guarded, "Group bookings and their cancellations, in order."),
+        ServiceQueue(QueueName.holds, .guarded, "Commands that hold and release seats."),
         ServiceQueue(QueueName.lists, .query, "Queries for lists."),
         ServiceQueue(QueueName.prices, .guarded, "Prices, each of which confirms its booking."),
         ServiceQueue(QueueName.records, .guarded, "Bookings that another system has confirmed."),

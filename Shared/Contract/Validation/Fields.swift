@@ -27,6 +27,8 @@ struct Fields {
     private let spellings: Spellings?
     /// How many fields were found.
     private var found = 0
+    /// The lenient fields whose values can't be used.
+    private var unusable: [String] = []
 
     init(_ object: JSON.Object, _ spellings: Spellings? = nil) {
         self.object = object
@@ -44,10 +46,10 @@ struct Fields {
 
     /// Whether every member was read and is valid. Then no other spelling can change the result. It holds only if no
     /// field was read twice.
-    var isExhausted: Bool { found == object.members.count && problems.isEmpty }
+    var isExhausted: Bool { found == object.members.count && problems.isEmpty && unusable.isEmpty }
 
-    /// The names that are no field.
-    var unknown: [String] { spellings?.unknown ?? [] }
+    /// The names that are no field, and the lenient fields that were ignored.
+    var unknown: [String] { (spellings?.unknown ?? []) + unusable }
 
     /// A field's value as it was sent; nil if it is absent.
     subscript(field: String) -> JSON.Value? { spellings?.values[field] ?? object[field] }
@@ -63,6 +65,14 @@ struct Fields {
     mutating func optional<Value>(_ field: String, _ rule: Rule<Value>) -> Value? {
         guard let value = self[field], take(field), !value.isNull else { return nil }
         return checked(value, field, rule)
+    }
+
+    /// An optional field whose invalid value is ignored like an unknown field.
+    mutating func lenient<Value>(_ field: String, _ rule: Rule<Value>) -> Value? {
+        let count = problems.count
+        let value = optional(field, rule)
+        if problems.count > count { unusable.append(problems.removeLast().field) }
+        return value
     }
 
     /// Whether a field has no problem so far.
@@ -86,6 +96,11 @@ struct Fields {
     /// Adds a problem that no rule for a single field finds.
     mutating func report(_ field: String, _ problem: String, _ code: Problem.Code) {
         problems.append(Problem(field: field, problem: problem, code: code))
+    }
+
+    /// Adds the problems of an element of a list, such as `requests[0]`.
+    mutating func report(_ nested: [Problem], in element: String) {
+        for problem in nested { report("\(element).\(problem.field)", problem.problem, problem.code ?? .malformed) }
     }
 
     /// The message made of the fields.

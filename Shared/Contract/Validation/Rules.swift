@@ -52,6 +52,23 @@ extension Rule<Int> {
     }
 }
 
+extension Rule<[JSON.Object]> {
+    /// A list of so many objects.
+    static func objects(_ sizes: ClosedRange<Int>, each description: String) -> Rule {
+        Rule(
+            expectation: "a list of \(sizes.lowerBound) to \(sizes.upperBound) objects, each \(description)",
+            flaw: { value in
+                guard let count = value.array?.count, !sizes.contains(count) else { return .wrongType }
+                return count < sizes.lowerBound ? .tooShort : .tooLong
+            }
+        ) { value in
+            guard let values = value.array, sizes.contains(values.count) else { return nil }
+            let objects = values.compactMap(\.object)
+            return objects.count == values.count ? objects : nil
+        }
+    }
+}
+
 extension JSON.Value {
     fileprivate var isText: Bool { kind == .string || kind == .escapedString }
 
@@ -107,6 +124,10 @@ enum Rules {
         return Text.nfc(text)
     }
 
+    static let phone = Rule<String>(expectation: "text of 1 to 32 characters") {
+        $0.string.map(Text.trimmed).flatMap { Text.fits($0, 1...32) ? $0 : nil }
+    }
+    static let mailLanguage = Rule<String>(expectation: "es or en") { $0.string.flatMap(PassengerLanguage.code) }
     static let flightID = Rule.text(1...100)
     static let flag = Rule<Bool>(expectation: "true or false", flaw: { _ in .wrongType }) { $0.bool }
         .comparing { String($0) }
@@ -127,6 +148,7 @@ enum Rules {
         $0.string.flatMap { Text.fits($0, 0...200) ? $0 : nil }
     }
     static let amount = Rule.integer(Contract.amounts)
+    static let total = Rule.integer(0...3 * Contract.amounts.upperBound)
     static let seats = Rule.integer(0...1_000_000)
     static let revision = Rule.integer(0...Int.max)
     static let chunk = Rule.integer(0...Contract.maxPosition / SettledChunk.size)

@@ -16,6 +16,13 @@ extension FieldTable {
         for field in Self.fields { field.read(&fields, &self) }
     }
 
+    /// The names in an object that have no effect.
+    static func ignoredNames(in object: JSON.Object) -> [String] {
+        var fields = Fields(object, named: fieldNames)
+        _ = Self(&fields)
+        return fields.unknown
+    }
+
     /// Writes the fields that are set.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: FieldName.self)
@@ -50,7 +57,7 @@ public struct MessageField<Message>: Sendable {
     /// The name of the field that comes together with it.
     private var partner: String?
     let property: any PartialKeyPath<Message> & Sendable
-    let read: @Sendable (inout Fields, inout Message) -> Void
+    private(set) var read: @Sendable (inout Fields, inout Message) -> Void
     let write: @Sendable (Message, inout KeyedEncodingContainer<FieldName>) throws -> Void
     /// The text by which its value is compared; nil if it is missing.
     let compared: @Sendable (Message) -> String?
@@ -65,6 +72,42 @@ public struct MessageField<Message>: Sendable {
         read = { if let value = $0.optional(name, rule) { $1[keyPath: property] = value } }
         write = { if let value = $0[keyPath: property] { try $1.write(value, as: name) } }
         compared = { $0[keyPath: property].map(rule.compared) }
+    }
+
+    /// An optional field whose invalid value is ignored.
+    init<Value: Encodable>(_ name: String, lenient property: Property<Value?>, _ rule: Rule<Value>) {
+        self.init(name, property, rule)
+        read = { if let value = $0.lenient(name, rule) { $1[keyPath: property] = value } }
+    }
+
+    /// A field that keeps its stored value if it is missing, and removes that value if it is null.
+    init<Value: Encodable>(_ name: String, update property: Property<FieldUpdate<Value>>, _ rule: Rule<Value>) {
+        self.name = name
+        self.property = property
+        read = { if $0[name] != nil { $1[keyPath: property] = FieldUpdate(to: $0.optional(name, rule)) } }
+        write = { message, container in
+            switch message[keyPath: property] {
+            case .keep: break
+            case .remove: try container.encodeNil(forKey: FieldName(stringValue: name))
+            case .set(let value): try container.write(value, as: name)
+            }
+        }
+        compared = { $0[keyPath: property].applied(to: nil).map(rule.compared) }
+    }
+
+    /// A required list of objects that have a table of their own.
+    init<Element: FieldTable>(_ name: String, list property: Property<[Element]>, _ rule: Rule<[JSON.Object]>) {
+        self.name = name
+        self.property = property
+        read = { fields, message in
+            for (index, object) in (fields.required(name, rule) ?? []).enumerated() {
+                var nested = Fields(object, named: Element.fieldNames)
+                message[keyPath: property].append(Element(&nested))
+                fields.report(nested.problems, in: "\(name)[\(index)]")
+            }
+        }
+        write = { try $1.write($0[keyPath: property], as: name) }
+        compared = { String(decoding: $0[keyPath: property].flatMap { JSON.encode($0) }, as: UTF8.self) }
     }
 
     /// A field that must be there.

@@ -22,13 +22,14 @@ package enum UnknownFields {
         {
             return Spellings(of: object, fields: operation.fieldNames(for: question)).unknown
         }
+        if shape.list == nil, let table = shape.table { return table.ignoredNames(in: object) }
         let spellings = Spellings(of: object, fields: shape.fields)
         guard let list = shape.list, let elements = (spellings.values[list.field] ?? object[list.field])?.array else {
             return spellings.unknown
         }
         return spellings.unknown
             + elements.enumerated().flatMap { index, element in
-                let unknown = element.object.map { Spellings(of: $0, fields: list.fields).unknown } ?? []
+                let unknown = element.object.map(list.ignoredNames) ?? []
                 return unknown.map { "\(list.field)[\(index)].\($0)" }
             }
     }
@@ -42,14 +43,19 @@ package enum UnknownFields {
     /// The names of a message's fields.
     private struct Shape {
         let fields: [String]
-        /// Its list of objects, and their fields.
-        var list: (field: String, fields: [String])?
+        var table: (any FieldTable.Type)?
+        /// Its list of objects, and how to find the ignored names in each.
+        var list: (field: String, ignoredNames: (JSON.Object) -> [String])?
 
         init?(_ type: Any.Type) {
             switch type {
             case is ReceivedRequest.Type, is QuoteRequest.Type:
                 fields = BookingRequest.fieldNames
+            case is SeatHold.Type:
+                fields = SeatHold.fieldNames
+                list = ("flights", SeatHold.Leg.ignoredNames)
             case let table as any FieldTable.Type:
+                self.table = table
                 fields = table.fieldNames
             case is BookingCancel.Type:
                 fields = BookingCancel.fieldNames
@@ -57,10 +63,10 @@ package enum UnknownFields {
                 fields = BookingRecord.fieldNames
             case is BookingGroup.Type:
                 fields = BookingGroup.fieldNames
-                list = ("requests", BookingRequest.fieldNames)
+                list = ("requests", BookingRequest.ignoredNames)
             case is AlikeQuery.Type:
                 fields = ["rows"]
-                list = ("rows", AlikeQuery.Row.fieldNames)
+                list = ("rows", { Spellings(of: $0, fields: AlikeQuery.Row.fieldNames).unknown })
             default:
                 return nil
             }
@@ -81,7 +87,8 @@ extension BookingChange {
             passengerAge: booking.passengerAge ?? -1, email: booking.email ?? "",
             destination: booking.destination ?? "", hasPet: booking.hasPet ?? false,
             hasPromotion: booking.hasPromotion ?? false, flightID: booking.flightID)
-        let table = Dictionary(uniqueKeysWithValues: BookingRequest.fields.map { (Spellings.folded($0.name), $0) })
+        let table = Dictionary(
+            uniqueKeysWithValues: BookingRequest.hashedFields.map { (Spellings.folded($0.name), $0) })
         return ignored.filter { name in
             guard let field = table[Spellings.folded(name)], let value = object[name] else { return true }
             var fields = Fields(object, Spellings(value, as: field.name))

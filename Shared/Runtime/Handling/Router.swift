@@ -72,9 +72,14 @@ extension Subscription {
         let router = Router(
             handlers: handlers.filter { $0.route.leads(to: queue) }, store: store, storedKeys: Set(stored.map(\.key)),
             logins: logins)
+        // Workers that share a thread gain nothing from overlapping, so their batches keep the order of arrival.
+        let turns: Turns? = if case .ownPublisher = thread { Turns() } else { nil }
         self.init(
-            queue, batchLimit: batchLimit, workers: workers, prefetch: prefetch, thread: thread, begin: begin,
-            handle: router.handle)
+            queue, batchLimit: batchLimit, workers: workers, prefetch: prefetch, thread: thread, begin: begin
+        ) { batch in
+            guard let turns else { return try await router.handle(batch) }
+            return try await turns.take { try await router.handle(batch) }
+        }
     }
 
     /// Moves the messages of a queue into a store, in their order. One replica at a time does that.

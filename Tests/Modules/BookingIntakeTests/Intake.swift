@@ -18,7 +18,8 @@ struct Intake: Sendable {
     private static let bindings = Topology(ladder: RetryLadder(fast: false)).bindings
 
     static func with(
-        publishesChanges: Bool = true, test: String = #function, file: String = #fileID,
+        publishesChanges: Bool = true, sale: SaleSettings = SaleSettings(), test: String = #function,
+        file: String = #fileID,
         _ body: (Intake) async throws -> Void
     ) async throws {
         try await Gate.pass(test, file) {
@@ -28,7 +29,7 @@ struct Intake: Sendable {
             try await attempt {
                 let url = servers.databaseURL(name)
                 let store = BookingStore(
-                    url: url, files: TLSFiles(), publishesChanges: publishesChanges,
+                    url: url, files: TLSFiles(), publishesChanges: publishesChanges, sale: sale,
                     logger: Logger(label: "tests") { _ in SwiftLogNoOpLogHandler() })
                 try await store.migrate()
                 let clock = try LocalClock(timeZone: "America/Bogota")

@@ -1,0 +1,36 @@
+import CarameloContract
+import CarameloPostgres
+
+/// What is stored when a booking is rejected.
+struct Rejection {
+    let reason: String?
+    var currentTotal: Int?
+    var isUnmailed = false
+}
+
+extension Rejection {
+    init(_ refusal: SaleRefusal) { self.init(reason: refusal.rawValue) }
+}
+
+extension PostgresConnection {
+    /// Rejects bookings that the transaction has locked or inserted.
+    /// - Parameter rejections: by booking number.
+    /// - Returns: the bookings as they are stored now.
+    func reject(_ rejections: [Int: Rejection]) throws(PostgresError) -> [StoredBooking] {
+        if rejections.isEmpty { return [] }
+        let input = [
+            InputColumn("number", "bigint", .ints(rejections.map(\.key))),
+            InputColumn("reason", "text", .texts(rejections.map(\.value.reason))),
+            InputColumn("current_total", "bigint", .ints(rejections.map(\.value.currentTotal))),
+            InputColumn("is_unmailed", "boolean", .bools(rejections.map(\.value.isUnmailed))),
+        ]
+        return try bookings(
+            returnedBy: """
+                UPDATE bookings b SET status = 'rejected', settled_at = now(), settled_epoch = \(PostgresStatement.epoch),
+                    reason = r.reason, current_total = r.current_total, is_unmailed = r.is_unmailed
+                FROM \(input.allRows)
+                WHERE b.number = r.number AND b.number = ANY(\(rejections.map(\.key))::bigint[])
+                RETURNING \(StoredBooking.columns)
+                """)
+    }
+}

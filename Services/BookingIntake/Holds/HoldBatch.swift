@@ -1,0 +1,68 @@
+import CarameloContract
+import CarameloPostgres
+import CarameloRuntime
+
+/// Decides the holds of one transaction in memory, in their order.
+struct HoldBatch {
+    private let settings: SaleSettings
+    private var flights: [StoredKey: SeatedFlight]
+    private var known: [HoldKey: StoredHold]
+    /// The held seats by publisher.
+    private var held: [String: Int]
+    private let now: Timestamp
+    /// The holds to store, including refused ones. A redelivery must not hold seats that the sender was refused.
+    private(set) var new: [StoredHold] = []
+
+    init(
+        _ commands: [Received<SeatHold>], _ settings: SaleSettings, on connection: isolated PostgresConnection
+    ) throws(PostgresError) {
+        self.settings = settings
+        let keys = commands.map { HoldKey($0.message.holdID, in: $0) }
+        let publishers = Set(keys.map(\.publisher)).sorted()
+        flights = try connection.lockFlights(Set(commands.flatMap(\.message.flights).map { StoredKey($0.flightID) }))
+        try connection.lockHolds(of: publishers)
+        known = try connection.holds(keys)
+        (held, now) = try connection.seatsHeld(by: publishers)
+    }
+
+    mutating func decide(_ command: Received<SeatHold>) -> Answer<HoldAnswer> {
+        let hold = command.message
+        let key = HoldKey(hold.holdID, in: command)
+        if let earlier = known[key] {
+            if earlier.contentHash == hold.contentHash { return earlier.reply }
+            return .failed(.failed(.requestIDReused, "another hold has used this hold_id before"))
+        }
+        let seconds = hold.seconds ?? min(SeatHold.defaultSeconds, settings.maxHoldSeconds)
+        guard seconds <= settings.maxHoldSeconds else {
+            let problem = "must be an integer from 1 to \(settings.maxHoldSeconds)"
+            return .failed(.invalid([Problem(field: "seconds", problem: problem, code: .outOfRange)]))
+        }
+        let reply = take(hold.flights, for: key.publisher, until: now.advanced(bySeconds: seconds))
+        let stored = StoredHold(key: key, contentHash: hold.contentHash, reply: reply)
+        known[key] = stored
+        new.append(stored)
+        return reply
+    }
+
+    private mutating func take(_ legs: [SeatHold.Leg], for publisher: String, until end: Timestamp) -> Answer<
+        HoldAnswer
+    > {
+        var granted: [HoldAnswer.Leg] = []
+        for leg in legs {
+            let flight = flights[StoredKey(leg.flightID)]
+            if let refusal = SeatDemand(seats: leg.seats).refusal(by: flight) {
+                return .failed(refusal.reply(about: leg.flightID))
+            }
+            if let flight {
+                granted.append(HoldAnswer.Leg(flightID: leg.flightID, seats: leg.seats, fare: flight.fare))
+            }
+        }
+        let total = legs.reduce(held[publisher, default: 0]) { $0 + $1.seats }
+        guard total <= settings.maxHeldSeats else {
+            return .failed(.refused(.tooManyHolds, "a publisher can hold at most \(settings.maxHeldSeats) seats"))
+        }
+        held[publisher] = total
+        for leg in legs { flights[StoredKey(leg.flightID)]?.held += leg.seats }
+        return .answered(HoldAnswer(expiresAt: end, flights: granted))
+    }
+}

@@ -1,0 +1,28 @@
+import CarameloPostgres
+import CarameloRuntime
+
+/// Identifies a hold. Each publisher has its own ids.
+struct HoldKey: Hashable, Sendable {
+    let publisher: String
+    let id: String
+
+    /// Matches a row `h` of `holds` or `held_seats` with a row `r` of ``input(_:)``.
+    static let isNamed: PostgresStatement = "h.hold_id = r.hold_id AND h.publisher = r.publisher"
+
+    static func input(_ keys: [HoldKey]) -> [InputColumn] {
+        [
+            InputColumn("publisher", "text", .texts(keys.map(\.publisher))),
+            InputColumn("hold_id", "text", .texts(keys.map(\.id))),
+        ]
+    }
+}
+
+extension HoldKey {
+    init<Message>(_ id: String, in command: Received<Message>) {
+        self.init(publisher: command.publisher ?? command.sender, id: id)
+    }
+
+    init(_ row: PostgresRow) throws(PostgresError) {
+        self.init(publisher: try row.string("publisher"), id: try row.string("hold_id"))
+    }
+}

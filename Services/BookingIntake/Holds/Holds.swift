@@ -1,0 +1,32 @@
+import CarameloContract
+import CarameloPostgres
+import CarameloRuntime
+
+/// `seats.hold` and `seats.release`. A hold publishes no event, so its reply is its only result.
+struct Holds: Sendable {
+    let store: BookingStore
+
+    var handlers: [Handler] { [Handler(batches: \.seatsHold, hold), Handler(batches: \.seatsRelease, release)] }
+
+    private func hold(_ batch: [Received<SeatHold>]) async throws -> [Verdict] {
+        let replies = try await store.inTransaction { connection throws(PostgresError) in
+            var holds = try HoldBatch(batch, store.sale, on: connection)
+            let replies = batch.map { holds.decide($0) }
+            try connection.insert(holds: holds.new)
+            return replies
+        }
+        return zip(batch, replies).map { command, reply in
+            switch reply {
+            case .answered(let hold): command.reply(hold)
+            case .failed(let refusal): .answer(command.delivery, refusal)
+            }
+        }
+    }
+
+    private func release(_ batch: [Received<SeatRelease>]) async throws -> [Verdict] {
+        try await store.inTransaction { connection throws(PostgresError) in
+            try connection.release(holds: batch.map { HoldKey($0.message.holdID, in: $0) })
+        }
+        return batch.map { $0.reply(CommandReply.done) }
+    }
+}

@@ -1,0 +1,126 @@
+import CarameloContract
+import CarameloPostgres
+
+/// A row of the table `holds`.
+struct StoredHold {
+    let key: HoldKey
+    let contentHash: Int
+    let reply: Answer<HoldAnswer>
+
+    fileprivate var granted: HoldAnswer? { if case .answered(let hold) = reply { hold } else { nil } }
+
+    fileprivate var json: String {
+        switch reply {
+        case .answered(let hold): String(decoding: JSON.encode(hold), as: UTF8.self)
+        case .failed(let refusal): String(decoding: JSON.encode(refusal), as: UTF8.self)
+        }
+    }
+}
+
+extension PostgresConnection {
+    /// Lets one transaction at a time add holds for a publisher. That protects the publisher's ids and its limit.
+    /// - Parameter publishers: sorted.
+    func lockHolds(of publishers: [String]) throws(PostgresError) {
+        try run("SELECT pg_advisory_xact_lock(hashtextextended(name, 2)) FROM unnest(\(publishers)::text[]) AS name")
+    }
+
+    func holds(_ keys: [HoldKey]) throws(PostgresError) -> [HoldKey: StoredHold] {
+        let rows = try run(
+            """
+            SELECT h.publisher, h.hold_id, h.content_hash, h.reply
+            FROM \(HoldKey.input(keys).allRows), LATERAL (SELECT * FROM holds h WHERE \(HoldKey.isNamed) LIMIT 1) h
+            """)
+        var holds: [HoldKey: StoredHold] = [:]
+        for row in rows {
+            let key = try HoldKey(row)
+            let json = Array(try row.string("reply").utf8)
+            let reply = try? JSON.decode(Answer<HoldAnswer>.self, from: json)
+            holds[key] = StoredHold(
+                key: key, contentHash: try row.int("content_hash"),
+                reply: reply ?? .failed(.failed(.requestIDReused, "the stored reply to this hold_id can't be read")))
+        }
+        return holds
+    }
+
+    /// The seats in the valid holds of each publisher, and the database's time.
+    func seatsHeld(by publishers: [String]) throws(PostgresError) -> (seats: [String: Int], now: Timestamp) {
+        let rows = try run(
+            """
+            SELECT name, seats_held_by(name, statement_timestamp()) AS seats,
+                \(milliseconds: "statement_timestamp()") AS now_ms
+            FROM unnest(\(publishers)::text[]) AS name
+            """)
+        var seats: [String: Int] = [:]
+        for row in rows { seats[try row.string("name")] = try row.int("seats") }
+        return (seats, try rows[0].time("now_ms"))
+    }
+
+    /// Stores new holds and their seats. Their flights and publishers are locked.
+    func insert(holds: [StoredHold]) throws(PostgresError) {
+        if holds.isEmpty { return }
+        let replies: [InputColumn] = [
+            InputColumn("content_hash", "bigint", .ints(holds.map(\.contentHash))),
+            InputColumn("reply", "text", .texts(holds.map(\.json))),
+            InputColumn("expires_ms", "bigint", .times(holds.map { $0.granted?.expiresAt })),
+        ]
+        let legs = holds.flatMap { hold in (hold.granted?.flights ?? []).map { (hold: hold, leg: $0) } }
+        let seats: [InputColumn] = [
+            InputColumn("flight_id", "text", .texts(legs.map(\.leg.flightID))),
+            InputColumn("seats", "int", .ints(legs.map(\.leg.seats))),
+            InputColumn("base_fare", "bigint", .ints(legs.map(\.leg.baseFare))),
+            InputColumn("tax", "bigint", .ints(legs.map(\.leg.tax))),
+            InputColumn("pet_tax", "bigint", .ints(legs.map(\.leg.petTax))),
+            InputColumn("expires_ms", "bigint", .times(legs.map { $0.hold.granted?.expiresAt })),
+        ]
+        let replyRows = (HoldKey.input(holds.map(\.key)) + replies).allRows
+        let seatRows = (HoldKey.input(legs.map(\.hold.key)) + seats).allRows
+        try run(
+            """
+            WITH replies AS (
+                INSERT INTO holds (publisher, hold_id, content_hash, reply, expires_at)
+                SELECT publisher, hold_id, content_hash, reply, coalesce(to_timestamp(expires_ms / 1000.0), now())
+                FROM \(replyRows)
+            ), held AS (
+                INSERT INTO held_seats (publisher, hold_id, flight_id, seats, base_fare, tax, pet_tax, expires_at)
+                SELECT publisher, hold_id, flight_id, seats, base_fare, tax, pet_tax, to_timestamp(expires_ms / 1000.0)
+                FROM \(seatRows) RETURNING flight_id, expires_at)
+            UPDATE flights SET held_until = greatest(held_until, (SELECT max(expires_at) FROM held))
+            WHERE flight_id = ANY(ARRAY(SELECT flight_id FROM held))
+            """)
+    }
+
+    /// Frees the unused seats of holds. Their replies stay, so a duplicate holds nothing again.
+    func release(holds keys: [HoldKey]) throws(PostgresError) {
+        let rows = HoldKey.seats(of: HoldKey.input(keys).allRows)
+        let locked = try run(
+            """
+            SELECT flight_id FROM flights WHERE flight_id = ANY(ARRAY(SELECT h.flight_id FROM \(rows)))
+            ORDER BY flight_id FOR UPDATE
+            """)
+        if locked.isEmpty { return }
+        try run("DELETE FROM held_seats WHERE ctid = ANY(ARRAY(SELECT h.place FROM \(rows)))")
+    }
+}
+
+extension BookingStore {
+    /// Deletes the holds that expired more than a day ago. This only saves space: an expired hold blocks no seat.
+    func deleteExpiredHolds() async throws {
+        let deleteChunk: PostgresStatement = """
+            WITH gone AS (
+                DELETE FROM holds WHERE ctid = ANY(ARRAY(
+                    SELECT ctid FROM holds WHERE expires_at < now() - interval '1 day' ORDER BY expires_at LIMIT 10000))
+                RETURNING publisher, hold_id
+            ), unused AS (
+                DELETE FROM held_seats WHERE ctid = ANY(ARRAY(SELECT h.place FROM \(HoldKey.seats(of: "gone r")))))
+            SELECT count(*) AS deleted FROM gone
+            """
+        while try await run(deleteChunk)[0].int("deleted") > 0 {}
+    }
+}
+
+extension HoldKey {
+    /// The rows `h` of `held_seats` for the keys `r`. OFFSET keeps PostgreSQL from joining the whole table.
+    fileprivate static func seats(of keys: PostgresStatement) -> PostgresStatement {
+        "\(keys), LATERAL (SELECT ctid AS place, flight_id FROM held_seats h WHERE \(isNamed) OFFSET 0) h"
+    }
+}

@@ -1,0 +1,27 @@
+import CarameloContract
+import CarameloRuntime
+
+/// The airline's rules for requests and holds.
+struct SaleSettings: Sendable {
+    /// Whether a request without `flight_id` is invalid.
+    var requiresFlight = false
+    var maxHoldSeconds = 1_800
+    /// The most seats that one publisher may hold at a time.
+    var maxHeldSeats = 2_000
+}
+
+extension SaleSettings {
+    init(_ settings: Settings) throws(WrongSetting) {
+        self.init()
+        requiresFlight = try settings.flag("REQUIRE_FLIGHT", default: requiresFlight)
+        maxHoldSeconds = try settings.integer("HOLD_MAX_SECONDS", default: maxHoldSeconds, in: SeatHold.durations)
+        maxHeldSeats = try settings.integer("HOLD_MAX_SEATS", default: maxHeldSeats, in: 0...1_000_000)
+    }
+
+    /// A request with the problems that these settings add.
+    func validated(_ request: ReceivedRequest) -> ReceivedRequest {
+        var request = request
+        if requiresFlight { request.requireFlight() }
+        return request
+    }
+}

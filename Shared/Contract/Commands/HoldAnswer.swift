@@ -1,0 +1,55 @@
+/// The reply to a `seats.hold` that has succeeded.
+public struct HoldAnswer: Codable, Sendable, Equatable {
+    /// The held seats of one flight. Amounts are for one seat, in minor units.
+    public struct Leg: Codable, Sendable, Equatable {
+        /// The flight.
+        public let flightID: String
+        /// The number of held seats.
+        public let seats: Int
+        /// The held fare.
+        public let baseFare: Int
+        /// The held tax.
+        public let tax: Int
+        /// The held tax for a pet.
+        public let petTax: Int
+
+        package init(flightID: String, seats: Int, fare: FareAmounts) {
+            self.flightID = flightID
+            self.seats = seats
+            baseFare = fare.baseFare
+            tax = fare.tax
+            petTax = fare.petTax
+        }
+
+        /// The price of one held seat. Send its total as the request's `expected_total`.
+        public func price(hasPet: Bool = false, hasPromotion: Bool = false) -> Price {
+            Price.of(baseFare: baseFare, tax: tax, petTax: petTax, hasPet: hasPet, hasPromotion: hasPromotion)
+        }
+
+        private enum CodingKeys: String, CodingKey {
+            case flightID = "flight_id"
+            case seats
+            case baseFare = "base_fare"
+            case tax
+            case petTax = "pet_tax"
+        }
+    }
+
+    /// Always true. A refusal is a ``CommandReply``.
+    public private(set) var ok = true
+    /// When the unused seats are free again.
+    public let expiresAt: Timestamp
+    /// In the order of the command.
+    public let flights: [Leg]
+
+    package init(expiresAt: Timestamp, flights: [Leg]) {
+        self.expiresAt = expiresAt
+        self.flights = flights
+    }
+
+    private enum CodingKeys: String, CodingKey {
+        case ok
+        case expiresAt = "expires_at"
+        case flights
+    }
+}
