@@ -92,6 +92,9 @@ services:
       <<: *environment
       DATABASE_URL: postgres://postgres@postgres:5432/bookings
       PUBLISH_BOOKING_CHANGED: ${PUBLISH_BOOKING_CHANGED:-1}
+      REQUIRE_FLIGHT: ${REQUIRE_FLIGHT:-0}
+      HOLD_MAX_SECONDS: ${HOLD_MAX_SECONDS:-1800}
+      HOLD_MAX_SEATS: ${HOLD_MAX_SEATS:-2000}
     depends_on: {rabbitmq: {condition: service_healthy}, postgres: {condition: service_healthy}}
   pricing:
     <<: *service

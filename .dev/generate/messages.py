@@ -28,8 +28,10 @@ Commands and queries go to the exchange `bookings`, with the routing key below. 
 describes the rules that apply to all messages.
 
 The senders are [users of the broker](../operating/broker-users.md): `operator`, `upstream`, and one user per publisher.
-In a key that ends in `.NAME`, NAME is a publisher's name, and the message applies only to that publisher's bookings."""
+In a key that ends in `.NAME`, NAME is a publisher's name, and the message applies only to that publisher's data."""
 MAX_EXAMPLE_LINES = 120
+# Fields of public messages that only the services use. The reference omits them.
+INTERNAL_FIELDS = {"with_trip", "trip"}
 SECTIONS = ["Commands", "Queries", "Events", "Dead letters", "Between the services"]
 
 
@@ -101,6 +103,8 @@ def type_of(schema: Node) -> str:
 def field_rows(schema: Node, prefix: str = "") -> Iterator[list[str]]:
     """A row for each field, followed by those of the objects within it."""
     for name, declared in schema.get("properties", {}).items():
+        if name in INTERNAL_FIELDS:
+            continue
         forms = list(alternatives(declared))
         field = forms[0] | {key: declared[key] for key in ("description",) if key in declared}
         required = "yes" if name in schema.get("required", []) else ""
@@ -118,7 +122,7 @@ def fields(schema: Node) -> str:
 
 def example(name: str, schemas: list[Node]) -> str:
     """An example of a message, as a block of code: a short one that shows as many of its fields as possible."""
-    known = {field for schema in schemas for field in schema.get("properties", {})}
+    known = {field for schema in schemas for field in schema.get("properties", {})} - INTERNAL_FIELDS
     pattern = re.compile(re.escape(name) + r"\.[^.]+\.json")
     bodies = [load(path) for path in sorted((FOLDER / "examples").iterdir()) if pattern.fullmatch(path.name)]
     bodies = [body for body in bodies if body.get("ok") is not False]
@@ -182,7 +186,7 @@ def page(route: Node) -> list[str]:
     if details := route.get("details"):
         parts.append(details)
     if named := route.get("named"):
-        parts.append(f"`{key}.NAME` applies only to the bookings of the publisher NAME. {named['details']}")
+        parts.append(f"`{key}.NAME` applies only to the data of the publisher NAME. {named['details']}")
     parts += ["## Fields", fields(schema), *reply_part(key)]
     return [*parts, f"[JSON Schema](../../../Shared/AsyncAPI/schemas/{key}.json) · [All messages](../messages.md)"]
 

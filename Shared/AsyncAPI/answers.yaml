@@ -120,6 +120,28 @@ customerForgetAnswer:
   bindings:
     amqp: {messageType: customer.forget.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+seatsHoldAnswer:
+  name: seats.hold.answer
+  title: Reply to seats.hold
+  summary: Sent to the `reply_to` queue of `seats.hold`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/seats.hold.answer.json}
+  bindings:
+    amqp: {messageType: seats.hold.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+seatsReleaseAnswer:
+  name: seats.release.answer
+  title: Reply to seats.release
+  summary: Sent to the `reply_to` queue of `seats.release`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/seats.release.answer.json}
+  bindings:
+    amqp: {messageType: seats.release.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
 bookingResendAnswer:
   name: booking.resend.answer
   title: Reply to booking.resend

@@ -46,15 +46,19 @@ info:
     | `not_found` | The booking, group, customer, destination, flight or dead letter does not exist. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `query.booking`, `query.destination`, `query.flight`, `query.customer`, `query.passengers`, `query.history`, `dead-letter.show`, `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
     | `not_confirmed` | The booking was rejected. A change or comment also gets this code for a cancelled booking, and a change of the flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking is pending, was backfilled, or has no e-mail address. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend` |
     | `unknown_destination` | The destination is not registered. | `flight.schedule`, `query.quote` |
-    | `unknown_flight` | The flight is not scheduled. | `booking.change`, `flight.cancel` |
-    | `flight_cancelled` | The flight was cancelled. For `flight.cancel`, this is the flight in `move_to`. | `booking.change`, `flight.schedule`, `flight.cancel` |
+    | `unknown_flight` | The flight is not scheduled. | `booking.change`, `flight.cancel`, `seats.hold` |
+    | `flight_cancelled` | The flight was cancelled. For `flight.cancel`, this is the flight in `move_to`. | `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold` |
     | `wrong_destination` | The new flight goes to a different destination. | `booking.change`, `flight.cancel` |
-    | `flight_departed` | The booking's flight, the flight to cancel, or the new flight has departed, or a new departure time requires `force`. The cancellation of a booking or group gets this code only if its key has a publisher's name. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.cancel` |
-    | `flight_full` | The new flight has no free seat. | `booking.change` |
-    | `seats_below_taken` | The new number of seats is less than the number of seats taken. | `flight.schedule` |
-    | `seats_taken` | The flight's destination cannot change, because seats are taken. | `flight.schedule` |
-    | `request_id_reused` | The id was already used with different contents, belongs to another publisher's verified or erased booking, or occurs twice in a group. | `booking.request`, `booking.group`, `booking.record` |
-    | `erased` | `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address or comment, and no mail is sent for it. | `booking.change`, `booking.comment`, `booking.resend` |
+    | `wrong_origin` | The new flight departs from a different origin. | `booking.change`, `flight.cancel` |
+    | `flight_departed` | The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. The cancellation of a booking or group gets this code only if its key has a publisher's name. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold` |
+    | `sale_closed` | The flight's `sale_ends_at` has passed. | `booking.change`, `seats.hold` |
+    | `flight_full` | The flight has too few free seats. | `booking.change`, `seats.hold` |
+    | `price_changed` | The new flight costs more than the booking, and the key has a publisher's name. | `booking.change` |
+    | `too_many_holds` | The publisher would hold more than `HOLD_MAX_SEATS` seats. | `seats.hold` |
+    | `seats_below_taken` | The new number of seats is less than the number of seats taken or held. | `flight.schedule` |
+    | `seats_taken` | The flight's destination or origin cannot be replaced, because seats are taken or held. | `flight.schedule` |
+    | `request_id_reused` | The id was already used with different contents, belongs to another publisher's verified or erased booking, or occurs twice in a group. | `booking.request`, `booking.group`, `booking.record`, `seats.hold` |
+    | `erased` | `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address, phone number or comment, and no mail is sent for it. | `booking.change`, `booking.comment`, `booking.resend` |
     | `not_understood` | No query answers the question. `suggestions` lists questions that can be answered. | `query.ask` |
     | `unavailable` | No separate statistics are kept for the publisher, too many questions are in progress, or a service that the question needs is unavailable. | `query.report`, `query.ask` |
     | `wrong_state` | The state of the dead letter, action or replay does not allow the operation. | `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
@@ -94,6 +98,10 @@ channels:
   flightSchedule: {$ref: channels.yaml#/flightSchedule}
   flightCancel: {$ref: channels.yaml#/flightCancel}
   customerForget: {$ref: channels.yaml#/customerForget}
+  seatsHold: {$ref: channels.yaml#/seatsHold}
+  seatsOwnHold: {$ref: channels.yaml#/seatsOwnHold}
+  seatsRelease: {$ref: channels.yaml#/seatsRelease}
+  seatsOwnRelease: {$ref: channels.yaml#/seatsOwnRelease}
   bookingResend: {$ref: channels.yaml#/bookingResend}
   queryBooking: {$ref: channels.yaml#/queryBooking}
   queryOwnBooking: {$ref: channels.yaml#/queryOwnBooking}
@@ -158,6 +166,7 @@ channels:
   replies: {$ref: channels.yaml#/replies}
   bookingIntakeRequestsQueue: {$ref: queues.yaml#/bookingIntakeRequestsQueue}
   bookingIntakeGroupsQueue: {$ref: queues.yaml#/bookingIntakeGroupsQueue}
+  bookingIntakeHoldsQueue: {$ref: queues.yaml#/bookingIntakeHoldsQueue}
   bookingIntakeListsQueue: {$ref: queues.yaml#/bookingIntakeListsQueue}
   bookingIntakePricesQueue: {$ref: queues.yaml#/bookingIntakePricesQueue}
   bookingIntakeRecordsQueue: {$ref: queues.yaml#/bookingIntakeRecordsQueue}
@@ -199,7 +208,8 @@ operations:
     description: |-
       The request is stored once under its `request_id`, priced, and then confirmed or rejected. If `reply_to`
       is set, the final outcome is also sent there. No reply is sent while the booking is pending, except to a
-      duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`.
+      duplicate request, which gets the `status` `pending`. A duplicate may have a different `expires_at`,
+      `expected_total`, `hold_id`, `phone` or `language`; the values of the first request apply.
 
       A request without a usable `request_id` has no outcome: it becomes a dead letter, and the reply is
       `invalid_request`. A different request with a known id is refused with `request_id_reused`, or becomes a
@@ -216,7 +226,9 @@ operations:
       | `flight_cancelled` | names a flight that was cancelled |
       | `wrong_destination` | names a flight to a different destination |
       | `flight_departed` | names a flight that has departed |
+      | `sale_closed` | arrived after the flight's `sale_ends_at`, without a valid hold |
       | `flight_full` | names a flight without a free seat |
+      | `price_changed` | has an `expected_total` that differs from the price, which is in `current_total` |
       | `group` | belongs to a group in which another request cannot be booked |
     messages:
     - {$ref: '#/channels/bookingRequest/messages/bookingRequest'}
@@ -251,7 +263,7 @@ operations:
   receiveBookingOwnCancel:
     action: receive
     channel: {$ref: '#/channels/bookingOwnCancel'}
-    summary: Like `booking.cancel`, but limited to one publisher's bookings.
+    summary: Like `booking.cancel`, but limited to one publisher's data.
     description: Other bookings get `not_found`. After departure, the reply is `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnCancel/messages/bookingCancel'}
@@ -302,7 +314,7 @@ operations:
   receiveBookingOwnGroupCancel:
     action: receive
     channel: {$ref: '#/channels/bookingOwnGroupCancel'}
-    summary: Like `booking.group_cancel`, but limited to one publisher's bookings.
+    summary: Like `booking.group_cancel`, but limited to one publisher's data.
     description: Other groups get `not_found`. After departure, the reply is `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnGroupCancel/messages/bookingGroupCancel'}
@@ -317,10 +329,15 @@ operations:
     channel: {$ref: '#/channels/bookingChange'}
     summary: Correct a confirmed booking.
     description: |-
-      The command changes the passenger's name, the e-mail address or the flight. A new flight must go to the
-      same destination, and the flight cannot be changed after departure. The booking number, price, loyalty
-      points and date of sale stay the same. A change to the current values succeeds, but publishes no event.
-      An address that SMTP cannot carry, such as `ana@example,com`, is refused with `invalid_request`.
+      The command changes the passenger's name, e-mail address, phone number, language or flight. The booking
+      number, price, loyalty points and date of sale stay the same. A change to the current values succeeds,
+      but publishes no event. An address that SMTP cannot carry, such as `ana@example,com`, is refused with
+      `invalid_request`.
+
+      The flight cannot be changed after departure. A new flight must have the same destination and, if both
+      flights have an origin, the same origin. With a publisher's name in the key, the change is also refused
+      with `sale_closed` after the new flight's `sale_ends_at`, and with `price_changed` if either flight has
+      its own fare and the new fare and tax exceed the booking's.
 
       To change a field that affects the price, cancel the booking and book again. The reply lists such fields
       in `ignored` if they differ from the booking's values.
@@ -340,7 +357,7 @@ operations:
   receiveBookingOwnChange:
     action: receive
     channel: {$ref: '#/channels/bookingOwnChange'}
-    summary: Like `booking.change`, but limited to one publisher's bookings.
+    summary: Like `booking.change`, but limited to one publisher's data.
     description: Other bookings get `not_found`. After departure, a new name also gets `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnChange/messages/bookingChange'}
@@ -369,7 +386,7 @@ operations:
   receiveBookingOwnComment:
     action: receive
     channel: {$ref: '#/channels/bookingOwnComment'}
-    summary: Like `booking.comment`, but limited to one publisher's bookings.
+    summary: Like `booking.comment`, but limited to one publisher's data.
     description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/bookingOwnComment/messages/bookingComment'}
@@ -427,14 +444,16 @@ operations:
     channel: {$ref: '#/channels/flightSchedule'}
     summary: Register or change a flight.
     description: |-
+      An omitted `origin`, `arrives_at`, `base_fare`, `tax` or `sale_ends_at` keeps its stored value, and
+      `null` removes the value. An omitted `arrives_at` moves by as much as the departure.
+
       `revision` works as in `destination.set`. Every request that is accepted after the reply `{"ok": true}`
       uses the new values. An invalid command without `reply_to` becomes a dead letter. The command is refused
       in these cases:
 
-      - `seats_below_taken`: the flight would have fewer seats than are taken.
+      - `seats_below_taken`: the flight would have fewer seats than are taken or held.
       - `unknown_destination`: the destination is not registered.
-      - `seats_taken`: the destination would change while seats are taken, so passengers would fly to a place
-        that they did not book.
+      - `seats_taken`: the destination or the origin would be replaced while seats are taken or held.
       - `flight_cancelled`: the flight was cancelled.
       - `flight_departed`: a flight with passengers would move by more than a day from the past to the future,
         or the reverse. `"force": true` overrides this check.
@@ -453,8 +472,11 @@ operations:
     description: |-
       A single transaction moves the flight's bookings to the flight `move_to`, in order of booking number,
       while seats are available. The remaining bookings are cancelled, or rejected if they are still pending.
-      A group moves together or not at all. Up to nine bookings with the same e-mail address are treated as a
-      group if one of the passengers is a child.
+      A group moves together or not at all, and so does a family with a child that was booked with separate
+      requests. `move_to` must have the same destination and, if both flights have an origin, the same origin.
+
+      Holds on the flight end. In the reply, `broken_trips` lists the groups with other flights that lose a
+      seat, or whose new flight conflicts with another flight of the group.
 
       With `preview` or `dry_run`, the reply only reports what would happen. Repeating the command has no
       further effect. If the flight has departed, the command is refused with `flight_departed`, unless it
@@ -472,9 +494,9 @@ operations:
     channel: {$ref: '#/channels/customerForget'}
     summary: Erase a person's data (GDPR).
     description: |-
-      The command erases names, e-mail addresses and comments from the person's bookings that have an outcome.
-      Booking numbers, amounts and dates are kept, so the statistics do not change. If only a former address
-      of a booking matches, only that address is erased.
+      The command erases names, e-mail addresses, phone numbers and comments from the person's bookings that
+      have an outcome. Booking numbers, amounts and dates are kept, so the statistics do not change. If only a
+      former address of a booking matches, only that address is erased.
 
       In the reply, `upcoming` lists the erased bookings whose flights have not departed, and `pending` lists
       the pending bookings, which are not erased. `letters` lists the dead letters that concern the erased
@@ -488,6 +510,70 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/customerForgetAnswer'}
+  receiveSeatsHold:
+    action: receive
+    channel: {$ref: '#/channels/seatsHold'}
+    summary: Hold seats and fares while a customer pays.
+    description: |-
+      The seats are held on all of the flights or on none. A request of the same publisher with this `hold_id`
+      takes one held seat at the held amounts. Unused seats are free again at `expires_at`.
+
+      A hold is refused with `unknown_flight`, `flight_cancelled`, `flight_departed`, `sale_closed` or
+      `flight_full`, or with `too_many_holds` if the publisher would hold more than `HOLD_MAX_SEATS` seats. A
+      refused hold without `reply_to` becomes a dead letter.
+
+      For at least a day, the same hold gets the same reply, even if the reply was a refusal, and holds
+      nothing more. A new attempt therefore needs a new `hold_id`. Other contents under a known `hold_id` are
+      refused with `request_id_reused`.
+    messages:
+    - {$ref: '#/channels/seatsHold/messages/seatsHold'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/seatsHoldAnswer'}
+  receiveSeatsOwnHold:
+    action: receive
+    channel: {$ref: '#/channels/seatsOwnHold'}
+    summary: Like `seats.hold`, but limited to one publisher's data.
+    description: The hold belongs to that publisher.
+    messages:
+    - {$ref: '#/channels/seatsOwnHold/messages/seatsHold'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/seatsHoldAnswer'}
+  receiveSeatsRelease:
+    action: receive
+    channel: {$ref: '#/channels/seatsRelease'}
+    summary: Release the unused seats of a hold.
+    description: |-
+      The reply is `{"ok": true}` even if the hold is unknown or has expired. Holds and releases are not
+      ordered, so wait for the reply to a hold before releasing it.
+    messages:
+    - {$ref: '#/channels/seatsRelease/messages/seatsRelease'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/seatsReleaseAnswer'}
+  receiveSeatsOwnRelease:
+    action: receive
+    channel: {$ref: '#/channels/seatsOwnRelease'}
+    summary: Like `seats.release`, but limited to one publisher's data.
+    description: Other publishers' holds are not affected.
+    messages:
+    - {$ref: '#/channels/seatsOwnRelease/messages/seatsRelease'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/seatsReleaseAnswer'}
   receiveBookingResend:
     action: receive
     channel: {$ref: '#/channels/bookingResend'}
@@ -509,8 +595,8 @@ operations:
     channel: {$ref: '#/channels/queryBooking'}
     summary: Get a booking.
     description: |-
-      The reply is the booking's current state: the fields of its outcome with the current `departs_at`, or
-      the `status` `pending`. An unknown booking gets `not_found`.
+      The reply is the booking's current state: the fields of its outcome with the flight's current times, the
+      `phone` and the latest `change`, or the `status` `pending`. An unknown booking gets `not_found`.
     messages:
     - {$ref: '#/channels/queryBooking/messages/queryBooking'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -522,7 +608,7 @@ operations:
   receiveQueryOwnBooking:
     action: receive
     channel: {$ref: '#/channels/queryOwnBooking'}
-    summary: Like `query.booking`, but limited to one publisher's bookings.
+    summary: Like `query.booking`, but limited to one publisher's data.
     description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/queryOwnBooking/messages/queryBooking'}
@@ -550,7 +636,7 @@ operations:
   receiveQueryOwnBookings:
     action: receive
     channel: {$ref: '#/channels/queryOwnBookings'}
-    summary: Like `query.bookings`, but limited to one publisher's bookings.
+    summary: Like `query.bookings`, but limited to one publisher's data.
     description: The name in the key overrides any publisher in the body.
     messages:
     - {$ref: '#/channels/queryOwnBookings/messages/queryBookings'}
@@ -582,7 +668,7 @@ operations:
   receiveQueryOwnReport:
     action: receive
     channel: {$ref: '#/channels/queryOwnReport'}
-    summary: Like `query.report`, but limited to one publisher's bookings.
+    summary: Like `query.report`, but limited to one publisher's data.
     description: Separate statistics exist for the first 1,000 publishers. Others get `unavailable`.
     messages:
     - {$ref: '#/channels/queryOwnReport/messages/queryReport'}
@@ -597,9 +683,9 @@ operations:
     channel: {$ref: '#/channels/queryQuote'}
     summary: Get the price of a booking without making it.
     description: |-
-      The quote uses the current fare and taxes. If the query has a `flight_id`, the reply repeats the id, and
-      includes a `reason` if the flight cannot be booked now. An unregistered destination gets
-      `unknown_destination`.
+      The quote uses the current fare and taxes. If the query has a `flight_id`, the reply has that flight's
+      price, repeats the id, and includes a `reason` if the flight cannot be booked now. An unregistered
+      destination gets `unknown_destination`.
     messages:
     - {$ref: '#/channels/queryQuote/messages/queryQuote'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -637,7 +723,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryFlight'}
     summary: Get a flight.
-    description: The reply includes `seats` and `seats_taken`. An unknown flight gets `not_found`.
+    description: The reply includes the price and the free seats. An unknown flight gets `not_found`.
     messages:
     - {$ref: '#/channels/queryFlight/messages/queryFlight'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -649,10 +735,10 @@ operations:
   receiveQueryFlights:
     action: receive
     channel: {$ref: '#/channels/queryFlights'}
-    summary: List flights by departure time.
+    summary: Search for flights by route, dates and free seats.
     description: |-
       To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
-      `next`. `from` and `to` are dates in `REPORT_TIME_ZONE`.
+      `next`. `from` and `to` are dates in `REPORT_TIME_ZONE`. Flights are sorted by departure time.
     messages:
     - {$ref: '#/channels/queryFlights/messages/queryFlights'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -775,7 +861,7 @@ operations:
   receiveQueryOwnHistory:
     action: receive
     channel: {$ref: '#/channels/queryOwnHistory'}
-    summary: Like `query.history`, but limited to one publisher's bookings.
+    summary: Like `query.history`, but limited to one publisher's data.
     description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/queryOwnHistory/messages/queryHistory'}
@@ -859,8 +945,8 @@ operations:
   sendBookingChanged:
     action: send
     channel: {$ref: '#/channels/bookingNotifications'}
-    summary: The name, e-mail address, flight or departure time of a confirmed booking changed.
-    description: A booking can change any number of times.
+    summary: The passenger's details, the flight or the departure time of a confirmed booking changed.
+    description: A booking can change any number of times. A new arrival time or origin alone publishes no event.
     messages:
     - {$ref: '#/channels/bookingNotifications/messages/bookingChanged'}
     bindings: {$ref: common.yaml#/operationBindings/event}

@@ -14,7 +14,7 @@ bookingCancel:
 bookingOwnCancel:
   address: booking.cancel.*
   description: Like `booking.cancel`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    bookings, regardless of its body.
+    data, regardless of its body.
   messages:
     bookingCancel: {$ref: requests.yaml#/bookingCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -33,7 +33,7 @@ bookingGroupCancel:
 bookingOwnGroupCancel:
   address: booking.group_cancel.*
   description: Like `booking.group_cancel`, with a publisher's name in place of the `*`. The message applies only to that
-    publisher's bookings, regardless of its body.
+    publisher's data, regardless of its body.
   messages:
     bookingGroupCancel: {$ref: requests.yaml#/bookingGroupCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -46,7 +46,7 @@ bookingChange:
 bookingOwnChange:
   address: booking.change.*
   description: Like `booking.change`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    bookings, regardless of its body.
+    data, regardless of its body.
   messages:
     bookingChange: {$ref: requests.yaml#/bookingChange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -59,7 +59,7 @@ bookingComment:
 bookingOwnComment:
   address: booking.comment.*
   description: Like `booking.comment`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    bookings, regardless of its body.
+    data, regardless of its body.
   messages:
     bookingComment: {$ref: requests.yaml#/bookingComment}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -93,6 +93,32 @@ customerForget:
   messages:
     customerForget: {$ref: requests.yaml#/customerForget}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+seatsHold:
+  address: seats.hold
+  description: Hold seats and fares while a customer pays.
+  messages:
+    seatsHold: {$ref: requests.yaml#/seatsHold}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+seatsOwnHold:
+  address: seats.hold.*
+  description: Like `seats.hold`, with a publisher's name in place of the `*`. The message applies only to that publisher's
+    data, regardless of its body.
+  messages:
+    seatsHold: {$ref: requests.yaml#/seatsHold}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+seatsRelease:
+  address: seats.release
+  description: Release the unused seats of a hold.
+  messages:
+    seatsRelease: {$ref: requests.yaml#/seatsRelease}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+seatsOwnRelease:
+  address: seats.release.*
+  description: Like `seats.release`, with a publisher's name in place of the `*`. The message applies only to that publisher's
+    data, regardless of its body.
+  messages:
+    seatsRelease: {$ref: requests.yaml#/seatsRelease}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingResend:
   address: booking.resend
   description: Send a booking's mail again.
@@ -108,7 +134,7 @@ queryBooking:
 queryOwnBooking:
   address: query.booking.*
   description: Like `query.booking`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    bookings, regardless of its body.
+    data, regardless of its body.
   messages:
     queryBooking: {$ref: requests.yaml#/queryBooking}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -121,7 +147,7 @@ queryBookings:
 queryOwnBookings:
   address: query.bookings.*
   description: Like `query.bookings`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    bookings, regardless of its body.
+    data, regardless of its body.
   messages:
     queryBookings: {$ref: requests.yaml#/queryBookings}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -134,7 +160,7 @@ queryReport:
 queryOwnReport:
   address: query.report.*
   description: Like `query.report`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    bookings, regardless of its body.
+    data, regardless of its body.
   messages:
     queryReport: {$ref: requests.yaml#/queryReport}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -164,7 +190,7 @@ queryFlight:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryFlights:
   address: query.flights
-  description: List flights by departure time.
+  description: Search for flights by route, dates and free seats.
   messages:
     queryFlights: {$ref: requests.yaml#/queryFlights}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -227,7 +253,7 @@ queryHistory:
 queryOwnHistory:
   address: query.history.*
   description: Like `query.history`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    bookings, regardless of its body.
+    data, regardless of its body.
   messages:
     queryHistory: {$ref: requests.yaml#/queryHistory}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
@@ -543,6 +569,8 @@ replies:
     flightScheduleAnswer: {$ref: answers.yaml#/flightScheduleAnswer}
     flightCancelAnswer: {$ref: answers.yaml#/flightCancelAnswer}
     customerForgetAnswer: {$ref: answers.yaml#/customerForgetAnswer}
+    seatsHoldAnswer: {$ref: answers.yaml#/seatsHoldAnswer}
+    seatsReleaseAnswer: {$ref: answers.yaml#/seatsReleaseAnswer}
     bookingResendAnswer: {$ref: answers.yaml#/bookingResendAnswer}
     queryBookingAnswer: {$ref: answers.yaml#/queryBookingAnswer}
     queryBookingsAnswer: {$ref: answers.yaml#/queryBookingsAnswer}

@@ -57,7 +57,7 @@ bookingCancelled:
 bookingChanged:
   name: booking.changed
   title: Booking changed
-  summary: The name, e-mail address, flight or departure time of a confirmed booking changed.
+  summary: The passenger's details, the flight or the departure time of a confirmed booking changed.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}

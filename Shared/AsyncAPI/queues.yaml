@@ -35,6 +35,24 @@ bookingIntakeGroupsQueue:
   messages:
     bookingGroup: {$ref: requests.yaml#/bookingGroup}
     bookingGroupCancel: {$ref: requests.yaml#/bookingGroupCancel}
+bookingIntakeHoldsQueue:
+  address: booking-intake.holds
+  description: Commands that hold and release seats.
+  bindings:
+    amqp:
+      is: queue
+      queue: {name: booking-intake.holds, durable: true, exclusive: false, autoDelete: false, vhost: /}
+      bindingVersion: 0.3.0
+  x-internal: true
+  x-queue:
+    consumer: booking-intake
+    arguments: {x-queue-type: quorum}
+    bindings:
+    - exchange: bookings
+      routingKeys: [seats.hold, seats.hold.*, seats.release, seats.release.*]
+  messages:
+    seatsHold: {$ref: requests.yaml#/seatsHold}
+    seatsRelease: {$ref: requests.yaml#/seatsRelease}
 bookingIntakeListsQueue:
   address: booking-intake.lists
   description: Queries for lists. Messages expire after 30 s.
@@ -628,10 +646,10 @@ quarantines:
     bindings: []
   parameters:
     queue:
-      enum: [booking-intake.requests, booking-intake.groups, booking-intake.priced, booking-intake.records, booking-intake.changes,
-        booking-intake.aftersales, booking-intake.mails, booking-intake.refused, booking-intake.replays, pricing.accepted,
-        candy-accounting.confirmed, candy-accounting.checkpoints, stats.settled, stats.checkpoints, notifier.settled, notifier.changed,
-        notifier.resends]
+      enum: [booking-intake.requests, booking-intake.groups, booking-intake.holds, booking-intake.priced, booking-intake.records,
+        booking-intake.changes, booking-intake.aftersales, booking-intake.mails, booking-intake.refused, booking-intake.replays,
+        pricing.accepted, candy-accounting.confirmed, candy-accounting.checkpoints, stats.settled, stats.checkpoints, notifier.settled,
+        notifier.changed, notifier.resends]
 retries:
   address: retry.{delay}
   description: Failed messages that are waiting for a retry. `x-delays` has the retry schedule in milliseconds for each value

@@ -120,6 +120,28 @@ customerForget:
   bindings:
     amqp: {messageType: customer.forget, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
+seatsHold:
+  name: seats.hold
+  title: Seat hold
+  summary: Hold seats and fares while a customer pays.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/seats.hold.json}
+  bindings:
+    amqp: {messageType: seats.hold, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
+seatsRelease:
+  name: seats.release
+  title: Seat release
+  summary: Release the unused seats of a hold.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/seats.release.json}
+  bindings:
+    amqp: {messageType: seats.release, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
 bookingResend:
   name: booking.resend
   title: Resend request
@@ -211,7 +233,7 @@ queryFlight:
 queryFlights:
   name: query.flights
   title: Flight list query
-  summary: List flights by departure time.
+  summary: Search for flights by route, dates and free seats.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}

@@ -54,6 +54,8 @@ defaults:
 # Values for single services, with the same keys as `defaults`.
 services:
   booking-intake:
+    # The rules for selling are environment variables (docs/reference/settings.md). For example:
+    # env: {REQUIRE_FLIGHT: "1", HOLD_MAX_SECONDS: "1800", HOLD_MAX_SEATS: "2000"}
     resources:
       requests: {cpu: 200m, memory: 64Mi}
       limits: {memory: 512Mi}
@@ -224,6 +226,7 @@ figuresIngress:
   from: []
 
 # `helm test` books under this address, waits for the outcome, and cancels. The address gets mails if mail is on.
+# With REQUIRE_FLIGHT, the test only requests a quote.
 testEmail: helm-test@example.com
 
 # The load of the Job that verifies your own chaos experiments (docs/operating/chaos.md): its duration, and its commands

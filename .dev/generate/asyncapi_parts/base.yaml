@@ -79,18 +79,22 @@ codes:
   unknown_flight: The flight is not scheduled.
   flight_cancelled: The flight was cancelled. For `flight.cancel`, this is the flight in `move_to`.
   wrong_destination: The new flight goes to a different destination.
+  wrong_origin: The new flight departs from a different origin.
   flight_departed: >-
-    The booking's flight, the flight to cancel, or the new flight has departed, or a new departure time requires
+    The booking's flight, or a flight in the command, has departed, or a new departure time requires
     `force`. The cancellation of a booking or group gets this code only if its key has a publisher's name.
-  flight_full: The new flight has no free seat.
-  seats_below_taken: The new number of seats is less than the number of seats taken.
-  seats_taken: The flight's destination cannot change, because seats are taken.
+  sale_closed: The flight's `sale_ends_at` has passed.
+  flight_full: The flight has too few free seats.
+  price_changed: The new flight costs more than the booking, and the key has a publisher's name.
+  too_many_holds: The publisher would hold more than `HOLD_MAX_SEATS` seats.
+  seats_below_taken: The new number of seats is less than the number of seats taken or held.
+  seats_taken: The flight's destination or origin cannot be replaced, because seats are taken or held.
   request_id_reused: >-
     The id was already used with different contents, belongs to another publisher's verified or erased booking, or
     occurs twice in a group.
   erased: >-
-    `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address or
-    comment, and no mail is sent for it.
+    `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address,
+    phone number or comment, and no mail is sent for it.
   not_understood: No query answers the question. `suggestions` lists questions that can be answered.
   unavailable: >-
     No separate statistics are kept for the publisher, too many questions are in progress, or a service that the

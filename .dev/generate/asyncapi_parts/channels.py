@@ -48,7 +48,7 @@ def generate() -> Node:
             channels[channel_id(route)] = _key_channel(route, key, route["summary"])
         if "named" in route:
             description = (f"Like `{key}`, with a publisher's name in place of the `*`. The message applies only to that "
-                           "publisher's bookings, regardless of its body.")
+                           "publisher's data, regardless of its body.")
             channels[named_channel_id(route)] = _key_channel(route, f"{key}.*", description)
     channels |= _exchange_channels()
     replies = [identifier(route["key"], "answer") for route in REQUESTS]

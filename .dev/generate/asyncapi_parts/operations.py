@@ -42,7 +42,7 @@ def generate() -> Node:
             operations[identifier("receive", key)] = _receive(channel_id(route), route, summary, details)
         if named := route.get("named"):
             channel = named_channel_id(route)
-            summary = f"Like `{key}`, but limited to one publisher's bookings."
+            summary = f"Like `{key}`, but limited to one publisher's data."
             operations[identifier("receive", channel)] = _receive(channel, route, summary, named["details"])
     operations["sendBookingOutcome"] = _send(
         "bookingOutcomes", OUTCOMES, "A publisher's booking was confirmed, rejected, cancelled or changed.")

@@ -58,6 +58,13 @@ def check(report) -> None:
     report.expect(not result["errors"], "helm lint", result["errors"])
     report.expect("helm test caramelo" in chart.notes({}), "the notes name the test command")
 
+    report.heading("helm test makes no booking that REQUIRE_FLIGHT would reject")
+    required = {"env": {"REQUIRE_FLIGHT": "1"}}
+    for values, books in (({"defaults": required}, False), ({"services": {"booking-intake": required}}, False),
+                          ({"defaults": required, "services": {"booking-intake": {"env": {"REQUIRE_FLIGHT": "0"}}}}, True)):
+        pod = json.dumps([found for found in chart.render(values=values) if found["kind"] == "Pod"])
+        report.equal(("bookings request" in pod, "bookings quote" in pod), (books, not books), json.dumps(values))
+
     report.heading("wrong values are refused")
     for values, word in REFUSED:
         try:

@@ -14,10 +14,11 @@ from tools import HANG, ROOT
 
 SCRIPT = ROOT / "helm" / "publishers"
 OLD_KEYS = {"booking.cancel", "booking.group_cancel", "query.booking"}
-NAMED = OLD_KEYS | {"booking.change", "booking.comment", "query.history"}
+NAMED = OLD_KEYS | {"booking.change", "booking.comment", "query.history", "seats.hold", "seats.release"}
 ALWAYS = {"booking.request", "booking.group", "query.quote"}
 NEVER = {"booking.change", "booking.comment", "booking.cancel.other", "query.booking.other", "query.bookings", "flight.cancel",
-         "query.history", "query.history.other", "query.find", "booking.resend"}
+         "query.history", "query.history.other", "query.find", "booking.resend", "seats.hold", "seats.hold.other",
+         "seats.release", "seats.release.other"}
 
 
 def check_publisher(report, broker, vhost: str) -> None:

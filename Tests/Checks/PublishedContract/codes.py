@@ -8,20 +8,21 @@ TEXTS = "docs/integrating/texts.md"
 # Customers never see these codes, so the page of texts names them without a text.
 OPERATOR_CODES = {"seats_below_taken", "seats_taken", "wrong_state"}
 # A quote's `reason` is about the flight. It can be any reason for a rejection except these.
-NOT_ABOUT_THE_FLIGHT = {"invalid_request", "expired", "unknown_destination", "group"}
+NOT_ABOUT_THE_FLIGHT = {"invalid_request", "expired", "unknown_destination", "price_changed", "group"}
+# The cases of SaleRefusal that only refuse commands.
+NOT_REJECTIONS = {"wrong_origin", "too_many_holds"}
 # Other enumerations: the Swift file in Shared/Contract, the enum, the schema, and the field or definition.
 ENUMERATIONS = [
     ("Commands/Comments", "Sentiment", "query.comments", "sentiment"),
     ("Commands/Comments", "Sentiment", "query.comments.answer", "sentiment"),
     ("Commands/Comments", "CommentTopic", "query.comments.answer", "topics"),
     ("Commands/Comments", "CommentTopic", "query.opinions.answer", "complaints"),
-    ("DeadLetters/LetterAnswers", "ReplayState", "common", "state"),
     ("DeadLetters/LetterSelection", "LetterStatus", "common", "letter_status"),
     ("Queries/Advice", "Kind", "query.advice.answer", "advice"),
     ("Queries/Health", "HealthReporter", "common", "service"),
     ("Queries/History", "Kind", "query.history.answer", "step"),
     ("Queries/Lists", "Status", "common", "booking_status"),
-    ("Queries/Queries", "Status", "common", "status"),
+    ("Queries/Flight", "Status", "common", "status"),
     ("Queries/ReportUnit", "ReportUnit", "query.report", "by"),
 ]
 
@@ -39,14 +40,15 @@ def check(contract, report) -> None:
     definitions = contract.files["schemas/common.json"]["$defs"]
     texts = (ROOT / TEXTS).read_text(encoding="utf-8")
 
-    # A public enum gets no new case, so newer codes and reasons are string literals. The schemas say which list
-    # each literal belongs to.
+    # A public enum gets no new case, so newer codes and reasons are cases of SaleRefusal, or string literals. The
+    # schemas say which list each literal belongs to.
+    sale_refusals = cases("Values/SaleRefusal", "SaleRefusal")
     new_codes = set(re.findall(r'(?<!case )rawCode(?::| =) "(\w+)"', sources))
     new_reasons = set(re.findall(r'(?<!case )rawReason(?::| =) "(\w+)"', sources))
     new_changes = new_reasons & schema("booking.changed", "reason")
     new_problems = new_codes & set(_values(definitions["problem"], "code"))
 
-    rejections = cases("Events/BookingOutcome", "Reason") | (new_reasons - new_changes)
+    rejections = cases("Events/BookingOutcome", "Reason") | (new_reasons - new_changes) | (sale_refusals - NOT_REJECTIONS)
     for name in ("common", "booking.rejected"):
         same(schema(name, "reason"), rejections, f"the reasons in {name}.json")
     same(schema("query.quote.answer", "reason"), rejections - NOT_ABOUT_THE_FLIGHT, "the reasons in query.quote.answer.json")
@@ -62,7 +64,7 @@ def check(contract, report) -> None:
     same(_values(definitions["problem"], "code"), problems, "the problem codes in common.json")
     same(_first_column(texts, "## What is wrong with a field"), problems, f"the problem codes in {TEXTS}")
 
-    codes = cases("Commands/Commands", "Code") | (new_codes - new_problems)
+    codes = cases("Commands/Commands", "Code") | (new_codes - new_problems) | sale_refusals
     replies = [name for name in contract.schema_names if name.endswith(".answer")]
     same(definitions["code"]["enum"], codes, "the refusal codes in common.json")
     same((code for name in replies for code in schema(name, "code")), codes, "the refusal codes in the replies' schemas")
@@ -71,6 +73,8 @@ def check(contract, report) -> None:
 
     for file, enum, name, field in ENUMERATIONS:
         same(schema(name, field), cases(file, enum), f"the values of {field} in {name}.json")
+    for file, enum, name in (("DeadLetters/LetterAnswers", "ReplayState", "replay"), ("Internal/TripMember", "State", "trip")):
+        same(_values(definitions[name], "state"), cases(file, enum), f"the states of a {name} in common.json")
 
     # The list of reasons for dead letters is open, so the schema has it in a description.
     header = contract.files["schemas/dead-letter.headers.json"]["properties"]["caramelo-reason"]["description"]

@@ -153,6 +153,9 @@ class Listener:
             event.pop("flight_cancelled", None)
             if name == "booking.rejected":
                 event = {"destination": "unregistered ones are left out", "reason": "group", **event}
+                # Without an address, the rejection for a changed price is not mailed.
+                if event["reason"] == "price_changed" or "group_id" in event:
+                    event.setdefault("email", "unmailed@example.com")
             errors = self.contract.errors(event, name, strict=True)
             self.report.expect(not errors, f"event of a {what}", "; ".join(errors))
 

@@ -1,20 +1,14 @@
 """Sends messages to running services, and checks the results."""
 
-import datetime
 import json
 import re
-import secrets
 
-from listener import from_json, to_bytes
+from selling import Selling
+from steps import Steps
 
 
-class Scenario:
+class Scenario(Steps):
     """Sends every example, and provokes every answer, event and dead letter of the document."""
-
-    def __init__(self, contract, report, listener):
-        self.contract, self.report, self.listener = contract, report, listener
-        self.run_id = secrets.token_hex(4)
-        self.booking = contract.files["examples/booking.request.minimal.json"]
 
     def run(self) -> None:
         self._examples()
@@ -26,6 +20,7 @@ class Scenario:
         self._refusals()
         self._after_the_sale()
         self._clerks()
+        Selling(self.contract, self.report, self.listener).run()
         self._dead_letters()
         self._rebuild()
         self._dead_letter_operations()
@@ -36,13 +31,15 @@ class Scenario:
 
     def _examples(self) -> None:
         """Sends the examples of commands and queries in an order in which all succeed."""
-        for name in ("destination.set", "flight.schedule"):
+        for name in ("destination.set", "flight.schedule", "seats.hold"):
             for path, body in self.contract.examples(name).items():
                 self._expect(name, body, path, ok=True)
         for path, body in self.contract.examples("booking.request").items():
             answer = self._expect("booking.request", body, path, status="confirmed")
             if answer:
                 self._outcome("booking.confirmed", answer, path)
+        for path, body in self.contract.examples("seats.release").items():
+            self._expect("seats.release", body, path, ok=True)
         queries = [name for name in self.contract.schema_names if re.fullmatch(r"query\.(\w+|health\.[\w-]+)", name)]
         for name in queries:
             for path, body in self.contract.examples(name).items():
@@ -312,58 +309,3 @@ class Scenario:
         # Services that are neither overloaded nor away have no reason for `unavailable`.
         codes = set(self.contract.files["schemas/common.json"]["$defs"]["code"]["enum"]) - {"unavailable"}
         self.report.equal(codes - set().union(*seen.values()), set(), "codes that were not seen")
-
-    # --- their steps
-
-    def _ask(self, name, body, what):
-        return self.listener.ask(name, self._fresh(body), what)
-
-    def _expect(self, name, body, what, **fields):
-        """Expects these fields in the answer. Returns the answer, or None if it differs."""
-        answer = self._ask(name, body, what)
-        actual = {field: answer.get(field) for field in fields}
-        return answer if self.report.equal(actual, fields, f"{what}: answer to {name}") else None
-
-    def _invalid(self, name, body, *fields) -> None:
-        answer = self._expect(name, body, "invalid", ok=False, code="invalid_request")
-        if answer:
-            self.report.equal([problem["field"] for problem in answer["problems"]], list(fields), f"problems of {name}")
-
-    def _outcome(self, event, booking, what) -> None:
-        """Expects the event of an outcome, with the same contents as the answer."""
-        body = self.listener.wait(lambda: self.listener.outcomes.get(booking["event_id"]), f"{what}: {event}")
-        self.report.equal(from_json(body), booking, f"{what}: {event} equals the answer")
-        self.report.equal(booking["event"], event, f"{what}: event")
-
-    def _dead_letter(self, name, body, what, reason, queue) -> None:
-        """Sends a message that can't be answered, and expects it unchanged as a dead letter."""
-        token = self.listener.publish(name, body, answered=False)
-        headers, kept = self.listener.wait(lambda: self.listener.letters.get(token), f"{what}: a dead letter")
-        self.report.expect(kept == to_bytes(body), f"{what}: the body is unchanged")
-        actual = {key: headers.get(f"caramelo-{key}") for key in ("reason", "queue", "exchange", "routing-key")}
-        expected = {"reason": reason, "queue": queue, "exchange": "bookings", "routing-key": name}
-        self.report.equal(actual, expected, f"{what}: headers")
-
-    # --- names of this run
-
-    def _name(self, label) -> str:
-        return f"{self.run_id}.{label}"
-
-    def _fresh(self, body):
-        """Replaces valid ids and addresses by names of this run."""
-        fresh = dict(body) if isinstance(body, dict) else body
-        if isinstance(fresh, dict) and isinstance(fresh.get("requests"), list):
-            fresh["requests"] = [self._fresh(request) for request in fresh["requests"]]
-        for field in ("request_id", "flight_id", "group_id"):
-            value = fresh.get(field)
-            if isinstance(value, str) and re.fullmatch(r"[\w.-]+", value) and not value.startswith(self.run_id):
-                fresh[field] = self._name(value)
-        email = fresh.get("email")
-        if isinstance(email, str) and re.fullmatch(r"\s*[\w.]{1,64}@[\w.]+\s*", email) and self.run_id not in email:
-            fresh["email"] = re.sub(r"^\s*", rf"\g<0>{self.run_id}.", email)
-        return fresh
-
-    @staticmethod
-    def _departure(days) -> str:
-        then = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=days)
-        return then.strftime("%Y-%m-%dT%H:%M:%SZ")

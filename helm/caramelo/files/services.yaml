@@ -8,7 +8,7 @@
 #              letters to and from their store; retry.* carries failed messages
 booking-intake:
   queues: [booking-intake.requests, booking-intake.priced, booking-intake.records, booking-intake.groups,
-           booking-intake.mails]
+           booking-intake.holds, booking-intake.mails]
   servers: [postgresql]
   publishes: [booking.accepted, booking.recorded, booking.replayed, customer.forgotten, figures.replay, figures.settled,
               loyalty.awarded, mail.requested, quote.fared,

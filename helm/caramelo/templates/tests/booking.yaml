@@ -7,6 +7,15 @@ until bookings request --id "$id" --name "Helm test" --age 30 --email "$EMAIL" -
     sleep 3
 done
 bookings cancel "$id" --timeout 60` }}
+{{- /* With REQUIRE_FLIGHT, a booking would take a real seat. A quote also passes through booking-intake and pricing. */}}
+{{- $intake := include "caramelo.service" (dict "root" . "name" "booking-intake") | fromYaml }}
+{{- if eq (toString ($intake.env).REQUIRE_FLIGHT) "1" }}
+{{- $script = `tries=0
+until bookings quote --destination Bogotá --timeout 10; do
+    [ $((tries += 1)) -lt 20 ]
+    sleep 3
+done` }}
+{{- end }}
 apiVersion: v1
 kind: Pod
 metadata:

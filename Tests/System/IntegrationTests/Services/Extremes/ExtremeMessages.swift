@@ -15,6 +15,11 @@ struct ExtremeMessage {
         body.range(of: "\"\(field)\":\"").map { String(body[$0.upperBound...].prefix { $0 != "\"" }) }
     }
 
+    /// All texts of a field at any depth.
+    func texts(of field: String) -> [String] {
+        body.components(separatedBy: "\"\(field)\":\"").dropFirst().map { String($0.prefix { $0 != "\"" }) }
+    }
+
     /// The body with the ids of a dead letter in place of the placeholders.
     func body(about letter: [String: Any]) -> String {
         ExtremeMessages.letterFields.reduce(body) { body, field in
@@ -109,6 +114,9 @@ struct ExtremeMessages {
         for (field, value) in example {
             switch (field, value) {
             case ("preview", _), ("dry_run", _): copy[field] = false
+            // The example's values would cause refusals, whatever the extreme value in another field.
+            case ("expected_total", _): copy[field] = nil
+            case ("arrives_at", _) where key == "flight.schedule": copy[field] = nil
             case ("booking_number", _), ("generation", _), ("checkpoint", _): copy[field] = serialMark
             case _ where key.hasPrefix("dead-letter.") && letterFields.contains(field):
                 copy[field] = value is String ? placeholder(for: field) as Any : [placeholder(for: field)]

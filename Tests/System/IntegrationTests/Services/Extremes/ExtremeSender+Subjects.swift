@@ -6,14 +6,17 @@ import Testing
 
 /// Creates what messages refer to, so that their handlers get further than `not_found`.
 extension ExtremeSender {
-    /// Creates the flights, bookings and groups that valid messages name, also under extreme names.
+    /// Creates the flights, holds, bookings and groups that valid messages name, also under extreme names.
     /// - Returns: the bodies, with the numbers of these bookings.
     func createBookings(for messages: [ExtremeMessage], of key: String) async throws -> [String] {
         if key == "flight.schedule" { return messages.map(\.body) }
-        let flights = Set(messages.flatMap { [$0["flight_id"], $0["move_to"]] }.compactMap(\.self))
+        if key == "seats.release" { return try await createHolds(for: messages) }
+        let flights = Set(messages.flatMap { $0.texts(of: "flight_id") + $0.texts(of: "move_to") })
         let schedule = #""destination": "San Andrés", "departs_at": "2100-01-01T00:00:00Z", "seats": 100"#
         try await send("flight.schedule", flights.map { #"{"flight_id": "\#($0)", \#(schedule)}"# })
-        if ["booking.request", "booking.group", "booking.record"].contains(key) { return messages.map(\.body) }
+        if ["booking.request", "booking.group", "booking.record", "seats.hold"].contains(key) {
+            return messages.map(\.body)
+        }
 
         var requests: [String] = []
         var groups: [String] = []
@@ -45,6 +48,17 @@ extension ExtremeSender {
             bodies.append(message.body)
         }
         return bodies
+    }
+
+    private func createHolds(for releases: [ExtremeMessage]) async throws -> [String] {
+        let holds = releases.map { release in
+            var hold = release
+            let flight = #"{"flight_id":"\#(release.serial)-held","seats":1}"#
+            hold.body = #"{"hold_id":"\#(release["hold_id"] ?? "")","flights":[\#(flight)]}"#
+            return hold
+        }
+        try await send("seats.hold", createBookings(for: holds, of: "seats.hold"))
+        return releases.map(\.body)
     }
 
     /// Creates a dead letter for each message, in a group of its own and in the state that the command needs. Messages
