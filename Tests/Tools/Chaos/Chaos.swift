@@ -63,6 +63,8 @@ struct Chaos: LongRun {
     var amqpURL: String?
     @Flag(help: "With --amqp-url: confirm that it may make bookings there.")
     var yes = false
+    @Flag(help: "With --amqp-url: also hold seats and book at firm prices. No replica of 0.4 or earlier may run there.")
+    var checkouts = false
     @Option(
         help: ArgumentHelp("Run another executable as a service.", valueName: "service=path", visibility: .hidden))
     var replace: [Replacement] = []
@@ -93,6 +95,10 @@ struct Chaos: LongRun {
             throw ValidationError("--soak watches its own processes: leave --amqp-url, --rollout and --cluster out.")
         }
         guard amqpURL != nil || !yes else { throw ValidationError("--yes belongs to --amqp-url.") }
+        guard amqpURL != nil || !checkouts else {
+            throw ValidationError(
+                "--checkouts belongs to --amqp-url. Other runs include checkouts, except with --from.")
+        }
     }
 
     private static func faults(_ list: String) throws -> Set<Fault> {
@@ -119,7 +125,8 @@ struct Chaos: LongRun {
         }
         let setup = Verdict.Setup(
             seed: seed, seconds: seconds, replicas: replicas, rate: rate, faults: Fault.names(chosen),
-            deployment: amqpURL.map(withoutCredentials), rollout: rollout.setup, cluster: cluster, soak: soak)
+            deployment: amqpURL.map(withoutCredentials), rollout: rollout.setup, cluster: cluster, soak: soak,
+            checkouts: amqpURL == nil ? rollout.from == nil : checkouts)
         if let deployment = setup.deployment, !yes {
             Output.error.line(
                 """

@@ -1,4 +1,5 @@
 import CarameloChecking
+import CarameloContract
 import CarameloModel
 
 /// Judges a run from its history and observations. It doesn't query the system, so tests can judge histories written by
@@ -46,6 +47,7 @@ struct Checker {
             begins: history.begins, ends: history.ends, history.load.map(\.issued),
             outcomes: observed.bookings.mapValues(\.outcomes))
         phase.chains = history.chains
+        phase.checkouts = history.checkouts
         let corrected = history.load.filter { $0.order.kind == .change }.flatMap(\.order.command.requestIDs)
         let changed = Set(corrected + history.chains.map(\.chain.subject))
         phase.traces = observed.traces(of: changed, seesChanges ? seen : nil)
@@ -77,6 +79,7 @@ struct Checker {
         }
         counts.recovered = recovered(all, observed)
         for chain in history.chains { count(chain) }
+        if !history.checkouts.isEmpty { count(history.checkouts) }
         for booking in oracle.bookings.values {
             counts.outcomes[booking.outcome.reason ?? booking.outcome.status.rawValue, default: 0] += 1
         }
@@ -97,6 +100,16 @@ struct Checker {
         counts.chains += 1
         if sent.resentFrom != nil { counts.chainsResent += 1 }
         if !sent.isOrdered { counts.chainsUnordered += 1 }
+    }
+
+    private mutating func count(_ checkouts: [Checkout]) {
+        let holds = checkouts.compactMap(\.hold)
+        let copies = holds.count + holds.flatMap(\.repliesToDuplicates).count
+        let releases = holds.count { $0.release != nil }
+        counts.commands[RoutingKey.seatsHold] = copies
+        counts.commands[RoutingKey.seatsRelease] = releases
+        counts.confirmed += copies + releases
+        counts.checkouts = CheckoutCounts(checkouts, findings)
     }
 
     /// Counts the unconfirmed commands that took effect, unless a confirmed command can have had the same effect.

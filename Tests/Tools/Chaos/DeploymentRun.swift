@@ -44,7 +44,7 @@ struct DeploymentRun {
             session.timeline.noteQuiet()
             log.line("Every request has its outcome; comparing with the expected results")
         }
-        let known = session.generator.destinations + [session.generator.changing]
+        let known = session.destinations
         let checker = try await session.judge(history, after: Oracle(destinations: [:]), log) {
             var observed = try await session.observe()
             observed.destinations = observed.destinations.filter { known.contains($0.key) }
@@ -62,11 +62,11 @@ struct DeploymentRun {
     private func requests(_ session: Session, onlyCertain: Bool = false) -> Set<String> {
         let chains = session.load.chains.sent.filter { $0.confirmed > 0 || !onlyCertain }
         return Set(
-            session.load.entries.compactMap { entry in
-                guard entry.isCertain || !onlyCertain, case .request(let request) = entry.order.command else {
-                    return nil
+            session.entries.filter { $0.isCertain || !onlyCertain }.flatMap { entry -> [String] in
+                switch entry.order.command {
+                case .request, .group: entry.order.command.requestIDs
+                default: []
                 }
-                return request.id
             }
         ).union(chains.requestIDs)
     }

@@ -71,6 +71,8 @@ struct History: Sendable {
     var load: [Entry] = []
     /// The chains, which are sent beside the load.
     var chains: [SentChain] = []
+    /// The checkouts. Their requests, groups and fare changes are in ``load``.
+    var checkouts: [Checkout] = []
 
     var all: [Entry] { setup.flatMap(\.self) + load }
 

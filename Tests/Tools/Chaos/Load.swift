@@ -11,8 +11,10 @@ final class Load: Sendable {
     /// The time limit for a confirm or an answer. After it, nobody knows whether the command arrived. Changes of
     /// destinations and flights have longer, because the correct results of later commands depend on them.
     private static func replyTimeout(with order: Order) -> Duration {
-        [.set, .schedule, .end].contains(order.kind) ? .seconds(900) : .seconds(60)
+        [.set, .schedule, .end].contains(order.kind) ? longTimeout : .seconds(60)
     }
+
+    static let longTimeout = Duration.seconds(900)
 
     private struct State {
         var entries: [History.Entry] = []
@@ -168,7 +170,7 @@ final class Load: Sendable {
     }
 
     /// Publishes a command until it is confirmed or answered, each time with the same id.
-    private func send(_ order: Order) async -> History.Entry {
+    func send(_ order: Order) async -> History.Entry {
         let start = ContinuousClock.now
         let client = clients[order.command.requestIDs.first.map(Publishers.index) ?? 0]
         while true {

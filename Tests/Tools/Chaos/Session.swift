@@ -16,6 +16,8 @@ final class Session: Sendable {
     let translator: Translator
     let probe: Probe
     let load: Load
+    /// Nil in a run without checkouts.
+    private let shops: CheckoutLoad?
     let observer: Observer
     /// One for each publisher.
     private let clients: [BookingClient]
@@ -54,8 +56,18 @@ final class Session: Sendable {
                 timeline.note { $0.outcomes += 1 }
             })
         load = Load(clients, ChainSender(addresses, translator), probe, translator, timeline, latencies)
+        shops =
+            setup.checkouts ? CheckoutLoad(RushMaker(seed: setup.seed, beside: generator), clients, beside: load) : nil
         observer = Observer(queries, translator)
     }
+
+    /// The destinations that the run registers, except those of chains.
+    var destinations: [String] {
+        generator.destinations + [generator.changing] + (shops.map { [$0.maker.destination] } ?? [])
+    }
+
+    /// The commands that were sent after the setup, except chains, holds and releases.
+    var entries: [History.Entry] { load.entries + (shops?.entries ?? []) }
 
     /// The prefix of the probe's queues.
     static let queues = "caramelo-chaos"
@@ -73,16 +85,19 @@ final class Session: Sendable {
         var history = History()
         history.begins = Self.now
         var generator = generator
-        for step in generator.setup() {
+        for step in generator.setup() + (shops?.maker.setup ?? []) {
             history.setup.append(try await load.setUp(step))
             try await eventually("the destinations and flights exist", within: 60) { try await exist(step) }
         }
         async let sent: Void = load.run(generator, rate: setup.rate)
+        async let served: Void? = shops?.run(rate: setup.rate)
         try await meanwhile()
         await sent
         await load.finish(within: timeout)
         try Task.checkCancellation()
-        history.load = load.entries
+        try await served
+        history.load = entries
+        history.checkouts = shops?.checkouts ?? []
         let changes = history.load.count { !$0.isCertain && [.set, .schedule].contains($0.order.kind) }
         guard changes == 0 else {
             throw TestFailure("\(changes) changes of destinations or flights were not confirmed")
@@ -140,17 +155,16 @@ final class Session: Sendable {
     /// Asks for everything that has this run's names, except bookings.
     func observe(_ more: [Observations.Filter] = []) async throws -> Observations {
         // Earlier versions count rejections under the names of unknown destinations.
-        let names =
-            generator.destinations + [generator.changing]
-            + (generator.hasDeadLetters ? [generator.nowhere, generator.past] : [])
+        let names = destinations + (generator.hasDeadLetters ? [generator.nowhere, generator.past] : [])
         let flights =
             generator.roomy + generator.scarce + [generator.growing, generator.departed]
             + generator.ending.flatMap { [$0.flight, $0.other] }
         let ofChains = generator.flightsOfChains.map(\.flight) + load.chains.sent.flights
+        let ofCheckouts = shops?.maker.flights.map(\.flight) ?? []
         let addresses = (1...generator.addresses).map { "p\($0).\(generator.prefix)@example.com" }
         var observed = Observations()
         observed.reports = try await observer.reports(names.map { .init($0) } + more)
-        observed.flights = try await observer.flights(flights + ofChains)
+        observed.flights = try await observer.flights(flights + ofChains + ofCheckouts)
         observed.customers = try await observer.customers(addresses)
         observed.destinations = try await observer.destinations()
         return observed

@@ -30,6 +30,7 @@ struct StoredBookings: Sendable {
         var bookings: [String: Observations.Booking] = [:]
         var last = 0
         let comment = try await has("comments") ? "(SELECT text FROM comments WHERE booking_number = b.number)" : "NULL"
+        let currentTotal = try await has("holds") ? "current_total" : "NULL::bigint"
         while true {
             // In parts, because a statement may take 30 s at most.
             let rows = try await database.query(
@@ -37,7 +38,7 @@ struct StoredBookings: Sendable {
                 SELECT number, request_id, status, (extract(epoch FROM settled_at) * 1000)::bigint, reason, problems,
                     passenger_name, passenger_age, email, destination, has_pet, has_promotion,
                     base_fare, discount, tax, pet_tax, total_price, loyalty_points, first_booking,
-                    flight_id, \(comment)
+                    flight_id, \(comment), \(currentTotal)
                 FROM bookings b WHERE number > $1 ORDER BY number LIMIT 10000
                 """, [.int(last)])
             for row in rows {
@@ -64,6 +65,7 @@ struct StoredBookings: Sendable {
         outcome.echo["has_promotion"] = try row.optionalBool(11).map(Value.flag)
         if status != .confirmed { outcome.reason = try row.optionalString(4) }
         if status == .rejected {
+            outcome.currentTotal = try row.optionalInt(21)
             let problems = try row.optionalString(5).map { try JSON.decode(Problems.self, from: Array($0.utf8)) }
             outcome.problems = Set((problems?.problems ?? []).map(\.field))
         } else {

@@ -33,6 +33,7 @@ extension Verdict {
         }
         output.line(course)
         if waits.bookings > 0 { output.line(waits.sentence) }
+        if let checkouts = counts.checkouts { output.line(checkouts.sentence) }
         output.line("\(Words.count(counts.chains, "chain")), \(NumberFormat.count(counts.misordered)) out of order")
         output.line(
             "\(Words.count(sent, "command")), \(NumberFormat.count(counts.lost)) lost, \(NumberFormat.count(counts.duplicated)) doubled"

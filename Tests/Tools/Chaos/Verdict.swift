@@ -16,6 +16,8 @@ struct Verdict: Codable, Sendable {
         var cluster = false
         /// Whether faults were rare, and holdings were recorded.
         var soak = false
+        /// Whether the load included checkouts.
+        var checkouts = false
 
         struct Rollout: Codable, Sendable {
             /// `sigterm` or `sigkill`.
@@ -66,9 +68,11 @@ struct Verdict: Codable, Sendable {
         var bystanders = 0
         /// Processes killed with SIGKILL, including servers.
         var kills = 0
+        /// Nil in a run without checkouts.
+        var checkouts: CheckoutCounts?
     }
     struct Finding: Codable, Sendable {
-        /// `lost`, `duplicated`, `unexpected`, `bystander`, `misordered`, `stalled`, `misreported` or `slow`.
+        /// The name of a `Difference.Kind`, or `stalled`, `misreported` or `slow`.
         var kind: String
         /// The affected request id, destination, flight, address or figure.
         var subject: String

@@ -60,10 +60,15 @@ package struct Observations: Sendable {
     package struct Flight: Sendable, Equatable {
         package var scheduled: ScheduledFlight
         package var taken: Int
+        /// Releases up to 0.4 report neither held nor free seats.
+        package var held: Int?
+        package var free: Int?
 
-        package init(_ scheduled: ScheduledFlight, taken: Int) {
+        package init(_ scheduled: ScheduledFlight, taken: Int, held: Int? = nil, free: Int? = nil) {
             self.scheduled = scheduled
             self.taken = taken
+            self.held = held
+            self.free = free
         }
     }
 

@@ -63,8 +63,9 @@ package struct Observer: Sendable {
             guard case .answered(let told) = try await ask("query.flight", FlightQuery(flightID: id), Flight.self)
             else { return nil }
             let scheduled = ScheduledFlight(
-                destination: told.destination, departs: Int(told.departsAt.milliseconds), seats: told.seats)
-            return .init(scheduled, taken: told.seatsTaken)
+                destination: told.destination, departs: Int(told.departsAt.milliseconds), seats: told.seats,
+                baseFare: told.baseFare)
+            return .init(scheduled, taken: told.seatsTaken, held: told.seatsHeld, free: told.seatsFree)
         }
     }
 

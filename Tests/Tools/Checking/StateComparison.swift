@@ -57,9 +57,12 @@ package struct StateComparison {
                 report(id, "\(told.taken) seats taken, not \(taken)", .of(told.taken, insteadOf: taken))
             }
             if told.taken > seats { report(id, "\(told.taken) of \(seats) seats taken") }
+            if let held = told.held, let free = told.free, held != 0 || free < told.scheduled.seats - told.taken {
+                report(id, "\(held) seats held and \(free) free after all holds have ended", .blocked)
+            }
             let isAsScheduled =
                 told.scheduled.destination == scheduled.destination && told.scheduled.departs == scheduled.departs
-                && told.scheduled.seats == seats
+                && told.scheduled.seats == seats && told.scheduled.baseFare == scheduled.baseFare
             if !isAsScheduled { report(id, "\(told.scheduled), but \(scheduled)") }
         }
     }

@@ -23,7 +23,8 @@ package struct Translator: Sendable {
 
     package func outcome(_ outcome: BookingOutcome) -> Outcome {
         var result = Outcome(Outcome.Status(rawValue: outcome.status.rawValue) ?? .rejected)
-        result.reason = outcome.reason?.rawValue
+        result.reason = outcome.rawReason
+        result.currentTotal = outcome.currentTotal
         result.problems = Set((outcome.problems ?? []).map(\.field))
         result.echo["passenger_name"] = outcome.passengerName.map(Value.text)
         result.echo["passenger_age"] = outcome.passengerAge.map(Value.integer)
@@ -74,6 +75,21 @@ package struct Translator: Sendable {
             })
         statistics.rejections = report.rejections ?? [:]
         return statistics
+    }
+}
+
+extension HoldReply {
+    /// Reads the reply to a `seats.hold`.
+    package init(_ body: [UInt8]) throws {
+        switch try JSON.decode(Answer<HoldAnswer>.self, from: body) {
+        case .failed(let refusal): self = .refused(refusal.rawCode ?? "no code")
+        case .answered(let hold):
+            let legs = Dictionary(hold.flights.map { ($0.flightID, $0) }, uniquingKeysWith: { $1 })
+            self = .granted(
+                seats: legs.mapValues(\.seats),
+                fares: legs.mapValues { Fare(base: $0.baseFare, tax: $0.tax, petTax: $0.petTax) },
+                expires: Int(hold.expiresAt.milliseconds))
+        }
     }
 }
 

@@ -161,6 +161,8 @@ package struct FlightChange: Sendable, Hashable {
     package var seats: Int
     package var revision: Int?
     package var force: Bool
+    /// The flight's own fare; nil keeps the stored fare.
+    package var baseFare: Int?
 
     package init(
         _ flight: String, to destination: String, departs: String, seats: Int, revision: Int? = nil, force: Bool = false
@@ -175,10 +177,12 @@ package struct FlightChange: Sendable, Hashable {
 
     package var body: [UInt8] {
         let revision = revision.map { ", \"revision\": \($0)" } ?? ""
+        let fare = baseFare.map { ", \"base_fare\": \($0)" } ?? ""
         return Array(
             """
             {"flight_id": \(Value.quoted(flight)), "destination": \(Value.quoted(destination)), \
-            "departs_at": \(Value.quoted(departs)), "seats": \(seats)\(revision)\(force ? ", \"force\": true" : "")}
+            "departs_at": \(Value.quoted(departs)), "seats": \(seats)\(fare)\(revision)\
+            \(force ? ", \"force\": true" : "")}
             """.utf8)
     }
 

@@ -11,6 +11,7 @@ struct Contents: Sendable, Hashable {
     var flight: String?
     /// Milliseconds since 1970.
     private(set) var expires: Int?
+    private(set) var expectedTotal: Int?
     /// The invalid fields with their values (null if missing), because two requests that differ there are no
     /// duplicates.
     private(set) var invalid: [String: Value] = [:]
@@ -24,14 +25,16 @@ struct Contents: Sendable, Hashable {
         hasPromotion = read("has_promotion", of: request, otherwise: false, \.flag)
         flight = optional("flight_id", of: request) { Self.text($0, 1...100) }
         expires = optional("expires_at", of: request) { $0.text.flatMap(Clock.milliseconds) }
+        expectedTotal = optional("expected_total", of: request, \.integer)
     }
 
     var isValid: Bool { invalid.isEmpty }
 
-    /// Whether a request with these contents is a duplicate of another. Deadlines are not compared.
+    /// Whether a request with these contents is a duplicate of another. Deadlines and expected totals may differ.
     func duplicates(_ other: Contents) -> Bool {
         var same = self
         same.expires = other.expires
+        same.expectedTotal = other.expectedTotal
         same.invalid["expires_at"] = other.invalid["expires_at"]
         return same == other
     }

@@ -3,18 +3,28 @@ enum Decision: Hashable {
     case rejected(String)
     /// Confirmed at these amounts, or rejected as `flight_full` if it wants a seat.
     case booked(Amounts, wantsSeat: Bool)
+    /// Rejected as `price_changed` with this total, or as `flight_full` if it wants a seat.
+    case priceChanged(Int, wantsSeat: Bool)
 
     /// Applies the contract's checks in their order. The first that fails is the reason.
     static func of(_ contents: Contents, at time: Int, fare: Fare?, flight: ScheduledFlight?) -> Decision {
         if !contents.isValid { return .rejected("invalid_request") }
         if let expires = contents.expires, expires <= time { return .rejected("expired") }
         guard let fare else { return .rejected("unknown_destination") }
-        let amounts = fare.amounts(hasPet: contents.hasPet == true, hasPromotion: contents.hasPromotion == true)
-        if contents.flight == nil { return .booked(amounts, wantsSeat: false) }
+        if contents.flight == nil { return priced(contents, at: fare) }
         guard let flight else { return .rejected("unknown_flight") }
         if flight.destination != contents.destination { return .rejected("wrong_destination") }
         if flight.departs <= time { return .rejected("flight_departed") }
-        return .booked(amounts, wantsSeat: true)
+        return priced(contents, at: flight.fare(fare))
+    }
+
+    private static func priced(_ contents: Contents, at fare: Fare) -> Decision {
+        let amounts = fare.amounts(hasPet: contents.hasPet == true, hasPromotion: contents.hasPromotion == true)
+        let wantsSeat = contents.flight != nil
+        if let expected = contents.expectedTotal, expected != amounts.total {
+            return .priceChanged(amounts.total, wantsSeat: wantsSeat)
+        }
+        return .booked(amounts, wantsSeat: wantsSeat)
     }
 
     /// Checks an outcome against this decision. It may or may not be the customer's first booking.
@@ -22,7 +32,9 @@ enum Decision: Hashable {
         switch (self, outcome.status) {
         case (.rejected(let reason), .rejected):
             outcome.reason == reason && outcome.amounts == nil && outcome.points == nil && outcome.isFirst == nil
-        case (.booked(_, let wantsSeat), .rejected):
+        case (.priceChanged(let total, _), .rejected) where outcome.reason == "price_changed":
+            outcome.currentTotal == total && outcome.amounts == nil && outcome.points == nil
+        case (.booked(_, let wantsSeat), .rejected), (.priceChanged(_, let wantsSeat), .rejected):
             wantsSeat && outcome.reason == "flight_full" && outcome.amounts == nil && outcome.points == nil
         case (.booked(let amounts, _), .confirmed):
             outcome.reason == nil && outcome.amounts == amounts && outcome.isFirst != nil

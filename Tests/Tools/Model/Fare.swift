@@ -63,13 +63,19 @@ package struct ScheduledFlight: Sendable, Hashable {
     package var seats: Int
     /// The last revision, if any had one.
     package var revision: Int?
+    /// Replaces the base fare of the destination.
+    package var baseFare: Int?
 
-    package init(destination: String, departs: Int, seats: Int, revision: Int? = nil) {
+    package init(destination: String, departs: Int, seats: Int, revision: Int? = nil, baseFare: Int? = nil) {
         self.destination = destination
         self.departs = departs
         self.seats = seats
         self.revision = revision
+        self.baseFare = baseFare
     }
+
+    /// The flight's fare, given that of its destination.
+    func fare(_ usual: Fare) -> Fare { Fare(base: baseFare ?? usual.base, tax: usual.tax, petTax: usual.petTax) }
 }
 
 /// A destination as last set.

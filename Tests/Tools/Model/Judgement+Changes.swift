@@ -57,7 +57,7 @@ extension Judgement {
             states.append(
                 ScheduledFlight(
                     destination: change.destination, departs: departs, seats: change.seats,
-                    revision: change.revision ?? stored?.revision))
+                    revision: change.revision ?? stored?.revision, baseFare: change.baseFare ?? stored?.baseFare))
         }
         schedules[flight] = Set([stored] + states)
         if let last = states.max(by: { $0.revision ?? -1 < $1.revision ?? -1 }) { after.flights[flight] = last }
@@ -82,6 +82,8 @@ extension Judgement {
                 full[flight] = max(full[flight, default: 0], 1 + companionsOnFlight[id, default: 0])
             }
         }
+        // Held seats also fill a flight. `judgeCheckouts` checks those rejections.
+        for flight in phase.checkouts.compactMap(\.hold).flatMap(\.seats.keys) { full[flight] = nil }
         let flights = Set(booked.keys).union(full.keys).union(changes.all.keys)
         let takenBefore = before.seatsTaken(on: flights)
         let takenAfter = after.seatsTaken(on: flights)

@@ -58,6 +58,7 @@ struct Judgement {
         judgeFirstBookings(Array(requests.all.keys) + records.all.keys + members)
         judgeSeats(flights, Array(requests.all.keys) + members)
         judgeEndedFlights()
+        judgeCheckouts()
     }
 
     mutating func report(_ subject: String, _ problem: String, _ kind: Difference.Kind = .unexpected) {

@@ -21,6 +21,8 @@ package struct Outcome: Sendable, Hashable {
     package var status: Status
     /// `reason`, when rejected.
     package var reason: String?
+    /// `current_total`, with the reason `price_changed`.
+    package var currentTotal: Int?
     /// The fields named in `problems`.
     package var problems: Set<String> = []
     /// The fields copied from the request, by name.

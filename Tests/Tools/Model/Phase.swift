@@ -36,6 +36,7 @@ package struct Phase: Sendable {
     package var outcomes: [String: Outcomes]
     /// The commands that have an order among themselves. They are not in ``issued``.
     package var chains: [SentChain] = []
+    package var checkouts: [Checkout] = []
     /// What became of the subjects of chains, and of bookings with several changes in flight.
     package var traces: [String: Trace] = [:]
 
@@ -61,6 +62,14 @@ package struct Difference: Sendable, Equatable, CustomStringConvertible {
         case bystander
         /// The commands of a chain took effect in another order than they were sent in.
         case misordered
+        /// More seats were sold or held than a flight has.
+        case oversold
+        /// A request did not get the seat or the fare of its valid hold.
+        case dishonoured
+        /// A booking has another price than expected, or a hold has a fare that its flight never had.
+        case mispriced
+        /// A seat was unavailable although it was neither sold nor in a valid hold.
+        case blocked
 
         /// The kind of a wrong count: too low is `lost`, too high `duplicated`.
         package static func of(_ count: Int, insteadOf right: Int) -> Kind { count < right ? .lost : .duplicated }

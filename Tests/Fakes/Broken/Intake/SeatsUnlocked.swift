@@ -1,15 +1,17 @@
 import CarameloContract
 import CarameloPostgres
 
-/// Replaces the real type. It reads the free seats and takes them without a lock, so concurrent requests get the same
-/// seat. The sleep makes that happen on slow machines too. The chaos command must notice.
+/// Replaces the real type, with two defects that the chaos command must notice:
+/// - It takes seats without a lock, so concurrent requests get the same seat. The sleep makes that happen on slow
+///   machines too.
+/// - It ignores holds, so held seats are sold to other customers, and a request doesn't get its held fare.
 struct LockedFlights {
     private var flights: [StoredKey: SeatedFlight] = [:]
     private var changed: Set<StoredKey> = []
 
     init(_ ids: [String], on connection: isolated PostgresConnection) throws(PostgresError) {
         if ids.isEmpty { return }
-        for row in try connection.run(SeatedFlight.select(ids)) {
+        for row in try connection.run(SeatedFlight.select(where: "flight_id = ANY(\(ids)::text[])", held: "0")) {
             flights[StoredKey(try row.string("flight_id"))] = try SeatedFlight(row)
         }
         try connection.run("SELECT pg_sleep(0.005 * \(ids.count)::int)")
@@ -17,24 +19,21 @@ struct LockedFlights {
 
     subscript(id: String?) -> SeatedFlight? { id.flatMap { flights[StoredKey($0)] } }
 
-    mutating func takeSeat(on id: String, to destination: String?) -> BookingOutcome.Reason? {
-        if let reason = BookingStore.refusal(to: destination, self[id]) { return reason }
-        flights[StoredKey(id)]?.free -= 1
-        changed.insert(StoredKey(id))
-        return nil
-    }
+    mutating func takeSeat(on id: String?, isHeld: Bool = false) { count(1, on: id) }
 
-    mutating func freeSeat(on id: String?) {
-        guard let id else { return }
-        flights[StoredKey(id)]?.free += 1
-        changed.insert(StoredKey(id))
-    }
+    mutating func freeSeat(on id: String?, isHeld: Bool = false) { count(-1, on: id) }
 
     mutating func store(on connection: isolated PostgresConnection) throws(PostgresError) {
         for (id, flight) in flights where changed.contains(id) {
-            let taken = max(0, flight.seats - flight.free)
+            let taken = max(0, flight.taken)
             try connection.run("UPDATE flights SET seats_taken = least(seats, \(taken)) WHERE flight_id = \(id.text)")
         }
         changed = []
+    }
+
+    private mutating func count(_ seats: Int, on id: String?) {
+        guard let id else { return }
+        flights[StoredKey(id)]?.taken += seats
+        changed.insert(StoredKey(id))
     }
 }

@@ -64,6 +64,7 @@ struct Gaps: Sendable {
             "booking-intake.queries": [
                 "query.booking", "query.destination", "query.destinations", "query.flight", "query.customer",
             ],
+            "booking-intake.holds": ["seats.hold", "seats.release"],
             "booking-intake.searches": ["query.find", "query.history"],
             "booking-intake.lists": ["query.bookings", "query.flights"],
             "pricing.quotes": ["quote.fared"],

@@ -158,7 +158,7 @@ private struct Draw {
         let retrySchedule = RetryLadder(fast: true)
         let commands = [
             QueueName.requests, QueueName.groups, QueueName.records, QueueName.changes, QueueName.aftersales,
-            QueueName.mails, QueueName.resends, QueueName.refusedEvents,
+            QueueName.mails, QueueName.resends, QueueName.refusedEvents, QueueName.holds,
         ]
         let kept =
             commands + commands.map(QueueName.quarantine) + retrySchedule.rungs.prefix(3).map(\.name)

@@ -44,7 +44,7 @@ extension Verdict.Setup {
     var commandLine: String {
         var words = ["./dev", "chaos", "--seconds", "\(seconds)", "--seed", "\(seed)", "--rate", "\(rate)"]
         if let deployment {
-            words += ["--amqp-url", deployment, "--yes"]
+            words += ["--amqp-url", deployment, "--yes"] + (checkouts ? ["--checkouts"] : [])
         } else {
             words += ["--replicas", "\(replicas)"] + (cluster ? ["--cluster"] : []) + (soak ? ["--soak"] : [])
             if let rollout {

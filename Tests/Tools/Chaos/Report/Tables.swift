@@ -94,8 +94,12 @@ extension Report {
 }
 
 extension Verdict.Counts {
+    typealias Row = (name: String, number: Int, meaning: String, mustBeZero: Bool)
+
     /// The counts with their explanations, for the page and the terminal.
-    var rows: [(name: String, number: Int, meaning: String, mustBeZero: Bool)] {
+    var rows: [Row] { rowsOfEveryRun + (checkouts?.rows ?? []) }
+
+    private var rowsOfEveryRun: [Row] {
         [
             ("confirmed", confirmed, "The broker confirmed the command, so it must take effect exactly once.", false),
             ("unknown", unknown, "The broker never confirmed the command. It may take effect, but only once.", false),

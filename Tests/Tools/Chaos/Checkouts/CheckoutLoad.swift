@@ -1,0 +1,143 @@
+import CarameloChecking
+import CarameloClient
+import CarameloContract
+import CarameloModel
+import CarameloSupport
+import Synchronization
+
+/// Sends checkouts beside the main load. Like a web shop, it repeats each step until the step has a reply.
+final class CheckoutLoad: Sendable {
+    let maker: RushMaker
+    /// One for each publisher.
+    private let clients: [BookingClient]
+    private let load: Load
+    private let start = ContinuousClock.now
+    private let sent = Mutex<[History.Entry]>([])
+    private let finished = Mutex<[Checkout]>([])
+
+    init(_ maker: RushMaker, _ clients: [BookingClient], beside load: Load) {
+        self.maker = maker
+        self.clients = clients
+        self.load = load
+    }
+
+    /// The requests, groups and fare changes so far.
+    var entries: [History.Entry] { sent.withLock { $0 } }
+    var checkouts: [Checkout] { finished.withLock { $0 } }
+
+    /// Starts rushes until the main load is complete, and waits for their customers.
+    /// - Parameter rate: the commands per second of the main load.
+    func run(rate: Int) async throws {
+        var maker = maker
+        try await withThrowingDiscardingTaskGroup { group in
+            var due = ContinuousClock.now
+            while !load.isComplete, let rush = maker.next() {
+                for customer in rush.customers { group.addTask { try await self.serve(customer) } }
+                group.addTask { try await self.changeFares(rush.fareChanges) }
+                due += .seconds(RushMaker.ordersPerRush) / rate
+                while .now < due, !load.isComplete, !Task.isCancelled { try? await Task.sleep(for: .milliseconds(50)) }
+                try Task.checkCancellation()
+            }
+        }
+    }
+
+    private func changeFares(_ changes: [Order]) async throws {
+        for change in changes {
+            try await Task.sleep(for: .milliseconds(300))
+            await send(change)
+        }
+    }
+
+    private func serve(_ customer: Rush.Customer) async throws {
+        var checkout = Checkout(id: customer.id)
+        for step in customer.steps {
+            let begins = now
+            switch step {
+            case .wait(let milliseconds): try await Task.sleep(for: .milliseconds(milliseconds))
+            case .hold(let copies):
+                var replies = try await hold(for: customer, copies: copies)
+                if checkout.hold == nil {
+                    let seats = Dictionary(uniqueKeysWithValues: customer.flights.map { ($0, customer.seats) })
+                    checkout.hold = .init(
+                        seats, seconds: customer.seconds, period: begins...now, reply: replies.removeFirst())
+                }
+                checkout.hold?.repliesToDuplicates += replies
+            case .book(let party, let expectation):
+                if case .refused? = checkout.hold?.reply { continue }
+                let requests = Self.requests(for: party, expectation, in: checkout)
+                try await book(requests, id: customer.id)
+                checkout.purchase = .init(requests, period: begins...now)
+            case .release:
+                // The checker notices a release that had no effect.
+                _ = try await ask(RoutingKey.seatsRelease, JSON.encode(SeatRelease(holdID: customer.id)), customer)
+                checkout.hold?.release = begins...now
+            }
+        }
+        finished.withLock { [checkout] in $0.append(checkout) }
+    }
+
+    private static func requests(
+        for party: [SentRequest], _ expectation: Rush.Customer.Expectation, in checkout: Checkout
+    ) -> [SentRequest] {
+        party.map { passenger in
+            let held = passenger.flight.flatMap { checkout.hold?.reply.fares?[$0] }.map(passenger.amounts)?.total
+            let total: Int? =
+                switch expectation {
+                case .anyPrice: nil
+                case .heldPrice: held
+                case .wrongPrice: passenger == party.last ? held.map { $0 - 1 } : held
+                case .price(let fare): passenger.amounts(at: fare).total
+                }
+            var request = passenger
+            request.fields["expected_total"] = total.map(Value.integer)
+            if checkout.hold != nil { request.fields["hold_id"] = .text(checkout.id) }
+            return request
+        }
+    }
+
+    private func hold(for customer: Rush.Customer, copies: Int) async throws -> [HoldReply] {
+        let legs = customer.flights.map { SeatHold.Leg(flightID: $0, seats: customer.seats) }
+        let body = JSON.encode(SeatHold(holdID: customer.id, flights: legs, seconds: customer.seconds))
+        return try await withThrowingTaskGroup(of: HoldReply.self) { group in
+            for _ in 0..<copies {
+                group.addTask { try HoldReply(await self.ask(RoutingKey.seatsHold, body, customer)) }
+            }
+            return try await group.reduce(into: []) { $0.append($1) }
+        }
+    }
+
+    /// Returns when the seats and prices are decided, which the reply `pending` also shows.
+    private func book(_ requests: [SentRequest], id: String) async throws {
+        let order =
+            requests.count == 1
+            ? Order(id: id, kind: .request, command: .request(requests[0]), wantsReply: true)
+            : Order(id: id, kind: .group, command: .group(SentGroup(id: id, requests)), wantsReply: true)
+        _ = try await untilReply(to: "\(order.kind.rawValue) of \(id)") { await send(order).reply }
+    }
+
+    private func ask(_ key: String, _ body: [UInt8], _ customer: Rush.Customer) async throws -> [UInt8] {
+        let client = clients[Publishers.index(of: customer.id)]
+        return try await untilReply(to: "\(key) of \(customer.id)") {
+            try? await client.ask(key, body, timeout: .seconds(30))
+        }
+    }
+
+    @discardableResult
+    private func send(_ order: Order) async -> History.Entry {
+        let entry = await load.send(order)
+        sent.withLock { $0.append(entry) }
+        return entry
+    }
+
+    private func untilReply<Received>(to step: String, _ attempt: () async -> Received?) async throws -> Received {
+        let end = ContinuousClock.now + Load.longTimeout
+        repeat {
+            if let reply = await attempt() { return reply }
+            try await Task.sleep(for: .milliseconds(200))
+        } while .now < end
+        throw TestFailure("\(step) had no reply within \(Load.longTimeout)")
+    }
+
+    /// In nanoseconds.
+    private var now: Int { Int((ContinuousClock.now - start) / .nanoseconds(1)) }
+}
