@@ -134,6 +134,7 @@ public class Robust {
                     .messageId(id)
                     .correlationId(id)
                     .replyTo(replyQueue)
+                    .userId(factory.getUsername()) // makes this login the owner of the booking
                     .build();
             publish(channel, "booking.request", properties, body, returned);
 
@@ -151,7 +152,8 @@ public class Robust {
                 if (System.nanoTime() - asked > TimeUnit.MILLISECONDS.toNanos(SILENCE)) {
                     // Replies are best effort, and the one to an earlier attempt went to a queue that is gone.
                     try {
-                        publish(channel, "query.booking", properties.builder().deliveryMode(1).build(),
+                        publish(channel, "query.booking." + factory.getUsername(),
+                                properties.builder().deliveryMode(1).build(),
                                 question.toString().getBytes(StandardCharsets.UTF_8), returned);
                     } catch (ShutdownSignalException error) {
                         // The broker has the request: publishing it again is answered, too.

@@ -28,6 +28,8 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -61,12 +63,16 @@ public class Shop {
         replyQueue = channel.queueDeclare().getQueue(); // exclusive
         channel.basicConsume(replyQueue, true, (tag, reply) -> replies.add(reply), tag -> { });
         this.database = database;
+        // `booking` is the refusal or the latest event, which has the whole booking; `change` is that event's number.
+        update("ALTER TABLE orders ADD COLUMN IF NOT EXISTS booking text,"
+                + " ADD COLUMN IF NOT EXISTS change bigint NOT NULL DEFAULT 0");
+        database.commit();
     }
 
     /** Returns when the broker has the message. Publishing it again after an error is harmless. */
-    private void publish(String key, String id, String body) throws Exception {
+    private void publish(String key, String id, String replyTo, String body) throws Exception {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder().contentType("application/json")
-                .deliveryMode(2).messageId(id).correlationId(id).replyTo(replyQueue).userId(name).build();
+                .deliveryMode(2).messageId(id).correlationId(id).replyTo(replyTo).userId(name).build();
         boolean mandatory = true;
         channel.basicPublish("bookings", key, mandatory, properties, body.getBytes(StandardCharsets.UTF_8));
         channel.waitForConfirmsOrDie(10_000);
@@ -79,7 +85,7 @@ public class Shop {
     private JsonObject ask(String key, JsonObject question) throws Exception {
         String id = UUID.randomUUID().toString();
         for (int attempt = 0; attempt < 10; attempt++) {
-            publish(key, id, question.toString());
+            publish(key, id, replyQueue, question.toString());
             Delivery reply;
             while ((reply = replies.poll(5, TimeUnit.SECONDS)) != null) {
                 JsonObject answer = parse(reply.getBody());
@@ -112,7 +118,8 @@ public class Shop {
                 }
             }
             for (Map.Entry<String, String> order : orders.entrySet()) {
-                publish("booking.request", order.getKey(), order.getValue());
+                // A refusal is only a reply, not an event, so replies go to the durable queue that `listen` reads.
+                publish("booking.request", order.getKey(), name + ".outcomes", order.getValue());
                 update("UPDATE orders SET state = 'sent' WHERE request_id = ? AND state = 'new'", order.getKey());
             }
             database.commit();
@@ -124,28 +131,37 @@ public class Shop {
         }
     }
 
-    /** Stores an event, and returns a line about it. Any other message is skipped: it must not stop the listener. */
-    private String store(byte[] body) throws SQLException {
+    /** Stores an event or a refusal, and returns a log line. Other messages are skipped, so the listener continues. */
+    private String store(byte[] body, String correlationId) throws SQLException {
         JsonObject event;
         String id;
         Long price;
         long change;
         try {
             event = parse(body);
+            if (text(event, "ok").equals("false")) {
+                update("UPDATE orders SET state = 'refused', booking = ? WHERE request_id = ? AND state IN ('new', 'sent')",
+                        event.toString(), correlationId);
+                database.commit();
+                return "refused " + correlationId + " " + text(event, "code");
+            }
             if (!text(event, "status").equals(STATUSES.get(text(event, "event")))) {
                 return SKIPPED;
             }
             id = event.get("request_id").getAsString();
             price = event.has("total_price") ? event.get("total_price").getAsLong() : null;
-            change = event.has("change") ? event.get("change").getAsLong() : 0;
+            change = change(event);
         } catch (RuntimeException unreadable) {
             return SKIPPED;
         }
         String status = text(event, "status");
         // Events come in any order. A cancellation is final; otherwise the highest `change` is the latest.
-        update("UPDATE orders SET state = ?, total_price = ?, booking = ?, change = ?"
-                + " WHERE request_id = ? AND state <> 'cancelled' AND (? = 'cancelled' OR change <= ?)",
-                status, price, event.toString(), change, id, status, change);
+        // A booking that another program has made with this login gets a new row.
+        update("INSERT INTO orders (request_id, request, state, total_price, booking, change) VALUES (?, '', ?, ?, ?, ?)"
+                + " ON CONFLICT (request_id) DO UPDATE SET state = excluded.state, total_price = excluded.total_price,"
+                + " booking = excluded.booking, change = excluded.change"
+                + " WHERE orders.state <> 'cancelled' AND (excluded.state = 'cancelled' OR orders.change <= excluded.change)",
+                id, status, price, event.toString(), change);
         database.commit();
         return text(event, "event").replace("booking.", "") + " " + id + " " + text(event, "reason");
     }
@@ -155,15 +171,11 @@ public class Shop {
         String idle = System.getenv().getOrDefault("IDLE", "");
         long milliseconds = idle.isEmpty() ? Long.MAX_VALUE : (long) (1_000 * Double.parseDouble(idle));
         BlockingQueue<Delivery> outcomes = new LinkedBlockingQueue<>();
-        // `booking` is the latest event, which has the whole booking as it is now; `change` is that event's number.
-        update("ALTER TABLE orders ADD COLUMN IF NOT EXISTS booking text,"
-                + " ADD COLUMN IF NOT EXISTS change bigint NOT NULL DEFAULT 0");
-        database.commit();
         channel.basicQos(100);
         channel.basicConsume(name + ".outcomes", false, (tag, delivery) -> outcomes.add(delivery), tag -> { });
         Delivery delivery;
         while ((delivery = outcomes.poll(milliseconds, TimeUnit.MILLISECONDS)) != null) {
-            String line = store(delivery.getBody());
+            String line = store(delivery.getBody(), Objects.toString(delivery.getProperties().getCorrelationId(), ""));
             channel.basicAck(delivery.getEnvelope().getDeliveryTag(), false);
             System.out.println(line);
         }
@@ -202,7 +214,12 @@ public class Shop {
         return status;
     }
 
-    /** Compares the orders with the bookings, and the sum of the bookings with the report. */
+    /** The text that `check` compares. A cancellation is final, so only the changes of a confirmed booking matter. */
+    private static String version(String status, long change) {
+        return status.equals("confirmed") && change > 0 ? status + " (change " + change + ")" : status;
+    }
+
+    /** Compares the orders with the bookings in both directions, and the sum of the bookings with the report. */
     int check() throws Exception {
         Map<String, String> known = new HashMap<>();
         long total = 0;
@@ -213,21 +230,27 @@ public class Shop {
             question.addProperty("after", after);
             JsonObject page = ask("query.bookings." + name, question);
             for (JsonElement booking : list(page)) {
-                known.put(text(booking, "request_id"), text(booking, "status"));
+                known.put(text(booking, "request_id"), version(text(booking, "status"), change(booking)));
                 if (text(booking, "status").equals("confirmed")) {
                     total += booking.getAsJsonObject().get("total_price").getAsLong();
                 }
             }
             after = text(page, "next");
         } while (!after.isEmpty());
-        try (ResultSet rows = database.createStatement().executeQuery(
-                "SELECT request_id, state FROM orders WHERE state <> 'new' ORDER BY request_id")) {
+        Map<String, String> orders = new TreeMap<>();
+        known.keySet().forEach(id -> orders.put(id, "missing"));
+        try (ResultSet rows = database.createStatement().executeQuery("SELECT request_id, state, change FROM orders")) {
             while (rows.next()) {
-                String there = known.getOrDefault(rows.getString(1), "unknown");
-                if (!there.equals(rows.getString(2))) {
-                    differences++;
-                    System.out.printf("differs: %s is %s here, %s there%n", rows.getString(1), rows.getString(2), there);
-                }
+                orders.put(rows.getString(1), version(rows.getString(2), rows.getLong(3)));
+            }
+        }
+        for (String id : orders.keySet()) {
+            String here = orders.get(id);
+            String there = known.getOrDefault(id, "unknown");
+            boolean isUnbooked = here.matches("new|refused") && there.equals("unknown");
+            if (!here.equals(there) && !isUnbooked) {
+                differences++;
+                System.out.printf("differs: %s is %s here, %s there%n", id, here, there);
             }
         }
         long collected = ask("query.report." + name, new JsonObject()).get("total_collected").getAsLong();
@@ -259,6 +282,10 @@ public class Shop {
 
     private static String text(JsonElement object, String field) {
         return object.getAsJsonObject().has(field) ? object.getAsJsonObject().get(field).getAsString() : "";
+    }
+
+    private static long change(JsonElement booking) {
+        return booking.getAsJsonObject().has("change") ? booking.getAsJsonObject().get("change").getAsLong() : 0;
     }
 
     /** JDBC wants the login apart from the URL. */

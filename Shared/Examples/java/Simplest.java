@@ -60,6 +60,7 @@ public class Simplest {
                     .messageId(id)
                     .correlationId(id)
                     .replyTo(replyQueue)
+                    .userId(factory.getUsername()) // makes this login the owner of the booking
                     .build();
             boolean mandatory = true;
             channel.basicPublish("bookings", "booking.request", mandatory, properties,

@@ -69,16 +69,18 @@ def attempt(url, request_id, body):
             message_id=request_id,
             correlation_id=request_id,
             reply_to=reply_queue,
+            user_id=parameters.credentials.username,  # makes this login the owner of the booking
         )
         channel.basic_publish("bookings", "booking.request", body, properties, mandatory=True)
 
+        query = f"query.booking.{properties.user_id}"
         question = json.dumps({"request_id": request_id}).encode()
         for _, answered, answer in channel.consume(reply_queue, auto_ack=True, inactivity_timeout=SILENCE):
             if answer is None:
                 # Replies are best effort, and the one to an earlier attempt went to a queue that is gone.
                 properties.delivery_mode = 1
                 try:
-                    channel.basic_publish("bookings", "query.booking", question, properties, mandatory=True)
+                    channel.basic_publish("bookings", query, question, properties, mandatory=True)
                 except AMQPChannelError as error:  # the broker has the request: publishing it again is answered, too
                     raise ConnectionError(f"the booking can't be asked for: {error!r}") from error
             elif answered.correlation_id == request_id and is_final(json.loads(answer)):

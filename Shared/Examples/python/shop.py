@@ -4,6 +4,8 @@
     apt-get install python3-pika python3-psycopg2        # or: pip install pika psycopg2
     python3 shop.py publish | listen | family | check
 
+checkout.py adds the sale itself: search, hold, payment and booking.
+
 Environment: AMQP_URL with the login of a publisher's user (helm/publishers makes it), SHOP_DATABASE with the PostgreSQL URL of
 your own orders, and IDLE, after how many seconds without an outcome `listen` ends (never).
 Exit status: 0 done, 1 rejected, or the check has found a difference.
@@ -21,12 +23,17 @@ import psycopg2
 URL = os.environ.get("AMQP_URL") or "amqp://guest:guest@127.0.0.1:5672/"
 TABLE = """CREATE TABLE IF NOT EXISTS orders (request_id text PRIMARY KEY, request text NOT NULL,
     state text NOT NULL DEFAULT 'new', total_price bigint)"""
-# `booking` is the latest event, which has the whole booking as it is now; `change` is that event's number.
+# `booking` is the refusal or the latest event, which has the whole booking; `change` is that event's number.
 COLUMNS = """ALTER TABLE orders ADD COLUMN IF NOT EXISTS booking text,
     ADD COLUMN IF NOT EXISTS change bigint NOT NULL DEFAULT 0"""
 # Events come in any order. A cancellation is final; otherwise the highest `change` is the latest.
-STORE = """UPDATE orders SET state = %(status)s, total_price = %(price)s, booking = %(body)s, change = %(change)s
-    WHERE request_id = %(id)s AND state <> 'cancelled' AND (%(status)s = 'cancelled' OR change <= %(change)s)"""
+# A booking that another program has made with this login gets a new row.
+STORE = """INSERT INTO orders (request_id, request, state, total_price, booking, change)
+    VALUES (%(id)s, '', %(status)s, %(price)s, %(body)s, %(change)s)
+    ON CONFLICT (request_id) DO UPDATE
+    SET state = %(status)s, total_price = %(price)s, booking = %(body)s, change = %(change)s
+    WHERE orders.state <> 'cancelled' AND (%(status)s = 'cancelled' OR orders.change <= %(change)s)"""
+REFUSE = "UPDATE orders SET state = 'refused', booking = %s WHERE request_id = %s AND state IN ('new', 'sent')"
 # The events that this program knows, each with its status.
 EVENTS = [("booking.confirmed", "confirmed"), ("booking.changed", "confirmed"), ("booking.rejected", "rejected"),
           ("booking.cancelled", "cancelled")]
@@ -42,25 +49,27 @@ class Shop:
         self.channel = self.connection.channel()
         self.channel.confirm_delivery()  # from now on basic_publish raises on a nack, and on a return
         self.replies: str = self.channel.queue_declare("", exclusive=True).method.queue
+        self.outcomes = f"{self.name}.outcomes"
 
-    def publish(self, key: str, body: str, identity: str) -> None:
+    def publish(self, key: str, body: str, identity: str, reply_to: str) -> None:
         """Returns when the broker has the message."""
         properties = pika.BasicProperties(
             content_type="application/json", delivery_mode=2, message_id=identity, correlation_id=identity,
-            reply_to=self.replies, user_id=self.name)
+            reply_to=reply_to, user_id=self.name)
         self.channel.basic_publish("bookings", key, body.encode(), properties, mandatory=True)
 
     def ask(self, key: str, body: dict[str, Any]) -> dict[str, Any]:
         """Returns the answer. The question is sent again while none comes, which is harmless: answers are best effort."""
         identity = str(uuid.uuid4())
         for _ in range(10):
-            self.publish(key, json.dumps(body), identity)
+            self.publish(key, json.dumps(body), identity, self.replies)
             for _, properties, answer in self.channel.consume(self.replies, auto_ack=True, inactivity_timeout=5):
                 if answer is None:
                     break
                 found = json.loads(answer)
-                is_pending = any(booking["status"] == "pending" for booking in found.get("bookings", []))
-                if properties.correlation_id == identity and (key != "booking.group" or not is_pending):
+                is_pending = key in ("booking.request", "booking.group") and any(
+                    booking.get("status") == "pending" for booking in found.get("bookings", [found]))
+                if properties.correlation_id == identity and not is_pending:
                     return dict(found)
         raise TimeoutError(f"no answer to {key}")
 
@@ -73,7 +82,8 @@ def publish(shop: Shop, database: Any) -> int:
             rows.execute("SELECT request_id, request FROM orders WHERE state = 'new' LIMIT 100 FOR UPDATE SKIP LOCKED")
             orders = rows.fetchall()
             for request_id, request in orders:
-                shop.publish("booking.request", request, request_id)
+                # A refusal is only a reply, not an event, so replies go to the durable queue that `listen` reads.
+                shop.publish("booking.request", request, request_id, shop.outcomes)
                 rows.execute("UPDATE orders SET state = 'sent' WHERE request_id = %s AND state = 'new'", (request_id,))
         count += len(orders)
         if not orders:
@@ -81,15 +91,19 @@ def publish(shop: Shop, database: Any) -> int:
             return 0
 
 
-def store(body: bytes, database: Any) -> str:
-    """Stores an event, and returns a line about it. Any other message is skipped: it must not stop the listener."""
+def store(body: bytes, correlation_id: str, database: Any) -> str:
+    """Stores an event or a refusal, and returns a log line. Other messages are skipped, so the listener continues."""
     try:
         text = body.decode()
         event = json.loads(text)
+        if event.get("ok") is False:
+            with database, database.cursor() as rows:
+                rows.execute(REFUSE, (text, correlation_id))
+            return f"refused {correlation_id} {event.get('code')}"
         is_known = (event["event"], event["status"]) in EVENTS
         values = {"id": str(event["request_id"]), "status": event["status"], "body": text,
                   "price": int(event.get("total_price", 0)) or None, "change": int(event.get("change", 0))}
-    except (ValueError, KeyError, TypeError):
+    except (ValueError, KeyError, TypeError, AttributeError):
         is_known = False
     if not is_known:
         return "skipped an unknown message"
@@ -101,13 +115,11 @@ def store(body: bytes, database: Any) -> str:
 def listen(shop: Shop, database: Any) -> int:
     """Stores each outcome before it acknowledges it. One that comes twice changes nothing the second time."""
     idle = float(os.environ["IDLE"]) if os.environ.get("IDLE") else None
-    with database, database.cursor() as rows:
-        rows.execute(COLUMNS)
     shop.channel.basic_qos(prefetch_count=100)
-    for method, _, body in shop.channel.consume(f"{shop.name}.outcomes", inactivity_timeout=idle):
+    for method, properties, body in shop.channel.consume(shop.outcomes, inactivity_timeout=idle):
         if body is None:
             return 0
-        line = store(body, database)
+        line = store(body, properties.correlation_id or "", database)
         shop.channel.basic_ack(method.delivery_tag)
         print(line, flush=True)
     return 0
@@ -140,17 +152,25 @@ def bookings(shop: Shop) -> Iterator[dict[str, Any]]:
             return
 
 
+def version(status: str, change: int) -> str:
+    """The text that `check` compares. A cancellation is final, so only the changes of a confirmed booking matter."""
+    return f"{status} (change {change})" if status == "confirmed" and change else status
+
+
 def check(shop: Shop, database: Any) -> int:
-    """Compares the orders with the bookings, and the sum of the bookings with the report."""
+    """Compares the orders with the bookings in both directions, and the sum of the bookings with the report."""
     known = {booking["request_id"]: booking for booking in bookings(shop)}
     differences = 0
     with database, database.cursor() as rows:
-        rows.execute("SELECT request_id, state FROM orders WHERE state <> 'new' ORDER BY request_id")
-        for request_id, state in rows.fetchall():
-            there = known.get(request_id, {"status": "unknown"})["status"]
-            if there != state:
-                differences += 1
-                print(f"differs: {request_id} is {state} here, {there} there")
+        rows.execute("SELECT request_id, state, change FROM orders")
+        orders = {request_id: version(state, change) for request_id, state, change in rows}
+    for request_id in sorted(orders.keys() | known.keys()):
+        booking = known.get(request_id, {"status": "unknown"})
+        here, there = orders.get(request_id, "missing"), version(booking["status"], booking.get("change", 0))
+        is_unbooked = here in ("new", "refused") and there == "unknown"
+        if here != there and not is_unbooked:
+            differences += 1
+            print(f"differs: {request_id} is {here} here, {there} there")
     total = sum(booking["total_price"] for booking in known.values() if booking["status"] == "confirmed")
     collected = shop.ask(f"query.report.{shop.name}", {})["total_collected"]
     if total != collected:
@@ -168,6 +188,7 @@ def main() -> int:
     database = psycopg2.connect(os.environ["SHOP_DATABASE"])
     with database, database.cursor() as rows:
         rows.execute(TABLE)
+        rows.execute(COLUMNS)
     return commands[sys.argv[1]](Shop(), database)
 
 

@@ -18,12 +18,17 @@ import psycopg2
 from yarl import URL as Address
 
 URL = os.environ.get("AMQP_URL") or "amqp://guest:guest@127.0.0.1:5672/"
-# `booking` is the latest event, which has the whole booking as it is now; `change` is that event's number.
+# `booking` is the refusal or the latest event, which has the whole booking; `change` is that event's number.
 COLUMNS = """ALTER TABLE orders ADD COLUMN IF NOT EXISTS booking text,
     ADD COLUMN IF NOT EXISTS change bigint NOT NULL DEFAULT 0"""
 # Events come in any order. A cancellation is final; otherwise the highest `change` is the latest.
-STORE = """UPDATE orders SET state = %(status)s, total_price = %(price)s, booking = %(body)s, change = %(change)s
-    WHERE request_id = %(id)s AND state <> 'cancelled' AND (%(status)s = 'cancelled' OR change <= %(change)s)"""
+# A booking that another program has made with this login gets a new row.
+STORE = """INSERT INTO orders (request_id, request, state, total_price, booking, change)
+    VALUES (%(id)s, '', %(status)s, %(price)s, %(body)s, %(change)s)
+    ON CONFLICT (request_id) DO UPDATE
+    SET state = %(status)s, total_price = %(price)s, booking = %(body)s, change = %(change)s
+    WHERE orders.state <> 'cancelled' AND (%(status)s = 'cancelled' OR orders.change <= %(change)s)"""
+REFUSE = "UPDATE orders SET state = 'refused', booking = %s WHERE request_id = %s AND state IN ('new', 'sent')"
 # The events that this program knows, each with its status.
 EVENTS = [("booking.confirmed", "confirmed"), ("booking.changed", "confirmed"), ("booking.rejected", "rejected"),
           ("booking.cancelled", "cancelled")]
@@ -38,11 +43,12 @@ async def publish(connection: Any, name: str, database: Any) -> None:
         rows.execute("SELECT request_id, request FROM orders WHERE state = 'new' FOR UPDATE SKIP LOCKED")
         orders = rows.fetchall()
         # All at once: each waits for its own confirm.
+        # A refusal is only a reply, not an event, so replies go to the durable queue that `listen` reads.
         await asyncio.gather(*[
             exchange.publish(
                 aio_pika.Message(
                     request.encode(), content_type="application/json", delivery_mode=aio_pika.DeliveryMode.PERSISTENT,
-                    message_id=request_id, user_id=name),
+                    message_id=request_id, correlation_id=request_id, reply_to=f"{name}.outcomes", user_id=name),
                 "booking.request", mandatory=True)
             for request_id, request in orders])
         rows.executemany(
@@ -50,15 +56,19 @@ async def publish(connection: Any, name: str, database: Any) -> None:
     print(f"published: {len(orders)}")
 
 
-def store(body: bytes, database: Any) -> str:
-    """Stores an event, and returns a line about it. Any other message is skipped: it must not stop the listener."""
+def store(body: bytes, correlation_id: str, database: Any) -> str:
+    """Stores an event or a refusal, and returns a log line. Other messages are skipped, so the listener continues."""
     try:
         text = body.decode()
         event = json.loads(text)
+        if event.get("ok") is False:
+            with database, database.cursor() as rows:
+                rows.execute(REFUSE, (text, correlation_id))
+            return f"refused {correlation_id} {event.get('code')}"
         is_known = (event["event"], event["status"]) in EVENTS
         values = {"id": str(event["request_id"]), "status": event["status"], "body": text,
                   "price": int(event.get("total_price", 0)) or None, "change": int(event.get("change", 0))}
-    except (ValueError, KeyError, TypeError):
+    except (ValueError, KeyError, TypeError, AttributeError):
         is_known = False
     if not is_known:
         return "skipped an unknown message"
@@ -79,7 +89,7 @@ async def listen(connection: Any, name: str, database: Any) -> None:
         async with queue.iterator(timeout=idle) as messages:
             async for message in messages:
                 async with message.process(requeue=True):  # acknowledges at the end, and gives back after an error
-                    line = store(message.body, database)
+                    line = store(message.body, message.correlation_id or "", database)
                 print(line, flush=True)
     except asyncio.TimeoutError:
         return

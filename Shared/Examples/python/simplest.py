@@ -40,6 +40,7 @@ with pika.BlockingConnection(parameters) as connection:
             message_id=request["request_id"],
             correlation_id=request["request_id"],
             reply_to=reply_queue,
+            user_id=parameters.credentials.username,  # makes this login the owner of the booking
         ),
         mandatory=True,
     )

@@ -6,7 +6,7 @@
 #
 # Environment: AMQP_URL with the login of a publisher's user (helm/publishers makes it), SHOP_DATABASE with the PostgreSQL URL of
 # your own orders, and IDLE, after how many seconds `listen` ends (never).
-# Exit status: 0 done, 1 rejected, or the check has found a difference.
+# Exit status: 0 done, 1 rejected, or the check has found a difference, 2 no reply: run `publish` again.
 set -euo pipefail
 
 export AMQP_URL=${AMQP_URL:-amqp://guest:guest@127.0.0.1:5672/}
@@ -21,25 +21,55 @@ sql() {
     psql --dbname="$SHOP_DATABASE" --no-psqlrc --quiet --tuples-only --no-align --set=ON_ERROR_STOP=1 "${set[@]}" <<<"$text"
 }
 
+# `booking` is the refusal or the latest event, which has the whole booking; `change` is that event's number.
+add_columns() {
+    sql "SET client_min_messages = warning;
+         ALTER TABLE orders ADD COLUMN IF NOT EXISTS booking text, ADD COLUMN IF NOT EXISTS change bigint NOT NULL DEFAULT 0"
+}
+
+# send REQUEST: prints the reply. Exit status 64 means that `bookings request` cannot send the request.
+send() {
+    local lines options
+    lines=$(jq -r '{request_id: "id", passenger_name: "name", passenger_age: "age", has_pet: "pet", hold_id: "hold",
+            has_promotion: "promotion", flight_id: "flight", expires_at: "expires", expected_total: "expected-total",
+            email: "email", destination: "destination", phone: "phone", language: "language"} as $names
+        | if .request_id then . else error("request_id is missing") end
+        | if .expected_total then .expected_total /= 100 else . end
+        | to_entries[] | select(.value) | ($names[.key] // error("unknown field \(.key)")) as $name
+        | if .value == true then "--\($name)" else "--\($name)=\(.value)" | gsub("\n"; " ") end' <<<"$1") || return 64
+    mapfile -t options <<<"$lines"
+    bookings request --publisher "$name" --yes --json "${options[@]}" </dev/null
+}
+
 case ${1:-} in
     publish)
-        # The same orders again are booked once, so it may end anywhere.
-        orders=$(sql "SELECT request FROM orders WHERE state = 'new'")
+        # A duplicate is booked only once, so this command can be interrupted at any point.
+        add_columns
+        ids=$(sql "SELECT request_id FROM orders WHERE state = 'new'")
         count=0
-        if [[ -n $orders ]]; then
-            while read -r id; do
+        while read -r id; do
+            [[ -n $id ]] || continue
+            request=$(sql "SELECT request FROM orders WHERE request_id = :'id'" id="$id")
+            # A refusal is only a reply, not an event, so wait for each reply.
+            reply=$(send "$request") || case $? in
+                1) ;; # rejected or refused
+                64) reply='{"ok": false, "code": "invalid_request"}' ;;
+                *) exit 2 ;; # no reply, so the order stays new
+            esac
+            code=$(jq -r '.code // empty' <<<"$reply")
+            if [[ -n $code ]]; then
+                sql "UPDATE orders SET state = 'refused', booking = :'reply' WHERE request_id = :'id' AND state = 'new'" \
+                    id="$id" reply="$reply"
+                echo "refused $id $code"
+            else
                 sql "UPDATE orders SET state = 'sent' WHERE request_id = :'id' AND state = 'new'" id="$id"
-                count=$((count + 1))
-            done < <(bookings import --publisher "$name" --no-wait --json --format jsonl - <<<"$orders" |
-                jq -r 'select(.status == "sent") | .request_id')
-        fi
+            fi
+            count=$((count + 1))
+        done <<<"$ids"
         echo "published: $count"
         ;;
     listen)
-        # `booking` is the latest event, which has the whole booking as it is now; `change` is that event's number.
-        sql "SET client_min_messages = warning;
-             ALTER TABLE orders ADD COLUMN IF NOT EXISTS booking text,
-             ADD COLUMN IF NOT EXISTS change bigint NOT NULL DEFAULT 0"
+        add_columns
         # amqp-consume runs this program once for each message, and acknowledges it if that succeeds.
         timeout "${IDLE:-0}" amqp-consume --url="${AMQP_URL%/}" --queue="$name.outcomes" --prefetch-count=10 "$0" store ||
             [[ $? == 124 ]]
@@ -56,9 +86,12 @@ case ${1:-} in
         fi
         field() { jq -r "$1" <<<"$event"; }
         # Events come in any order. A cancellation is final; otherwise the highest `change` is the latest.
-        sql "UPDATE orders SET state = :'state', total_price = nullif(:'price', '')::bigint, booking = :'event',
-                 change = :'change'
-             WHERE request_id = :'id' AND state <> 'cancelled' AND (:'state' = 'cancelled' OR change <= :'change')" \
+        # A booking that another program has made with this login gets a new row.
+        sql "INSERT INTO orders (request_id, request, state, total_price, booking, change)
+             VALUES (:'id', '', :'state', nullif(:'price', '')::bigint, :'event', :'change')
+             ON CONFLICT (request_id) DO UPDATE
+             SET state = :'state', total_price = excluded.total_price, booking = :'event', change = :'change'
+             WHERE orders.state <> 'cancelled' AND (:'state' = 'cancelled' OR orders.change <= :'change')" \
             id="$(field .request_id)" state="$(field .status)" price="$(field '.total_price // ""')" \
             change="$(field '.change // 0')" event="$event"
         field '"\(.event | ltrimstr("booking.")) \(.request_id)"'
@@ -70,16 +103,19 @@ case ${1:-} in
             --with "Luis Gómez, 9" --with "Eva Gómez, 7" --json | jq -r '.bookings[]? | "\(.status) \(.request_id) \(.reason // "")"'
         ;;
     check)
+        add_columns
         there=$(bookings list --publisher "$name" --json | jq -c '.bookings[]')
-        differences=0
-        while IFS='|' read -r id state; do
-            [[ -n $id ]] || continue
-            status=$(jq -r --arg id "$id" 'select(.request_id == $id) | .status' <<<"$there")
-            if [[ $status != "$state" ]]; then
-                echo "differs: $id is $state here, ${status:-unknown} there"
-                differences=$((differences + 1))
-            fi
-        done < <(sql "SELECT request_id, state FROM orders WHERE state <> 'new' ORDER BY request_id")
+        here=$(sql "SELECT json_build_object('request_id', request_id, 'status', state, 'change', change) FROM orders")
+        # Compares in both directions. A cancellation is final, so only the changes of a confirmed booking matter.
+        lines=$(jq -nr --slurpfile orders <(echo "$here") --slurpfile bookings <(echo "$there") '
+            def version: .status + if .status == "confirmed" and .change > 0 then " (change \(.change))" else "" end;
+            def by_id: map({key: .request_id, value: version}) | from_entries;
+            ($orders | by_id) as $here | ($bookings | by_id) as $there | $here + $there | keys[]
+            | {id: ., here: ($here[.] // "missing"), there: ($there[.] // "unknown")}
+            | select(.here != .there and ([.here, .there] | IN(["new", "unknown"], ["refused", "unknown"]) | not))
+            | "differs: \(.id) is \(.here) here, \(.there) there"')
+        [[ -z $lines ]] || echo "$lines"
+        differences=$(grep -c . <<<"$lines" || true)
         total=$(jq -s 'map(select(.status == "confirmed").total_price) | add // 0' <<<"$there")
         collected=$(bookings report --publisher "$name" --json | jq .total_collected)
         if [[ $total != "$collected" ]]; then

@@ -7,6 +7,18 @@ check_booking() {
     expect "invalid age" 1 passenger_age "$@" Cali 200
 }
 
+# check_ownership LANGUAGE PROGRAM: a booking that is made with the publisher's login belongs to that publisher.
+check_ownership() {
+    local id
+    AMQP_URL=$publisher_url check_booking "$@"
+    id=$(AMQP_URL=$publisher_url bookings list --status confirmed --json --timeout "$HANG" | jq -r '.bookings[].request_id')
+    if [[ -n $id ]] && AMQP_URL=$publisher_url bookings cancel "$id" --timeout "$HANG" >/dev/null </dev/null; then
+        pass "$1, $2: the publisher can list and cancel the booking"
+    else
+        fail "$1, $2: the publisher cannot list and cancel the booking: ${id:-the list is empty}"
+    fi
+}
+
 # The program in Swift asks for the price, books, looks the booking up and cancels it, while another copy listens.
 # check_swift_booking WHO
 check_swift_booking() {

@@ -3,7 +3,7 @@
 : "${AMQP_URL:?names the broker, on which the services run}" "${ADMIN_URL:?is its management}"
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 work=$(mktemp -d)
-passed=0 failed=0 skipped=0 background=''
+passed=0 failed=0 skipped=0 background='' publisher_url=''
 trap 'stop_background; stop_proxy; rm -rf "$work"' EXIT
 
 # The only limit, in seconds. What takes longer hangs. The robust programs read TIMEOUT.
@@ -98,7 +98,7 @@ family_of() {
 
 # --- The broker ------------------------------------------------------------------------------------------------------
 
-# start_proxy FAULT: leaves the URL of proxy.py in `proxy_url`.
+# start_proxy FAULT: leaves the URL of proxy.py in `proxy_url`, with the login of the publisher if there is one.
 start_proxy() {
     rm -f "$work/url" "$work/happened"
     python3 "$root/Tests/Checks/Examples/proxy.py" "$1" "$work" 2>"$work/proxy.log" &
@@ -108,6 +108,7 @@ start_proxy() {
         sleep 0.05
     done
     proxy_url=$(<"$work/url")
+    if [[ -n $publisher_url ]]; then proxy_url=${proxy_url%%:*}://$publisher_login@${proxy_url##*@}; fi
 }
 
 stop_proxy() {
@@ -130,10 +131,12 @@ add_publisher() {
     publisher=shop-$RANDOM$RANDOM
     VHOST=$(printf '%b' "${vhost//%/\\x}") ../../helm/publishers "$publisher" >"$work/publisher.json" 2>"$work/password"
     manage POST definitions "@$work/publisher.json"
-    publisher_url=amqp://$publisher:$(sed -n "s/^$publisher: //p" "$work/password")@$broker
+    publisher_login=$publisher:$(sed -n "s/^$publisher: //p" "$work/password")
+    publisher_url=amqp://$publisher_login@$broker
 }
 
 remove_publisher() {
     manage DELETE "users/$publisher" ''
     manage DELETE "queues/$vhost/$publisher.outcomes" ''
+    publisher_url=''
 }

@@ -38,10 +38,15 @@ check_broken_connections() {
     expect_confirmed_despite closed "the broker closed the connection before it had the request" "$@"
     expect_confirmed_despite unconfirmed "the connection broke before the confirm" "$@"
     expect_confirmed_despite unanswered "the connection broke before the outcome" "$@"
-    # The library tells its caller that no queue took it.
-    if [[ $1 != swift ]]; then expect_confirmed_despite returned "no queue took the request at first" "$@"; fi
-    # The shell has no confirms.
-    if [[ $1 != shell ]]; then expect_confirmed_despite nacked "the broker refused the request at first" "$@"; fi
+    # The library tells its caller that no queue took it. A publisher may not use the proxy's unroutable key.
+    if [[ $1 != swift ]]; then publisher_url='' expect_confirmed_despite returned "no queue took the request at first" "$@"; fi
+    expect_confirmed_despite nacked "the broker refused the request at first" "$@"
+}
+
+# The program must query the booking with a key that a publisher may use, and not fall back on a new connection.
+check_lost_reply() {
+    expect_confirmed_despite misdirected "the reply was lost" "$1" robust
+    if [[ $printed == *"can't be asked for"* ]]; then fail "$1, robust: its query was refused: $printed"; fi
 }
 
 # Each ends without another attempt, with the broker's reason.

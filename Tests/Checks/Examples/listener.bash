@@ -4,7 +4,7 @@
 check_listener() {
     local body id=$publisher.made-up
     orders "INSERT INTO orders VALUES ('$id.1', '{}', 'sent'), ('$id.2', '{}', 'sent')"
-    for body in '' 'no JSON' '[1]' null '{"ok": true}' '{"event": {}, "status": []}' \
+    for body in '' 'no JSON' '[1]' null '{"ok": true}' '{"ok": false}' '{"event": {}, "status": []}' \
         '{"event": "booking.confirmed", "status": "confirmed"}'; do
         deliver "$body"
     done

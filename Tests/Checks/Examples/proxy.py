@@ -56,6 +56,9 @@ async def upwards(reader, writer, client):
             if fault == "unconfirmed":
                 # Late enough for the broker to have the whole request.
                 asyncio.get_running_loop().call_later(0.5, lambda: (happened(), client.close(), writer.close()))
+        if fault == "misdirected" and published and not done and b"amq.gen-" in data:
+            data = data.replace(b"amq.gen-", b"nowhere-")  # in the request's reply_to
+            happened()
         writer.write(data)
     writer.close()
 

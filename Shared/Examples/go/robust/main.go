@@ -106,6 +106,10 @@ func book(ctx context.Context, urls []string, booking request) (outcome, error) 
 // (mandatory: no queue took it) and a lost connection; then nobody knows whether the broker has the request, and
 // publishing it again is safe.
 func attempt(ctx context.Context, url, id string, body []byte) (outcome, error) {
+	address, err := amqp.ParseURI(url)
+	if err != nil {
+		return outcome{}, err
+	}
 	connection, err := amqp.DialConfig(url, amqp.Config{
 		Heartbeat: 10 * time.Second,
 		Dial:      amqp.DefaultDial(5 * time.Second),
@@ -141,6 +145,7 @@ func attempt(ctx context.Context, url, id string, body []byte) (outcome, error) 
 			MessageId:     id,
 			CorrelationId: id,
 			ReplyTo:       queue.Name,
+			UserId:        address.Username, // makes this login the owner of the booking
 			Body:          body,
 		})
 		if err != nil {
@@ -189,7 +194,7 @@ func attempt(ctx context.Context, url, id string, body []byte) (outcome, error) 
 			}
 		case <-time.After(silence):
 			// Replies are best effort, and the one to an earlier attempt went to a queue that is gone.
-			if err := publish("query.booking", amqp.Transient, question); err != nil {
+			if err := publish("query.booking."+address.Username, amqp.Transient, question); err != nil {
 				// Not as it is: the broker has the request, and publishing it again is answered, too.
 				return outcome{}, fmt.Errorf("the booking can't be asked for: %v", err)
 			}

@@ -33,12 +33,14 @@ type booking struct {
 	Status     string `json:"status"`
 	Reason     string `json:"reason"`
 	TotalPrice int64  `json:"total_price"`
+	Change     int64  `json:"change"`
 }
 
 type event struct {
 	booking
-	Event  string `json:"event"`
-	Change int64  `json:"change"`
+	Event string `json:"event"`
+	OK    *bool  `json:"ok"` // false in a refusal
+	Code  string `json:"code"`
 }
 
 // statuses has the events that this program knows, each with its status.
@@ -81,12 +83,12 @@ func open(url string) *shop {
 }
 
 // publish returns when the broker has the message. After an error, connect and publish it again: that is harmless.
-func (s *shop) publish(key, id string, body []byte) error {
+func (s *shop) publish(key, id, replyTo string, body []byte) error {
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
 	err := s.channel.PublishWithContext(ctx, "bookings", key, true, false, amqp.Publishing{
 		ContentType: "application/json", DeliveryMode: amqp.Persistent, MessageId: id, CorrelationId: id,
-		ReplyTo: s.reply, UserId: s.name, Body: body,
+		ReplyTo: replyTo, UserId: s.name, Body: body,
 	})
 	if err != nil {
 		return err
@@ -113,7 +115,7 @@ func (s *shop) ask(key string, question any) answer {
 	check(err)
 	id := newID()
 	for try := 0; try < 10; try++ {
-		check(s.publish(key, id, body))
+		check(s.publish(key, id, s.reply, body))
 		late := time.After(5 * time.Second)
 		for waiting := true; waiting; {
 			select {
@@ -161,7 +163,8 @@ func publishOrders(s *shop, database *sql.DB) int {
 		}
 		check(rows.Err())
 		for id, request := range orders {
-			check(s.publish("booking.request", id, []byte(request)))
+			// A refusal is only a reply, not an event, so replies go to the durable queue that `listen` reads.
+			check(s.publish("booking.request", id, s.name+".outcomes", []byte(request)))
 			_, err := transaction.Exec("UPDATE orders SET state = 'sent' WHERE request_id = $1 AND state = 'new'", id)
 			check(err)
 		}
@@ -174,15 +177,25 @@ func publishOrders(s *shop, database *sql.DB) int {
 	}
 }
 
-// store stores an event, and returns a line about it. Any other message is skipped: it must not stop the listener.
-func store(body []byte, database *sql.DB) string {
+// store stores an event or a refusal, and returns a log line. Other messages are skipped, so the listener continues.
+func store(body []byte, correlationID string, database *sql.DB) string {
 	var e event
-	if json.Unmarshal(body, &e) != nil || e.RequestID == "" || e.Status == "" || statuses[e.Event] != e.Status {
+	isReadable := json.Unmarshal(body, &e) == nil
+	if isReadable && e.OK != nil && !*e.OK {
+		_, err := database.Exec(`UPDATE orders SET state = 'refused', booking = $1
+			WHERE request_id = $2 AND state IN ('new', 'sent')`, string(body), correlationID)
+		check(err)
+		return fmt.Sprint("refused ", correlationID, " ", e.Code)
+	}
+	if !isReadable || e.RequestID == "" || e.Status == "" || statuses[e.Event] != e.Status {
 		return "skipped an unknown message"
 	}
 	// Events come in any order. A cancellation is final; otherwise the highest `change` is the latest.
-	_, err := database.Exec(`UPDATE orders SET state = $1, total_price = nullif($2::bigint, 0), booking = $3, change = $4
-		WHERE request_id = $5 AND state <> 'cancelled' AND ($1 = 'cancelled' OR change <= $4)`,
+	// A booking that another program has made with this login gets a new row.
+	_, err := database.Exec(`INSERT INTO orders (request_id, request, state, total_price, booking, change)
+		VALUES ($5, '', $1, nullif($2::bigint, 0), $3, $4)
+		ON CONFLICT (request_id) DO UPDATE SET state = $1, total_price = excluded.total_price, booking = $3, change = $4
+		WHERE orders.state <> 'cancelled' AND ($1 = 'cancelled' OR orders.change <= $4)`,
 		e.Status, e.TotalPrice, string(body), e.Change, e.RequestID)
 	check(err)
 	return fmt.Sprint(strings.TrimPrefix(e.Event, "booking."), " ", e.RequestID, " ", e.Reason)
@@ -194,10 +207,6 @@ func listen(s *shop, database *sql.DB) int {
 	if seconds, err := strconv.ParseFloat(os.Getenv("IDLE"), 64); err == nil {
 		idle = time.Duration(seconds * float64(time.Second))
 	}
-	// `booking` is the latest event, which has the whole booking as it is now; `change` is that event's number.
-	_, err := database.Exec(`ALTER TABLE orders ADD COLUMN IF NOT EXISTS booking text,
-		ADD COLUMN IF NOT EXISTS change bigint NOT NULL DEFAULT 0`)
-	check(err)
 	check(s.channel.Qos(100, 0, false))
 	outcomes, err := s.channel.Consume(s.name+".outcomes", "", false, false, false, false, nil)
 	check(err)
@@ -207,7 +216,7 @@ func listen(s *shop, database *sql.DB) int {
 			if !open {
 				log.Fatal("the connection is lost")
 			}
-			line := store(delivery.Body, database)
+			line := store(delivery.Body, delivery.CorrelationId, database)
 			check(delivery.Ack(false))
 			fmt.Println(line)
 		case <-time.After(idle):
@@ -245,30 +254,48 @@ func family(s *shop, _ *sql.DB) int {
 	return status
 }
 
-// compare compares the orders with the bookings, and the sum of the bookings with the report.
+// version is the text that compare uses. A cancellation is final, so only the changes of a confirmed booking matter.
+func version(status string, change int64) string {
+	if status == "confirmed" && change > 0 {
+		return fmt.Sprintf("%s (change %d)", status, change)
+	}
+	return status
+}
+
+// compare compares the orders with the bookings in both directions, and the sum of the bookings with the report.
 func compare(s *shop, database *sql.DB) int {
 	known, total, differences := map[string]string{}, int64(0), 0
 	for after, isFirst := "", true; isFirst || after != ""; isFirst = false {
 		page := s.ask("query.bookings."+s.name, map[string]string{"after": after})
 		for _, booking := range page.Bookings {
-			known[booking.RequestID] = booking.Status
+			known[booking.RequestID] = version(booking.Status, booking.Change)
 			if booking.Status == "confirmed" {
 				total += booking.TotalPrice
 			}
 		}
 		after = page.Next
 	}
-	rows, err := database.Query("SELECT request_id, state FROM orders WHERE state <> 'new' ORDER BY request_id")
+	orders := map[string]string{}
+	for id := range known {
+		orders[id] = "missing"
+	}
+	rows, err := database.Query("SELECT request_id, state, change FROM orders")
 	check(err)
 	for rows.Next() {
 		var id, state string
-		check(rows.Scan(&id, &state))
-		if there := or(known[id], "unknown"); there != state {
-			differences++
-			fmt.Printf("differs: %s is %s here, %s there\n", id, state, there)
-		}
+		var change int64
+		check(rows.Scan(&id, &state, &change))
+		orders[id] = version(state, change)
 	}
 	check(rows.Err())
+	for id, here := range orders {
+		there := or(known[id], "unknown")
+		isUnbooked := (here == "new" || here == "refused") && there == "unknown"
+		if here != there && !isUnbooked {
+			differences++
+			fmt.Printf("differs: %s is %s here, %s there\n", id, here, there)
+		}
+	}
 	if collected := s.ask("query.report."+s.name, struct{}{}).TotalCollected; collected != total {
 		differences++
 		fmt.Printf("differs: the bookings make %d, the report says %d\n", total, collected)
@@ -290,6 +317,10 @@ func main() {
 		os.Exit(64)
 	}
 	database, err := sql.Open("postgres", os.Getenv("SHOP_DATABASE"))
+	check(err)
+	// `booking` is the refusal or the latest event, which has the whole booking; `change` is that event's number.
+	_, err = database.Exec(`ALTER TABLE orders ADD COLUMN IF NOT EXISTS booking text,
+		ADD COLUMN IF NOT EXISTS change bigint NOT NULL DEFAULT 0`)
 	check(err)
 	os.Exit(commands[os.Args[1]](open(or(os.Getenv("AMQP_URL"), "amqp://guest:guest@127.0.0.1:5672/")), database))
 }

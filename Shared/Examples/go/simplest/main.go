@@ -62,6 +62,8 @@ func main() {
 	if url == "" {
 		url = "amqp://guest:guest@127.0.0.1:5672/"
 	}
+	address, err := amqp.ParseURI(url)
+	check(err)
 	connection, err := amqp.Dial(url)
 	check(err)
 	defer connection.Close()
@@ -81,6 +83,7 @@ func main() {
 		MessageId:     booking.RequestID,
 		CorrelationId: booking.RequestID,
 		ReplyTo:       queue.Name,
+		UserId:        address.Username, // makes this login the owner of the booking
 		Body:          body,
 	}
 	check(channel.PublishWithContext(context.Background(), "bookings", "booking.request", mandatory, immediate, message))

@@ -40,12 +40,12 @@ func book(_ client: BookingClient, _ arguments: [String]) async throws {
     switch try await client.request(request) {
     case .answered(let outcome) where outcome.status == .rejected:
         let problems = (outcome.problems ?? []).map { "\($0.field) \($0.problem)" }
-        print("rejected: \(outcome.reason?.rawValue ?? "") \(problems.joined(separator: ", "))")
+        print("rejected: \(outcome.rawReason ?? "") \(problems.joined(separator: ", "))")
         exit(1)
     case .answered(let outcome):
         print("\(outcome.status): booking \(outcome.bookingNumber), \(amount(outcome.totalPrice ?? 0)) COP")
     case .failed(let reply):
-        print("refused: \(reply.code?.rawValue ?? "") \(reply.detail ?? "")")
+        print("refused: \(reply.rawCode ?? "") \(reply.detail ?? "")")
         exit(1)
     }
 
