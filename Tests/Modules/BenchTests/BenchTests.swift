@@ -46,16 +46,23 @@ struct BenchTests {
         try await PrivateServers.with("bench") { own in
             let (results, page, progress) = try await bench(
                 "--count", "300", "--rounds", "1", "--rates", "50", "--seconds", "2", "--backlog", "200", "--stored",
-                "1000", "--raw", "--replicas", "2", "--starts", "1", "--all-kinds", "--mails", "20",
+                "1000", "--raw", "--replicas", "2", "--starts", "1", "--all-kinds", "--mails", "20", "--flights",
+                "11000",
                 environment: own.environment)
             let throughput = measurements(results, "throughput")
-            #expect(throughput.map { $0["subject"] as? String } == ["raw"] + Array(repeating: "caramelo", count: 8))
-            let kinds = ["plain", "plain", "day", "own", "seat", "answered", "family", "change", "cancellation"]
+            #expect(throughput.map { $0["subject"] as? String } == ["raw"] + Array(repeating: "caramelo", count: 10))
+            let kinds = [
+                "plain", "plain", "day", "own", "seat", "answered", "family", "change", "cancellation", "checkout",
+                "rush",
+            ]
             #expect(throughput.map { $0["kind"] as? String } == kinds)
-            #expect(throughput.map { $0["asked"] as? Int } == [0, 0, 240, 0, 0, 300, 0, 0, 0])
+            #expect(throughput.map { $0["asked"] as? Int } == [0, 0, 240, 0, 0, 300, 0, 0, 0, 300, 300])
             #expect(results["counted_cancelled"] as? Int == 315)
-            // 240 of the day, 45 that were booked for it, and 300 each of seat, answered, family and change.
-            #expect(results["counted_seats"] as? Int == 1_485)
+            // 240 of the day, 45 that were booked for it, and 300 each of seat, answered, family, change, checkout
+            // and rush.
+            #expect(results["counted_seats"] as? Int == 2_085)
+            #expect(measurements(results, "searches").map { $0["flights"] as? Int } == [1_000, 11_000])
+            #expect(measurements(results, "searches").map { $0["wrong"] as? Int } == [0, 0])
             #expect(measurements(results, "mails").map { $0["confirmations"] as? Int } == [20, 20])
             for measurement in throughput { checkTotals(measurement, sent: 300) }
             for measurement in measurements(results, "rates") { checkTotals(measurement, sent: 100) }
@@ -123,6 +130,7 @@ struct BenchTests {
             (["--against", "amqp://x", "--mails", "10"], "--against only sends load"),
             (["--kinds", "day,night"], "'night' is no kind"), (["--kinds", "day,day"], "named twice"),
             (["--mails", "9"], "--mails must be from"), (["--why", "--kinds", "day"], "--why sends plain requests"),
+            (["--flights", "1000"], "--flights must be from"), (["--flights", "2500"], "a multiple of 1000"),
             (["--yes"], "--yes belongs to --against"),
             (["--why", "--rates", "none"], "--why needs"),
             (["--against", "amqp://user:secret@x"], "requests to amqp://x:"),

@@ -30,7 +30,8 @@ struct ScriptTests {
             for step in steps {
                 if let flight = step.flight { seats[flight] += step.indices.count }
             }
-            #expect(seats.allSatisfy { 1...Script.seatsPerFlight ~= $0 }, "\(count)")
+            #expect(seats.allSatisfy { 1...script.seatsPerFlight ~= $0 }, "\(count)")
+            #expect(kind != .rush || script.flights == 1)
 
             let aftersales = steps.filter { !$0.action.isBooking }
             #expect(aftersales.map(\.booking) == Array(5_000 - script.earlierBookings..<5_000))
@@ -78,7 +79,7 @@ struct ScriptTests {
         for step in script.steps {
             let message = ScriptMessages(script: script, requests: requests).message(for: step, replyQueue: "q").message
             #expect(message.appID == (kind == .plain ? nil : "bench1"))
-            #expect(message.replyTo == ([.day, .answered].contains(kind) ? "q" : nil))
+            #expect(message.replyTo == ([.day, .answered, .checkout, .rush].contains(kind) ? "q" : nil))
         }
     }
 

@@ -59,6 +59,10 @@ struct Bench: LongRun {
     var mails: Int?
     @Option(
         help: ArgumentHelp(
+            "Also measure a search among 1,000 flights and among this many, a multiple of 1,000.", valueName: "count"))
+    var flights: Int?
+    @Option(
+        help: ArgumentHelp(
             "Store this many bookings first, and measure a migration, a rebuild, a backup and more with them.",
             valueName: "bookings"))
     var stored = 0
@@ -109,19 +113,25 @@ struct Bench: LongRun {
         try check("mails", mails ?? 10, 10...100_000)
         try check("stored", stored, 0...1_000_000_000)
         try check("replicas", replicas, 1...16)
-        let isPrivate = raw || why || backlog != nil || mails != nil || stored > 0 || replicas > 1
+        if let flights {
+            try check("flights", flights, 2_000...1_000_000)
+            guard flights.isMultiple(of: StoredFlights.blockSize) else {
+                throw ValidationError("--flights must be a multiple of \(StoredFlights.blockSize).")
+            }
+        }
+        let hasExtras = backlog != nil || mails != nil || flights != nil
+        let isPrivate = raw || why || hasExtras || stored > 0 || replicas > 1
         guard against == nil || !isPrivate else {
             throw ValidationError(
-                "--against only sends load: leave --raw, --why, --backlog, --mails, --stored and --replicas out."
+                "--against only sends load: leave --raw, --why, --backlog, --mails, --flights, --stored and --replicas out."
             )
         }
         guard against != nil || !yes else { throw ValidationError("--yes belongs to --against.") }
         guard !why || !rates.perSecond.isEmpty else { throw ValidationError("--why needs one rate in --rates.") }
-        guard !why || kinds == nil && !allKinds && mails == nil else {
-            throw ValidationError("--why sends plain requests: leave --kinds, --all-kinds and --mails out.")
+        guard !why || kinds == nil && !allKinds && mails == nil && flights == nil else {
+            throw ValidationError("--why sends plain requests: leave --kinds, --all-kinds, --mails and --flights out.")
         }
-        let hasWork =
-            rounds > 0 || !rates.perSecond.isEmpty || against == nil && (backlog != nil || mails != nil || starts > 0)
+        let hasWork = rounds > 0 || !rates.perSecond.isEmpty || against == nil && (hasExtras || starts > 0)
         guard hasWork else { throw ValidationError("--rounds 0 and --rates none leave nothing to do.") }
     }
 

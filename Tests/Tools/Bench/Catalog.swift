@@ -24,7 +24,7 @@ final class Catalog: Sendable {
     }
 
     /// Schedules flights that depart in 40 days.
-    func schedule(_ new: [(id: String, destination: String)]) async throws {
+    func schedule(_ new: [(id: String, destination: String)], seats: Int) async throws {
         // First, so that an interrupted run cancels them, too.
         flights.withLock { $0 += new.map(\.id) }
         let departure = Timestamp(milliseconds: Timestamp.now.milliseconds + 40 * 86_400_000)
@@ -32,7 +32,7 @@ final class Catalog: Sendable {
             try await self.ask(
                 FlightSchedule(
                     flightID: flight.id, destination: flight.destination, departsAt: departure,
-                    seats: Script.seatsPerFlight))
+                    seats: seats))
         }
     }
 
@@ -51,7 +51,11 @@ final class Catalog: Sendable {
 
     /// What the system has counted. The report follows the outcomes, so this waits a minute at most for `expected`.
     func tally(expecting expected: Tally) async throws -> Tally {
-        let seats = try await each(flights.withLock { $0 }) { try await self.ask(FlightQuery(flightID: $0)).seatsTaken }
+        let seats = try await each(flights.withLock { $0 }) { id in
+            let flight = try await self.ask(FlightQuery(flightID: id))
+            // A checkout that did not use its hold counts twice, which fails the run.
+            return flight.seatsTaken + (flight.seatsHeld ?? 0)
+        }
         let end = ContinuousClock.now + Self.timeout
         while true {
             let reports = try await each(destinations) { try await self.ask(ReportQuery(destination: $0)) }

@@ -42,7 +42,7 @@ struct Measurement: Codable, Sendable {
         answers = journal.counts.answers
         let start = journal.schedule.start
         seconds = Double(max(journal.last, start) - start) / 1e9
-        outcomesPerSecond = seconds > 0 ? Double(outcomes) / seconds : 0
+        outcomesPerSecond = seconds > 0 ? Double(journal.rightOutcomes) / seconds : 0
         guard rate != nil else {
             confirm = nil
             outcome = nil

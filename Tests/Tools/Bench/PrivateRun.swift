@@ -9,11 +9,15 @@ struct PrivateRun: Sendable {
     func run() async throws -> Results {
         log.line("Starting the services")
         let stage = try await Stage(replicas: plan.replicas)
-        return try await attempt {
+        var results = try await attempt {
             try await run(on: stage)
         } finally: {
             await stage.system.stop()
         }
+        if let flights = plan.flights {
+            results.searches = try await FlightSearch.measure(among: flights, searches: plan.warmUp, log)
+        }
+        return results
     }
 
     private func run(on stage: Stage) async throws -> Results {

@@ -24,6 +24,7 @@ struct Results: Codable, Sendable {
     var rates: [Measurement] = []
     var backlog: Backlog?
     var mails: [Mailing] = []
+    var searches: [FlightSearch] = []
     var chores: [Chores.Result] = []
     var startUps: [StartUp] = []
     /// The bookings of this run by their outcomes, and by the system's report. Both include those cancelled later.
@@ -48,6 +49,7 @@ struct Results: Codable, Sendable {
     var isComplete: Bool {
         (throughput + rates).allSatisfy(\.isComplete) && backlog?.isComplete != false
             && mails.allSatisfy(\.isComplete) && chores.allSatisfy(\.isComplete)
+            && searches.allSatisfy { $0.wrong == 0 }
             && (booked, cancelled, seats) == (counted, countedCancelled, countedSeats)
     }
 

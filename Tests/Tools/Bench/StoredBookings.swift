@@ -14,7 +14,8 @@ struct StoredBookings {
         for start in stride(from: 0, to: count, by: Self.portion) {
             let end = min(count, start + Self.portion)
             let numbers = "generate_series(\(start + 1), \(end)) n"
-            try await execute(
+            try await executeSQL(
+                on: databaseURL,
                 """
                 INSERT INTO bookings (number, request_id, content_hash, accepted_at, settled_at, cancelled_at, status, base_fare,
                     tax, pet_tax, discount, total_price, loyalty_points, passenger_age, has_pet, has_promotion, first_booking,
@@ -38,12 +39,20 @@ struct StoredBookings {
             log.line("  \(NumberFormat.count(end)) of \(NumberFormat.count(count))")
         }
         // PostgreSQL would otherwise do the last two during the measurement.
-        try await execute("ALTER TABLE bookings ALTER number RESTART \(count + 1)", "VACUUM ANALYZE", "CHECKPOINT")
+        try await executeSQL(
+            on: databaseURL, "ALTER TABLE bookings ALTER number RESTART \(count + 1)", "VACUUM ANALYZE", "CHECKPOINT")
     }
 
     /// Takes the schema back to that of release 0.2, so that booking-intake has to migrate it.
     func makeOld() async throws {
-        try await execute(
+        try await executeSQL(
+            on: databaseURL,
+            "DROP TABLE holds, held_seats", "DROP FUNCTION schedule_of, seats_held_on, seats_held_by",
+            "DROP INDEX flights_by_departure, flights_by_destination",
+            "ALTER TABLE flights DROP origin, DROP arrives_at, DROP base_fare, DROP tax, DROP sale_ends_at",
+            "ALTER TABLE flights DROP held_until", "ALTER TABLE bookings DROP current_total, DROP is_unmailed",
+            "ALTER TABLE bookings DROP phone, DROP language, DROP phone_revision, DROP language_revision",
+            "ALTER TABLE bookings DROP moved_from, DROP confirmed_schedule, DROP cancelled_schedule",
             "DROP TABLE refused_keys, refused_events, repeatable_commands",
             "ALTER TABLE checkpoints DROP is_only_row", "ALTER TABLE bookings DROP expires_ms",
             "DROP TABLE booking_changes, commands, changes, logins, comments, forgotten, inbox, leases, drains, mails",
@@ -57,12 +66,5 @@ struct StoredBookings {
             "DROP INDEX IF EXISTS bookings_of_flights", "ALTER TABLE bookings DROP revision, DROP confirmed_as",
             "ALTER TABLE flights DROP cancelled_at", "ALTER TABLE checkpoints DROP pending",
             "ALTER TABLE customers DROP latest", "DELETE FROM schema_versions WHERE version > 6")
-    }
-
-    /// Uses psql, because our own connections cancel a statement after 30 s.
-    private func execute(_ statements: String...) async throws {
-        let arguments = ["-X", "-q", "-v", "ON_ERROR_STOP=1", "-d", databaseURL] + statements.flatMap { ["-c", $0] }
-        let done = try await run("/usr/bin/psql", arguments, within: 86_400)
-        guard done.status == 0 else { throw TestFailure("bookings could not be stored: \(done.errors)") }
     }
 }

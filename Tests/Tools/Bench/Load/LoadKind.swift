@@ -1,6 +1,6 @@
 /// What is sent. The raw values are those of `--kinds`, and stand in `bench.json`.
 enum LoadKind: String, CaseIterable, Codable, Sendable {
-    case day, plain, own, seat, answered, family, change, cancellation
+    case day, plain, own, seat, answered, family, change, cancellation, checkout, rush
 
     /// The commands, which repeat.
     var pattern: [Action] {
@@ -11,7 +11,7 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
                 .cancellation, .seat, .seat, .family, .seat, .change, .seat, .seat,
             ]
         case .plain, .own: [.request]
-        case .seat, .answered: [.seat]
+        case .seat, .answered, .checkout, .rush: [.seat]
         case .family: [.family]
         case .change: [.change]
         case .cancellation: [.cancellation]
@@ -19,7 +19,10 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
     }
 
     /// Whether the commands have a `reply_to`.
-    var isAnswered: Bool { self == .day || self == .answered }
+    var isAnswered: Bool { self == .day || self == .answered || holdsSeats }
+
+    /// Whether each seat is held before it is booked.
+    var holdsSeats: Bool { self == .checkout || self == .rush }
 
     /// Whether the publisher has a name, and a queue of its own outcomes.
     var isFromShop: Bool { self != .plain }
@@ -35,6 +38,8 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
         case .family: "bookings in families"
         case .change: "changes"
         case .cancellation: "cancellations"
+        case .checkout: "checkouts"
+        case .rush: "checkouts on one flight"
         }
     }
 }

@@ -15,7 +15,7 @@ struct Publisher: Sendable {
     /// The limit of commands that wait for their answer. A service drops answers if too many pile up in it.
     private static let answerWindow = 5_000
     /// The number of requests sent before confirms are read again.
-    private static let burst = 64
+    static let burst = 64
 
     /// Publishes a batch when its commands are due, and returns when the broker has confirmed all of them.
     /// - Throws: `CancellationError` if the batch is stopped.
@@ -23,6 +23,16 @@ struct Publisher: Sendable {
         var connection = try AMQPConnection(to: address, name: "caramelo-bench")
         try connection.openChannel(1)
         try connection.selectConfirms(channel: 1)
+        if batch.script.kind.holdsSeats {
+            var checkouts = CheckoutPublisher(self, batch)
+            try checkouts.publish(on: &connection)
+        } else {
+            try publishCommands(of: batch, on: &connection)
+        }
+        connection.close()
+    }
+
+    private func publishCommands(of batch: RequestBatch, on connection: inout AMQPConnection) throws {
         let script = batch.script
         let schedule = batch.begin()
         let room = schedule.rate == nil ? Self.window : Self.scheduledWindow
@@ -39,33 +49,41 @@ struct Publisher: Sendable {
             let end = next + Self.burst
             while next < end, hasRoom(), schedule.due(next) <= steadyNow, connection.isWritable {
                 let step = script.step(at: next)
-                try send(step, on: &connection)
+                try send(messages.message(for: step, replyQueue: replyQueue), on: &connection)
                 published.append(step.indices)
                 next = step.indices.upperBound
             }
             try connection.flush()
             batch.send(next)
-            while let incoming = try connection.next() { try note(incoming, published, batch) }
+            while let incoming = try connection.next() {
+                try Self.check(incoming)
+                guard case .confirmed(let tag, let multiple) = incoming else { continue }
+                batch.confirm(published[Int(tag) - 1], multiple: multiple)
+            }
             counts = batch.counts
-            let isHeld = !hasRoom() || !connection.isWritable
-            let soon = steadyNow + 1_000_000
-            wait(for: connection.socket, until: isHeld ? soon : min(schedule.due(next), soon + 100_000_000))
+            Self.pause(connection.socket, until: hasRoom() && connection.isWritable ? schedule.due(next) : nil)
         }
-        connection.close()
     }
 
-    private func send(_ step: Script.Step, on connection: inout AMQPConnection) throws {
-        let (key, message) = messages.message(for: step, replyQueue: replyQueue)
+    func send(_ command: (key: String, message: AMQPMessage), on connection: inout AMQPConnection) throws {
         try connection.publish(
-            message, to: Exchange.bookings, routingKey: key, isMandatory: true, isHeld: true, channel: 1)
+            command.message, to: Exchange.bookings, routingKey: command.key, isMandatory: true, isHeld: true, channel: 1
+        )
     }
 
-    private func note(_ incoming: AMQPIncoming, _ published: [Range<Int>], _ batch: RequestBatch) throws {
+    /// Waits until the broker sends something or the next command is due.
+    /// - Parameter due: nil if no command can be sent at present.
+    static func pause(_ socket: Int32, until due: UInt64?) {
+        let soon = steadyNow + 1_000_000
+        wait(for: socket, until: min(due ?? soon, soon + 100_000_000))
+    }
+
+    /// Throws if the broker did not accept a command.
+    static func check(_ incoming: AMQPIncoming) throws {
         switch incoming {
-        case .confirmed(let tag, let multiple): batch.confirm(published[Int(tag) - 1], multiple: multiple)
         case .refused: throw TestFailure("the broker refused a command")
         case .returned(_, let key, _, _): throw TestFailure("no queue takes \(key): start the services")
-        case .delivery, .empty, .consumerCancelled, .blocked, .unblocked: break
+        case .confirmed, .delivery, .empty, .consumerCancelled, .blocked, .unblocked: break
         }
     }
 }

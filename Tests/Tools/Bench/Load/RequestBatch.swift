@@ -22,6 +22,8 @@ final class RequestBatch: Sendable {
         var confirmed = 0
         var arrived = 0
         var answers = 0
+        /// Checkouts that ended without a request.
+        var refusedHolds = 0
     }
 
     /// The recorded times by the steady clock; 0 if something hasn't happened.
@@ -41,6 +43,10 @@ final class RequestBatch: Sendable {
         var duplicates = 0
         /// Outcomes and answers other than those that were asked for.
         var rejected = 0
+        /// The outcomes that were asked for, without duplicates.
+        var rightOutcomes = 0
+        /// The reply to the first refused hold.
+        var firstRefusal: String?
         /// When the last outcome or answer arrived.
         var last: UInt64 = 0
     }
@@ -63,7 +69,12 @@ final class RequestBatch: Sendable {
     var counts: Counts { state.withLock { $0.counts } }
 
     /// Every outcome and every answer has arrived.
-    var isOver: Bool { state.withLock { $0.counts.arrived == script.count && $0.counts.answers == $0.asked } }
+    var isOver: Bool {
+        state.withLock { journal in
+            let refused = journal.counts.refusedHolds
+            return journal.counts.arrived + refused == script.count && journal.counts.answers + refused == journal.asked
+        }
+    }
 
     /// Starts the schedule now.
     func begin() -> Schedule {
@@ -100,6 +111,7 @@ final class RequestBatch: Sendable {
             }
             journal.arrived[index] = now
             journal.counts.arrived += 1
+            if isRight { journal.rightOutcomes += 1 }
             journal.last = now
         }
     }
@@ -113,6 +125,15 @@ final class RequestBatch: Sendable {
             journal.isAnswered[index] = true
             journal.counts.answers += 1
             journal.last = now
+        }
+    }
+
+    /// Records that a checkout will have no outcome.
+    func refuseHold(_ reply: String) {
+        state.withLock { journal in
+            journal.rejected += 1
+            journal.counts.refusedHolds += 1
+            journal.firstRefusal = journal.firstRefusal ?? reply
         }
     }
 

@@ -20,13 +20,12 @@ struct Script: Sendable {
         let position, start: Int
     }
 
-    static let seatsPerFlight = 180
-
     let kind: LoadKind
     let first: Int
     let count: Int
     /// The number of flights that it needs.
     let flights: Int
+    let seatsPerFlight: Int
     /// The number of confirmed bookings that it needs, to change or cancel them.
     let earlierBookings: Int
     private let places: [Place]
@@ -48,7 +47,9 @@ struct Script: Sendable {
         self.count = count
         self.places = places
         self.aftersales = aftersales
-        flights = seats == 0 ? 0 : (patterns - 1) / (Self.seatsPerFlight / seats) + 1
+        // A flight can have a million seats at most.
+        seatsPerFlight = kind == .rush ? min(count, 1_000_000) : 180
+        flights = seats == 0 ? 0 : (patterns - 1) / (seatsPerFlight / seats) + 1
         earlierBookings = whole * aftersales.count + aftersales.count { $0 < rest }
     }
 

@@ -14,9 +14,28 @@ struct ScriptMessages: Sendable {
         ("\(requests.prefix)-f\(script.first).\(index)", requests.destinations[index % requests.destinations.count])
     }
 
-    /// - Parameter replyQueue: where answers go, if the script asks for them.
-    func message(for step: Script.Step, replyQueue: String) -> (key: String, message: AMQPMessage) {
-        let (key, body) = command(step)
+    /// - Parameters:
+    ///   - replyQueue: where answers go, if the script asks for them.
+    ///   - held: the seat that a checkout holds.
+    func message(
+        for step: Script.Step, replyQueue: String, held: HoldAnswer.Leg? = nil
+    ) -> (key: String, message: AMQPMessage) {
+        let (key, body) = command(step, held: held)
+        return (key, message(body, of: step, replyQueue: replyQueue))
+    }
+
+    /// The first command of a checkout.
+    func hold(for step: Script.Step, replyQueue: String) -> (key: String, message: AMQPMessage) {
+        let leg = #"{"flight_id": "\#(flight(step.flight ?? 0).id)", "seats": 1}"#
+        let body = #"{"hold_id": "\#(holdID(step))", "flights": [\#(leg)]}"#
+        var hold = message(Array(body.utf8), of: step, replyQueue: replyQueue)
+        hold.messageID = holdID(step)
+        return (RoutingKey.own(RoutingKey.seatsHold, of: requests.prefix), hold)
+    }
+
+    private func holdID(_ step: Script.Step) -> String { "\(requests.prefix)-h\(step.booking)" }
+
+    private func message(_ body: [UInt8], of step: Script.Step, replyQueue: String) -> AMQPMessage {
         var message = AMQPMessage(body: body)
         message.contentType = "application/json"
         message.messageID = requests.id(script.first + step.indices.lowerBound)
@@ -25,14 +44,14 @@ struct ScriptMessages: Sendable {
             message.replyTo = replyQueue
             message.correlationID = "\(script.first + step.indices.lowerBound)"
         }
-        return (key, message)
+        return message
     }
 
-    private func command(_ step: Script.Step) -> (key: String, body: [UInt8]) {
+    private func command(_ step: Script.Step, held: HoldAnswer.Leg?) -> (key: String, body: [UInt8]) {
         let id = requests.id(step.booking)
         switch step.action {
         case .request, .seat:
-            return (RoutingKey.bookingRequest, request(step.booking, of: step))
+            return (RoutingKey.bookingRequest, request(step.booking, of: step, held: held))
         case .family:
             let members = step.indices.map { request(script.first + $0, of: step) }
             let head = #"{"group_id": "\#(requests.prefix)-g\#(step.booking)", "requests": ["#
@@ -46,13 +65,16 @@ struct ScriptMessages: Sendable {
         }
     }
 
-    private func request(_ number: Int, of step: Script.Step) -> [UInt8] {
+    private func request(_ number: Int, of step: Script.Step, held: HoldAnswer.Leg? = nil) -> [UInt8] {
         var request = requests.request(number)
         // A family has one address.
         if number != step.booking { request.email = requests.request(step.booking).email }
         if let flight = step.flight.map(flight) {
             request.destination = flight.destination
             request.more = #", "flight_id": "\#(flight.id)""#
+        }
+        if let price = held?.price(hasPet: request.hasPet, hasPromotion: request.hasPromotion) {
+            request.more += #", "hold_id": "\#(holdID(step))", "expected_total": \#(price.total)"#
         }
         return request.body
     }
@@ -75,11 +97,14 @@ struct ScriptMessages: Sendable {
 
     /// The same for an answer, which counts for the first outcome of its command.
     func judge(answer: AMQPMessage) -> (index: Int, isRight: Bool)? {
-        guard let number = answer.correlationID.flatMap({ Int($0) }), let index = script.index(ofBooking: number) else {
-            return nil
-        }
+        guard let index = index(ofAnswer: answer) else { return nil }
         let isBooking = script.step(at: index).action.isBooking
         return (index, answer.has(isBooking ? #""status":"confirmed""# : #""ok":true"#))
+    }
+
+    /// The index of the first outcome of the answered command; nil if the command is not of this script.
+    func index(ofAnswer answer: AMQPMessage) -> Int? {
+        answer.correlationID.flatMap { Int($0) }.flatMap(script.index(ofBooking:))
     }
 }
 

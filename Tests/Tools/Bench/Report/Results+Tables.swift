@@ -4,13 +4,17 @@ import Foundation
 
 extension Results {
     var tables: [ResultTable] {
-        [throughputTable, latencyTable, partsTable, costTable, mailTable, backlogTable, choresTable, startUpTable]
+        [
+            throughputTable, latencyTable, searchTable, partsTable, costTable, mailTable, backlogTable, choresTable,
+            startUpTable,
+        ]
     }
 
     private var throughputTable: ResultTable {
         let rows = (["raw"] + LoadKind.allCases.map(\.rawValue)).compactMap(median).map { median -> [String] in
             let rounds = throughput.filter { $0.name == median.name }
-            let shares = [shareOfRaw(median.name), share(of: median.name, in: LoadKind.own.rawValue)]
+            let shares =
+                [shareOfRaw(median.name)] + [LoadKind.own, .answered].map { share(of: median.name, in: $0.rawValue) }
             return [median.name, NumberFormat.count(median.sent), NumberFormat.count(Int(median.outcomesPerSecond))]
                 + shares.map { $0?.decimals(2) ?? "–" }
                 + [rounds.map { NumberFormat.count(Int($0.outcomesPerSecond)) }.joined(separator: " ")]
@@ -18,7 +22,7 @@ extension Results {
         return ResultTable(
             "Throughput",
             "as fast as the broker confirms, with \(Publisher.window) unconfirmed requests; the median round",
-            headings: ["Kind", "Outcomes", "Outcomes/s", "Of raw", "Of own", "Rounds"], rows: rows)
+            headings: ["Kind", "Outcomes", "Outcomes/s", "Of raw", "Of own", "Of answered", "Rounds"], rows: rows)
     }
 
     private var latencyTable: ResultTable {
@@ -35,6 +39,18 @@ extension Results {
                     confirm.p50, confirm.p99, outcome.p50, outcome.p90, outcome.p99, outcome.p999, outcome.max,
                 ]
                 return [measurement.name, NumberFormat.count(Int(rate))] + times.map { $0.decimals(2) }
+            })
+    }
+
+    private var searchTable: ResultTable {
+        ResultTable(
+            "Flight search in milliseconds", "by route, week and party size, one search at a time",
+            headings: ["Flights", "Searches", "Wrong", "p50", "p90", "p99", "Ratio of p50"],
+            rows: searches.map { search in
+                let latency = search.latency
+                let counts = [search.flights, latency.count, search.wrong]
+                let figures = [latency.p50, latency.p90, latency.p99, latency.p50 / searches[0].latency.p50]
+                return counts.map { NumberFormat.count($0) } + figures.map { $0.decimals(2) }
             })
     }
 
