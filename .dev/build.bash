@@ -13,17 +13,18 @@ swiftpm() {
     CARAMELO_WARNINGS_AS_ERRORS=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 swift "$@"
 }
 
-# Installs Debian's packages. Before the first build it fetches Swift's at the same time: each uses only one CPU.
+# Installs Debian's packages, including the packages $@. Before the first build it fetches Swift's at the same time:
+# each uses only one CPU.
 setup_and_fetch() {
     if [[ -d $root/.build/checkouts ]]; then
-        setup
+        setup "$@"
         return
     fi
     set -m
     swiftpm package resolve </dev/null &>/dev/null &
     running=$!
     set +m
-    setup
+    setup "$@"
     # The build says what went wrong.
     wait "$running" || true
     running=''

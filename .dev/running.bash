@@ -1,4 +1,4 @@
-# The commands that run the system: up and down, demo, and those that show what is running.
+# The commands that run the system: up and down, and those that show what is running.
 
 up_command() {
     local release='' configuration=debug folder=$local/up
@@ -24,58 +24,6 @@ up_command() {
     starting=''
     step "${green}Everything is ready$plain"
     print_addresses "$folder"
-}
-
-demo_command() {
-    local keep='' open='' folder=$local/demo status=0
-    read_flags demo "keep open" "$@"
-    CARAMELO_WITHOUT_TESTS=1 setup_and_fetch
-    take_folder "$folder"
-    # Not optimised: that would take twice as long to build, and a demonstration is quick enough without.
-    step "Building (some minutes the first time), and starting RabbitMQ, PostgreSQL and Redis meanwhile"
-    CARAMELO_WITHOUT_TESTS=1 run compile_and_start_servers "$folder"
-    step "Starting the services, with short retry delays"
-    export_servers "$folder"
-    FAST_RETRY=1 start_services "$folder" debug
-    step "Booking"
-    run "$root/.build/debug/caramelo-demo" --count 300 || status=$?
-    if ((status == 0)); then
-        step "Bringing in a year of earlier bookings, and looking ahead"
-        run show_history "$root/.build/debug" "$folder/history.csv" || status=$?
-    fi
-    if ((status == 0)); then
-        step "${green}The demo is over; everything it checked was right$plain"
-    else
-        step "${red}The demo failed (exit status $status)$plain"
-        keep_logs "$folder"
-    fi
-    if [[ -n $keep$open ]]; then
-        temporary=''
-        print_addresses "$folder"
-        say "" "The demo is left running; ./dev down ends it and deletes its data."
-    else
-        say "" "To look around in it next time: ./dev demo --keep. To book yourself: ./dev up"
-        step "Stopping everything and removing ${folder#"$root/"}"
-    fi
-    if [[ -n $open ]]; then
-        # Without a desktop it would start a browser in this terminal.
-        [[ -n ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]] && xdg-open "$(page_of "$folder" stats)" >/dev/null 2>&1 </dev/null ||
-            say "No browser could be opened here; the page is $(page_of "$folder" stats)"
-    fi
-    return "$status"
-}
-
-# What people do with the spreadsheet of an earlier system: show_history BINARIES FILE
-show_history() {
-    "$1/caramelo-demo" --history >"$2"
-    say "" "The beginning of the file:"
-    head -n 3 "$2"
-    say "" "${bold}bookings import --history $(basename "$2")$plain"
-    "$1/bookings" import --history "$2"
-    say "" "${bold}bookings report --by month$plain"
-    "$1/bookings" report --by month
-    say "" "${bold}bookings forecast --days 7$plain"
-    "$1/bookings" forecast --days 7
 }
 
 # Prints where everything in folder $1 is; its servers' addresses are exported.

@@ -42,6 +42,8 @@ start_services() {
         FIGURES_PAGE_URL=$(page_of "$folder" stats) LETTERS_PAGE_URL=$(page_of "$folder" dead-letter) HTTP_HOST=127.0.0.1 \
             HTTP_PORT=$port HTTP_ADMIN_TOKEN=$token \
             launch "$folder/services/$name" "$folder/logs/$name.log" "$root/.build/$configuration/$name"
+        # Otherwise bash prints the whole command if the service is killed.
+        disown "$!" 2>/dev/null || true
     done
     for name in "${SERVICES[@]}"; do wait_until_ready "$folder" "$name"; done
 }
@@ -73,7 +75,8 @@ any_service_runs() {
 
 end_services() {
     local name pid enders=()
-    for name in "${SERVICES[@]}"; do
+    # Only the demo has a mailbox.
+    for name in "${SERVICES[@]}" mailbox; do
         pid=$(alive "$1/services/$name") || continue
         { end_process "$pid" TERM 15 || echo "dev: $name did not stop within 15 s and was killed" >&2; } &
         enders+=($!)

@@ -13,7 +13,7 @@ struct Demo: AsyncParsableCommand {
             It works on a system that has figures already, as long as no other bookings are made meanwhile.
             Exit status: 0 when everything agrees, 1 when something differs, 2 when something did not come, \
             69 when the broker or the services are not there, 78 for a wrong AMQP_URL.
-            """)
+            """, subcommands: [Sale.self])
 
     @Option(help: "How many messages to send.")
     var count = 300

@@ -126,7 +126,7 @@ struct Run {
     private func quietReport(like expectation: Expectation) async throws(ClientError) -> Report {
         var report: Report = try await answer(RoutingKey.queryReport)
         var quietSince = ContinuousClock.now
-        while !expectation.isMet(by: report), ContinuousClock.now - quietSince < .seconds(5) {
+        while !expectation.isMet(by: report), ContinuousClock.now - quietSince < .seconds(60) {
             try? await Task.sleep(for: .milliseconds(100))
             let next: Report = try await answer(RoutingKey.queryReport)
             if next != report { quietSince = .now }
@@ -135,12 +135,12 @@ struct Run {
         return report
     }
 
-    /// The dead letters of this run. It waits for them for 10 s at most.
+    /// The dead letters of this run. It waits for them for a minute at most.
     private func deadLetters(of cast: Cast) async throws(ClientError) -> [LetterLine] {
         var query = LetterQuestion()
         query.selection.contains = "\(name)-"
         query.limit = 1_000
-        let end = ContinuousClock.now + .seconds(10)
+        let end = ContinuousClock.now + .seconds(60)
         while true {
             let page: LetterPage = try await answer(LetterOperation.list.routingKey, query)
             let letters = page.letters.filter { $0.messageID?.hasPrefix("\(name)-") == true }

@@ -1,0 +1,56 @@
+import CarameloClient
+import CarameloCommandLine
+import CarameloContract
+import Glibc
+import Synchronization
+
+/// Sends more buyers to a flight than it has seats, and kills a service when half of the free seats are gone.
+final class Rush: Sendable {
+    private static let buyers = 60
+    private static let firstNames = ["Camila", "Mateo", "Lucía", "Andrés", "Elena", "Tomás", "Irma", "Julián"]
+    private static let surnames = ["Rojas", "Díaz", "Mora", "Gil", "Vargas", "Ortiz", "Muñoz", "Castro", "Ríos"]
+
+    private let shop: Shop
+    private let flight: Timetable.Entry
+    private let victim: Int32?
+    private let holds = Atomic(0)
+
+    init(shop: Shop, flight: Timetable.Entry, victim: Int32?) {
+        self.shop = shop
+        self.flight = flight
+        self.victim = victim
+    }
+
+    func run(_ records: Records) async throws {
+        let free = try await shop.ask(FlightQuery(flightID: flight.id)).seatsFree ?? 0
+        Output.standard.line("\(Self.buyers) buyers want the last \(free) seats of \(flight.id).")
+        let payments = try await withThrowingTaskGroup(of: [Records.Payment].self) { group in
+            for buyer in 1...Self.buyers {
+                group.addTask { try await self.checkOut(buyer, killingAt: free / 2) }
+                // With this interval, the crash finds checkouts at every stage.
+                try await Task.sleep(for: .milliseconds(10))
+            }
+            var payments: [Records.Payment] = []
+            for try await paid in group { payments += paid }
+            return payments
+        }
+        try records.save(records.payments() + payments)
+        // Once the flight is cancelled, notifier would replace an unsent confirmation with the later news.
+        for payment in payments { _ = try await records.confirmation(to: payment.email) }
+        let refused = Self.buyers - payments.count
+        Output.standard.line("\(payments.count) buyers are confirmed. \(refused) are told flight_full before they pay.")
+    }
+
+    private func checkOut(_ buyer: Int, killingAt fatalHold: Int) async throws -> [Records.Payment] {
+        let name = "\(Self.firstNames[buyer % Self.firstNames.count]) \(Self.surnames[buyer % Self.surnames.count])"
+        let order = Shop.Order(
+            id: "buyer\(buyer)", email: "buyer\(buyer)@example.com", phone: "+57 300 555 0\(100 + buyer)",
+            passengers: [(name, 18 + buyer)], flights: [flight])
+        guard let hold = try await shop.hold(order) else { return [] }
+        if let victim, holds.add(1, ordering: .relaxed).newValue == fatalHold {
+            guard kill(victim, SIGKILL) == 0 else { throw SaleFailure("process \(victim) could not be killed") }
+            Output.standard.line("After \(fatalHold) holds, booking-intake is killed with SIGKILL and started again.")
+        }
+        return try await shop.book(order, hold)
+    }
+}

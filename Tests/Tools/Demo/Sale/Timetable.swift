@@ -1,0 +1,48 @@
+import CarameloContract
+
+/// The flights of the demo's airline.
+struct Timetable {
+    struct Entry {
+        let id, origin, destination: String
+        let day: Day
+        /// Local times.
+        let departure, arrival: String
+        let seats: Int
+        /// In pesos.
+        let fare, tax: Int
+
+        /// The price of a seat, in minor units.
+        var total: Int { (fare + tax) * 100 }
+    }
+
+    /// The flight that sells out and is cancelled.
+    let outbound: Entry
+    /// The flight to which its passengers move. It has too few seats for all of them.
+    let replacement: Entry
+    let inbound: Entry
+
+    init(day: Day) {
+        outbound = Entry(
+            id: "CM101", origin: "Bogotá", destination: "Cartagena", day: day, departure: "07:00", arrival: "08:30",
+            seats: 24, fare: 210_000, tax: 10_500)
+        replacement = Entry(
+            id: "CM103", origin: "Bogotá", destination: "Cartagena", day: day, departure: "15:00", arrival: "16:30",
+            seats: 22, fare: 290_000, tax: 14_500)
+        inbound = Entry(
+            id: "CM102", origin: "Cartagena", destination: "Bogotá", day: day.advanced(by: 7), departure: "18:00",
+            arrival: "19:30", seats: 24, fare: 230_000, tax: 11_500)
+    }
+
+    var flights: [Entry] { [outbound, replacement, inbound] }
+
+    /// The file for `bookings flight schedule --file`.
+    var csv: String {
+        let rows = flights.map { flight in
+            """
+            \(flight.id),\(flight.origin),\(flight.destination),\(flight.day) \(flight.departure),\
+            \(flight.day) \(flight.arrival),\(flight.seats),\(flight.fare),\(flight.tax)\n
+            """
+        }
+        return "flight_id,origin,destination,departs_at,arrives_at,seats,base_fare,tax\n" + rows.joined()
+    }
+}
