@@ -17,11 +17,16 @@ enum Lookup: Sendable {
 
 /// The queries and messages that notifier sends, apart from its verdicts. notifier stores nothing itself.
 protocol Intake: Sendable {
-    func booking(_ requestID: String) async -> Lookup
+    /// - Parameter withTrip: whether to ask for the booking's `trip`.
+    func booking(_ requestID: String, withTrip: Bool) async -> Lookup
     /// - Returns: false if the reports are to be published again.
     func publish(_ reports: MailReports) async -> Bool
     /// - Returns: false if it is to be published again.
     func publish(_ followUp: FollowUp) async -> Bool
+}
+
+extension Intake {
+    func booking(_ requestID: String) async -> Lookup { await booking(requestID, withTrip: false) }
 }
 
 /// booking-intake, over connections that no mail depends on.
@@ -49,8 +54,10 @@ final class RemoteIntake: Intake {
         logger = service.logger
     }
 
-    func booking(_ requestID: String) async -> Lookup {
-        switch await queries.ask(BookingQuery(requestID: requestID)) {
+    func booking(_ requestID: String, withTrip: Bool) async -> Lookup {
+        var query = BookingQuery(requestID: requestID)
+        if withTrip { query.withTrip = true }
+        return switch await queries.ask(query) {
         case .success(.decided(let booking)): .found(booking)
         case .success(.pending): .lost
         case .failure(.rejected(let reply)): reply.code == .notFound ? .lost : .unknown

@@ -19,7 +19,7 @@ struct Notification: Sendable {
     var id: String
     var kind: Kind
     let occurredAt: Timestamp
-    /// What it says of the booking. For a welcome, only the ids, the name and the address.
+    /// What it says of the booking. For a welcome, only the ids, the name, the address and the language.
     var booking: BookingOutcome
     /// The former values of what has changed.
     var before = BookingChanged.Before()
@@ -27,11 +27,19 @@ struct Notification: Sendable {
     var checkedAt: Timestamp?
     /// Whether its event was outdated, so that it tells the present state instead.
     var isRenewed = false
+    /// The confirmations of all bookings, if this is the confirmation of a trip.
+    var members: [Notification] = []
+    /// Why the event needs no mail; nil if it needs a mail.
+    var omission: String?
+
+    private static let adultAge = 18
 
     /// Nil if the request had an invalid address.
     var email: String? { booking.email }
     /// The passenger's name, sanitised for mails; nil if the request had an invalid one.
     var name: String? { booking.passengerName?.asMailedName }
+    /// A child's mail is read by somebody else.
+    var isForChild: Bool { booking.passengerAge.map { $0 < Self.adultAge } ?? false }
     /// The latest time at which it is known to have been true.
     var trueAt: Timestamp { checkedAt ?? occurredAt }
 
@@ -47,20 +55,33 @@ struct Notification: Sendable {
     }
 
     /// Whether the passenger was moved because her flight was cancelled.
-    var isRebooking: Bool { kind == .change(.flightCancelled) && before.flightID != nil }
+    var isRebooking: Bool {
+        before.flightID != nil && (kind == .change(.flightCancelled) || (kind == .outcome && booking.movedFrom != nil))
+    }
 }
 
 extension Notification {
     static func outcome(_ outcome: BookingOutcome) -> Self {
-        Self(id: outcome.eventID, kind: .outcome, occurredAt: outcome.occurredAt, booking: outcome)
+        var notification = Self(id: outcome.eventID, kind: .outcome, occurredAt: outcome.occurredAt, booking: outcome)
+        if outcome.status == .confirmed, let requested = outcome.movedFrom {
+            notification.before.flightID = requested.flightID
+            if requested.departsAt != outcome.departsAt { notification.before.departsAt = requested.departsAt }
+        }
+        if outcome.refusal == .priceChanged { notification.omission = "the shop reports a changed price" }
+        return notification
     }
 
     static func change(_ change: BookingChanged) -> Self {
         var booking = change.booking
         booking.departsAt = change.departsAt
-        return Self(
+        var notification = Self(
             id: change.eventID, kind: .change(change.reason), occurredAt: change.occurredAt, booking: booking,
             before: change.before)
+        notification.before.language = nil
+        if !change.changed.isEmpty, change.changed.allSatisfy(["phone", "language"].contains) {
+            notification.omission = "only the phone number or the language has changed"
+        }
+        return notification
     }
 
     static func resent(_ request: MailRequest, at time: Timestamp = .now) -> Self {
@@ -79,6 +100,7 @@ extension Notification {
             occurredAt: customer.occurredAt)
         booking.email = customer.email
         booking.passengerName = customer.passengerName
+        booking.language = customer.language
         return Self(id: customer.eventID, kind: .welcome, occurredAt: customer.occurredAt, booking: booking)
     }
 
@@ -99,7 +121,9 @@ extension Notification {
         guard 1...200 ~= id.utf8.count, 1...100 ~= booking.requestID.utf8.count, booking.isInRange else {
             throw Unreadable(.unexpectedFields, "an id is empty or too long, or a number is out of range")
         }
-        if booking.reason == nil, let reason = booking.rawReason { throw Self.unknown(reason: reason) }
+        if booking.reason == nil, booking.refusal == nil, let reason = booking.rawReason {
+            throw Self.unknown(reason: reason)
+        }
     }
 
     /// For a reason from a later version. A mail would have to guess what it means.
@@ -130,7 +154,7 @@ extension Notification {
             metadata["reason"] = "\(reason.rawValue)"
         } else {
             metadata["status"] = "\(booking.status.rawValue)"
-            metadata["reason"] = "\(booking.reason?.rawValue ?? "-")"
+            metadata["reason"] = "\(booking.rawReason ?? "-")"
         }
         return metadata
     }

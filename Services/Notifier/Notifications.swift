@@ -10,10 +10,10 @@ struct Notifications: Sendable {
     let mailer: Mailer?
     let reports: MailReporter
     let followUps: FollowUps
-    private let intake: any Intake
+    let intake: any Intake
+    let mailed = RecentIDs(limit: 20_000)
+    let lastMails = LastMails()
     private let logger: Logger
-    private let mailed = RecentIDs(limit: 20_000)
-    private let lastMails = LastMails()
     private let skipped = SkippedDepartures()
 
     init(mail: MailSettings?, intake: any Intake, logger: Logger) {
@@ -52,8 +52,10 @@ struct Notifications: Sendable {
         guard let mailer, notification.email != nil else {
             return done(notification, mail: mailer == nil ? "off" : "no address")
         }
+        if let omission = notification.omission { return done(notification, mail: "left out: " + omission) }
         if delivery.mayBeBundled { return .done([delivery.unbundled]) }
         if delivery.wait > Self.maxWait { return .putBack }
+        if let verdict = try await confirmTrip(of: notification, delivery, by: mailer) { return verdict }
         await lastMails.turns.begin(notification)
         defer { lastMails.turns.end(notification) }
         if mailed.contains(notification.id) { return .done() }
@@ -106,35 +108,39 @@ struct Notifications: Sendable {
     }
 
     /// - Parameter eventID: the id of the event, if the mail may have another.
-    private func send(
+    func send(
         _ notification: Notification, for eventID: String? = nil, of delivery: Delivery, by mailer: Mailer
     ) async throws -> Verdict {
         guard let notification = notification.withoutPastDeparture() else {
             skipped.insert(notification)
             return done(notification, mail: "left out: the new departure is in the past")
         }
-        let sequence = lastMails.calendarSequence(of: notification)
+        let sequence = notification.parts.map(lastMails.calendarSequence).reduce(notification.calendarSequence, max)
         switch try await mailer.send(notification, sequence: sequence, hasWaited: delivery.attempts > 0) {
         case .sent:
-            mailed.insert(notification.id)
             if let eventID { mailed.insert(eventID) }
-            lastMails.note(notification, sequence: sequence)
+            for part in notification.parts {
+                mailed.insert(part.id)
+                lastMails.note(part, sequence: sequence)
+            }
             return done(notification, mail: notification.isRenewed ? "sent as the booking is now" : "sent")
         case .dropped:
             return done(notification, mail: "dropped: too many wait for this address")
         case .inDoubt(let verdict):
-            lastMails.forget(notification)
+            for part in notification.parts { lastMails.forget(part) }
             return verdict
         case .cutOff(let failure):
-            lastMails.forget(notification)
+            for part in notification.parts { lastMails.forget(part) }
             throw failure
         case .failed(let verdict):
             return verdict
         }
     }
 
-    private func done(_ notification: Notification, mail: String) -> Verdict {
-        logger.info(notification.message, metadata: notification.metadata.merging(["mail": "\(mail)"]) { $1 })
+    func done(_ notification: Notification, mail: String) -> Verdict {
+        for part in notification.parts {
+            logger.info(part.message, metadata: part.metadata.merging(["mail": "\(mail)"]) { $1 })
+        }
         return .done()
     }
 }

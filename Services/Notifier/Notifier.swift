@@ -17,7 +17,8 @@ struct Notifier: AsyncParsableCommand {
                     + "notifications are logged only (unset)",
                 "SMTP_TOKEN_FILE":
                     "file with an OAuth access token (XOAUTH2), in place of a password; read for each mail (unset)",
-                "MAIL_FROM": "sender, such as Caramelo <bookings@example.com>; needed with SMTP_URL (unset)",
+                "MAIL_FROM":
+                    "the airline's name and address, such as Caramelo <bookings@example.com>; needed with SMTP_URL (unset)",
                 "MAIL_CONTACT": "contact for passengers: a phone number, a URL or a reply address (unset)",
                 "MAIL_HELO":
                     "name sent in EHLO (the host name if it is fully qualified, otherwise MAIL_FROM's domain)",
@@ -27,7 +28,7 @@ struct Notifier: AsyncParsableCommand {
                     + "confirmations, rejections and welcome mails are dropped, but never changes or cancellations (500)",
                 "MAIL_COMMENT_URL":
                     "feedback page that confirmations link to, such as https://example.com/comment?id={request_id} (unset)",
-                "NOTIFY_LOCALE": "language of the mails: es or en (es)",
+                "NOTIFY_LOCALE": "language of the mails for bookings without a language: es or en (es)",
                 "NOTIFY_TIME_ZONE": "time zone of the times in the mails (REPORT_TIME_ZONE)",
                 "REPORT_TIME_ZONE": "time zone of all services (\(LocalClock.defaultName))",
             ]),

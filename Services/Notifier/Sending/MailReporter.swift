@@ -8,7 +8,8 @@ final class MailReporter: Sendable {
     static let putOff = "put_off"
 
     private let intake: any Intake
-    private let waiting = Mutex<[MailReport]>([])
+    /// The reports of each mail. They stay in one message, so that no replica sees a trip as partly mailed.
+    private let waiting = Mutex<[[MailReport]]>([])
     private let putOffIDs = RecentIDs(limit: 20_000)
 
     private static let capacity = 20_000
@@ -22,22 +23,29 @@ final class MailReporter: Sendable {
             if putOffIDs.contains(notification.id) { return }
             putOffIDs.insert(notification.id)
         }
-        let report = MailReport(
-            bookingNumber: notification.booking.bookingNumber, requestID: notification.booking.requestID,
-            id: notification.id, mail: subject, at: .now, reason: reason)
-        waiting.withLock { if $0.count < Self.capacity { $0.append(report) } }
+        let reports = notification.parts.map { part in
+            MailReport(
+                bookingNumber: part.booking.bookingNumber, requestID: part.booking.requestID, id: notification.id,
+                mail: subject, at: .now, reason: reason)
+        }
+        waiting.withLock { if $0.count < Self.capacity { $0.append(reports) } }
     }
 
     /// Publishes all that wait. Those that the broker doesn't take stay for the next call.
     func publish() async {
         while true {
             let batch = waiting.withLock { waiting in
-                let batch = Array(waiting.prefix(MailReports.maxCount))
+                var count = 0
+                let batch = Array(
+                    waiting.prefix { reports in
+                        count += reports.count
+                        return count <= MailReports.maxCount
+                    })
                 waiting.removeFirst(batch.count)
                 return batch
             }
             if batch.isEmpty { return }
-            guard await intake.publish(MailReports(mails: batch)) else {
+            guard await intake.publish(MailReports(mails: Array(batch.joined()))) else {
                 waiting.withLock { $0.insert(contentsOf: batch, at: 0) }
                 return
             }

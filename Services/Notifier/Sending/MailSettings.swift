@@ -70,13 +70,19 @@ struct MailSettings: Sendable {
     /// The mail for a notification. Mail programs sort by its date, so that is the time at which it was true.
     /// - Parameter sequence: the version of its calendar entry.
     func mail(_ notification: Notification, to address: MailAddress, sequence: Int) -> Mail {
-        let text = MailText(notification, style)
+        let style = style.inLanguage(notification.booking.language)
+        let members = notification.members
+        let text = members.isEmpty ? MailText(notification, style) : MailText(trip: members, style)
+        let addressee = members.first { !$0.isForChild } ?? notification
         var mail = Mail(
-            from: sender, to: Mailbox(name: notification.name ?? "", address: address), subject: text.subject,
+            from: sender, to: Mailbox(name: addressee.name ?? "", address: address), subject: text.subject,
             text: text.text, html: text.html, language: text.language, id: notification.id,
             date: Int(notification.trueAt.unixSeconds))
         mail.replyTo = style.replyTo
-        mail.calendarEntry = notification.calendarEntry(text, sequence: sequence, organizer: sender.address)
+        mail.calendarEntries = notification.parts.compactMap { part in
+            part.calendarEntry(
+                members.isEmpty ? text : MailText(part, style), sequence: sequence, organizer: sender.address)
+        }
         return mail
     }
 }

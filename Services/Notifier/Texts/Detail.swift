@@ -2,7 +2,8 @@ import CarameloContract
 
 /// The kinds of rows in a mail's list.
 enum Detail: CaseIterable {
-    case number, passenger, formerPassenger, destination, flight, departure, formerFlight, formerDeparture
+    case number, passenger, formerPassenger, origin, destination, flight, departure, arrival
+    case formerFlight, formerDeparture
     case fare, discount, tax, petTax, total, points, confirmedAt, rejectedAt, cancelledAt, request
 
     /// The rows of a mail, in the order of the cases.
@@ -28,9 +29,11 @@ enum Detail: CaseIterable {
         case .passenger: return notification.name.map { style.wording.passenger($0, age: booking.passengerAge) }
         // A corrected address may be another person's.
         case .formerPassenger: return before.email == nil ? before.passengerName?.asMailedName : nil
+        case .origin: return booking.origin
         case .destination: return booking.destination
         case .flight: return booking.flightID
         case .departure: return booking.flightID == nil ? nil : booking.departsAt.map(style.departure)
+        case .arrival: return booking.arrivesAt.map(style.departure)
         case .formerFlight: return before.flightID == "" ? nil : before.flightID
         case .formerDeparture: return before.departsAt.map(style.departure)
         case .fare: return part(booking.baseFare)

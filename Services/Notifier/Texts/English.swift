@@ -6,17 +6,30 @@ import CarameloTime
 struct English: Wording {
     let language = "en"
     let invitation = "After your trip, tell us how it was:"
-    let welcomeSubject = "Welcome to Caramelo"
+    let tripPriceTitle = "Price of all bookings"
+    let quoteAnyNumber = "If you have a question, please quote one of the booking numbers."
     let earlierMark = "EARLIER DEPARTURE!"
     let cancelledMark = "CANCELLED:"
     let units = [(one: "day", many: "days"), (one: "hour", many: "hours"), (one: "minute", many: "minutes")]
 
     func greeting(_ name: String) -> String { name.isEmpty ? "Hello," : "Hello \(name)," }
 
+    func welcomeSubject(airline: String?) -> String { "Welcome" + (airline.map { " to \($0)" } ?? "") }
+
+    func booking(_ number: Int) -> String { "Booking \(number)" }
+
+    func tripSubject(_ first: BookingOutcome, others: Int, isMoved: Bool) -> String {
+        "\(booking(first.bookingNumber))\(to(first)) and \(others) more: confirmed"
+            + (isMoved ? ", with a change of flight" : "")
+    }
+
+    func tripConfirmed(bookings count: Int) -> String { "Your \(count) bookings are confirmed. Have a good trip!" }
+
     func subject(_ headline: Headline, _ booking: BookingOutcome) -> String {
         let state =
             switch headline {
             case .confirmed: "confirmed"
+            case .confirmedOnOtherFlight: "confirmed on another flight"
             case .rejected: "rejected"
             case .cancelled: "cancelled"
             case .flightCancelled: "flight cancelled"
@@ -65,9 +78,14 @@ struct English: Wording {
         "This message is automatic; " + (takesReplies ? "you can reply to it." : "please do not reply to it.")
     }
 
-    func calendarTitle(_ booking: BookingOutcome) -> String { "Flight \(booking.flightID ?? "")\(to(booking))" }
+    func calendarTitle(_ booking: BookingOutcome) -> String {
+        "Flight" + (booking.flightID.map { " \($0)" } ?? "") + to(booking)
+    }
 
-    private func to(_ booking: BookingOutcome) -> String { booking.destination.map { " to \($0)" } ?? "" }
+    private func to(_ booking: BookingOutcome) -> String {
+        guard let destination = booking.destination else { return "" }
+        return (booking.origin.map { " from \($0)" } ?? "") + " to \(destination)"
+    }
 
     private func cause(_ outcome: BookingOutcome) -> String {
         let destination = outcome.destination ?? "that destination"
@@ -83,6 +101,8 @@ struct English: Wording {
         case .flightCancelled: "The flight you asked for was cancelled."
         case .flightFull: "The flight you asked for has no free seats."
         case .group: "Another passenger of your group could not be booked, so nobody was."
+        case nil where outcome.refusal == .saleClosed: "The flight you asked for is no longer on sale."
+        case nil where outcome.refusal == .priceChanged: "The price changed before we could book."
         case nil: ""
         }
     }
@@ -96,6 +116,8 @@ struct English: Wording {
         case "has_pet": "pet"
         case "has_promotion": "promotion"
         case "flight_id": "flight"
+        case "expected_total": "expected price"
+        case "hold_id": "seat hold"
         case "expires_at": "expiry of the request"
         default: name
         }
@@ -105,6 +127,7 @@ struct English: Wording {
         switch detail {
         case .number: "Booking number"
         case .passenger: "Passenger"
+        case .origin: "Origin"
         case .destination: "Destination"
         case .fare: "Fare"
         case .discount: "Discount"
@@ -120,6 +143,7 @@ struct English: Wording {
         case .flight: "Flight"
         case .formerFlight: "Flight before"
         case .departure: "Departure"
+        case .arrival: "Arrival"
         case .formerDeparture: "Departure before"
         }
     }

@@ -5,7 +5,9 @@ import CarameloTime
 
 /// The settings that decide what mails say.
 struct MailStyle: Sendable {
-    let wording: any Wording
+    private(set) var wording: any Wording
+    /// The airline's name, which is the display name of `MAIL_FROM`; nil if that is a bare address.
+    let airline: String?
     /// The URL of the feedback page, with the placeholder `{request_id}`; nil if there is none.
     let comments: String?
     /// Whom passengers can ask, in the operator's words; nil if there is nobody.
@@ -13,6 +15,8 @@ struct MailStyle: Sendable {
     private let clock: LocalClock
     /// The city that names the time zone; nil for a zone without one, such as UTC.
     private let city: String?
+
+    private static let wordings: [any Wording] = [Spanish(), English()]
 
     /// Names of the time zone database that lack their accents.
     private static let cities = [
@@ -22,10 +26,18 @@ struct MailStyle: Sendable {
     /// - Throws: ``WrongSetting`` for the first invalid setting.
     init(_ settings: Settings) throws(WrongSetting) {
         wording = try Self.wording(settings)
+        airline = Mailbox(settings.text("MAIL_FROM", default: "")).flatMap { $0.name.isEmpty ? nil : $0.name }
         clock = try settings.localClock(overriddenBy: "NOTIFY_TIME_ZONE")
         city = Self.city(of: clock.name)
         comments = try Self.comments(settings)
         contact = try Self.contact(settings)
+    }
+
+    /// The style for a booking's `language`. Without a known language, `NOTIFY_LOCALE` applies.
+    func inLanguage(_ language: String?) -> MailStyle {
+        var style = self
+        style.wording = Self.wordings.first { $0.language == language } ?? wording
+        return style
     }
 
     /// Where replies go: the contact, if it is an address.
@@ -44,11 +56,10 @@ struct MailStyle: Sendable {
 
     private static func wording(_ settings: Settings) throws(WrongSetting) -> any Wording {
         let locale = settings.text("NOTIFY_LOCALE", default: "es")
-        switch locale {
-        case "es": return Spanish()
-        case "en": return English()
-        default: throw WrongSetting("NOTIFY_LOCALE", "'\(locale)' is neither es nor en")
+        guard let wording = wordings.first(where: { $0.language == locale }) else {
+            throw WrongSetting("NOTIFY_LOCALE", "'\(locale)' is neither es nor en")
         }
+        return wording
     }
 
     private static func comments(_ settings: Settings) throws(WrongSetting) -> String? {

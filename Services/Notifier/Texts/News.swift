@@ -2,7 +2,7 @@ import CarameloContract
 
 /// What a mail's subject says of the booking.
 enum Headline: CaseIterable {
-    case confirmed, rejected, cancelled, flightCancelled, otherFlight, otherDeparture, changed
+    case confirmed, confirmedOnOtherFlight, rejected, cancelled, flightCancelled, otherFlight, otherDeparture, changed
 }
 
 /// What a paragraph of a mail says.
@@ -27,7 +27,8 @@ extension Notification {
         switch booking.status {
         case .rejected: return .rejected
         case .cancelled: return booking.reason == .flightCancelled ? .flightCancelled : .cancelled
-        case .confirmed where isConfirmation: return .confirmed
+        case .confirmed where isConfirmation:
+            return kind == .outcome && isRebooking ? .confirmedOnOtherFlight : .confirmed
         case .confirmed where hasOtherFlight: return .otherFlight
         case .confirmed: return before.departsAt == nil ? .changed : .otherDeparture
         }
@@ -42,6 +43,7 @@ extension Notification {
             case .cancelled: [.cancelled]
             case .flightCancelled: [.seatLost, .refund]
             case .confirmed: [.confirmed] + newsOfFlight
+            case .confirmedOnOtherFlight: newsOfFlight + [.confirmed]
             case .otherFlight, .otherDeparture: newsOfFlight
             case .changed: [.changed]
             }

@@ -22,6 +22,8 @@ extension Notification {
             id: "booking-\(booking.bookingNumber)-\(booking.requestID)@\(organizer.domain)", sequence: sequence,
             date: Int(trueAt.unixSeconds), organizer: organizer)
         entry.start = booking.departsAt.map { Int($0.unixSeconds) }
+        entry.end = booking.arrivesAt.map { Int($0.unixSeconds) }
+        entry.location = booking.origin
         entry.summary = text.calendarTitle
         entry.details = text.calendarDetails
         entry.isCancelled = booking.status == .cancelled

@@ -6,17 +6,30 @@ import CarameloTime
 struct Spanish: Wording {
     let language = "es"
     let invitation = "Después del viaje, cuéntenos cómo le fue:"
-    let welcomeSubject = "Le damos la bienvenida a Caramelo"
+    let tripPriceTitle = "Precio de todas las reservas"
+    let quoteAnyNumber = "Si tiene alguna pregunta, indique uno de los números de reserva."
     let earlierMark = "¡SALE ANTES!"
     let cancelledMark = "CANCELADO:"
     let units = [(one: "día", many: "días"), (one: "hora", many: "horas"), (one: "minuto", many: "minutos")]
 
     func greeting(_ name: String) -> String { name.isEmpty ? "Hola:" : "Hola, \(name):" }
 
+    func welcomeSubject(airline: String?) -> String { "Le damos la bienvenida" + (airline.map { " a \($0)" } ?? "") }
+
+    func booking(_ number: Int) -> String { "Reserva \(number)" }
+
+    func tripSubject(_ first: BookingOutcome, others: Int, isMoved: Bool) -> String {
+        "\(booking(first.bookingNumber))\(to(first)) y \(others) más: confirmadas"
+            + (isMoved ? ", con cambio de vuelo" : "")
+    }
+
+    func tripConfirmed(bookings count: Int) -> String { "Sus \(count) reservas están confirmadas. ¡Buen viaje!" }
+
     func subject(_ headline: Headline, _ booking: BookingOutcome) -> String {
         let state =
             switch headline {
             case .confirmed: "confirmada"
+            case .confirmedOnOtherFlight: "confirmada en otro vuelo"
             case .rejected: "rechazada"
             case .cancelled: "cancelada"
             case .flightCancelled: "vuelo cancelado"
@@ -65,9 +78,14 @@ struct Spanish: Wording {
         "Este mensaje es automático; " + (takesReplies ? "puede responderlo." : "por favor no lo responda.")
     }
 
-    func calendarTitle(_ booking: BookingOutcome) -> String { "Vuelo \(booking.flightID ?? "")\(to(booking))" }
+    func calendarTitle(_ booking: BookingOutcome) -> String {
+        "Vuelo" + (booking.flightID.map { " \($0)" } ?? "") + to(booking)
+    }
 
-    private func to(_ booking: BookingOutcome) -> String { booking.destination.map { " a \($0)" } ?? "" }
+    private func to(_ booking: BookingOutcome) -> String {
+        guard let destination = booking.destination else { return "" }
+        return (booking.origin.map { " de \($0)" } ?? "") + " a \(destination)"
+    }
 
     private func cause(_ outcome: BookingOutcome) -> String {
         let destination = outcome.destination ?? "ese destino"
@@ -83,6 +101,8 @@ struct Spanish: Wording {
         case .flightCancelled: "El vuelo pedido fue cancelado."
         case .flightFull: "El vuelo pedido no tiene puestos libres."
         case .group: "No se pudo reservar para otra persona de su grupo, así que no se reservó para nadie."
+        case nil where outcome.refusal == .saleClosed: "El vuelo pedido ya no está a la venta."
+        case nil where outcome.refusal == .priceChanged: "El precio cambió antes de que pudiéramos reservar."
         case nil: ""
         }
     }
@@ -96,6 +116,8 @@ struct Spanish: Wording {
         case "has_pet": "mascota"
         case "has_promotion": "promoción"
         case "flight_id": "vuelo"
+        case "expected_total": "precio esperado"
+        case "hold_id": "puesto apartado"
         case "expires_at": "vencimiento de la solicitud"
         default: name
         }
@@ -105,6 +127,7 @@ struct Spanish: Wording {
         switch detail {
         case .number: "Número de reserva"
         case .passenger: "Pasajero"
+        case .origin: "Origen"
         case .destination: "Destino"
         case .fare: "Tarifa"
         case .discount: "Descuento"
@@ -120,6 +143,7 @@ struct Spanish: Wording {
         case .flight: "Vuelo"
         case .formerFlight: "Vuelo anterior"
         case .departure: "Salida"
+        case .arrival: "Llegada"
         case .formerDeparture: "Salida anterior"
         }
     }

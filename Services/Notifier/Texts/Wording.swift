@@ -7,7 +7,10 @@ protocol Wording: Sendable {
     var language: String { get }
     /// Asks for a comment after the journey. A URL follows it.
     var invitation: String { get }
-    var welcomeSubject: String { get }
+    /// The heading of a trip's sums.
+    var tripPriceTitle: String { get }
+    /// Asks to quote one of a trip's booking numbers.
+    var quoteAnyNumber: String { get }
     /// Begins the subject of a mail about an earlier departure.
     var earlierMark: String { get }
     /// Begins the title of a cancelled calendar entry, because some calendars keep showing the entry.
@@ -15,6 +18,12 @@ protocol Wording: Sendable {
 
     /// - Parameter name: empty if it is not known.
     func greeting(_ name: String) -> String
+    func welcomeSubject(airline: String?) -> String
+    /// Names a booking by its number.
+    func booking(_ number: Int) -> String
+    /// - Parameter others: the number of the trip's other bookings.
+    func tripSubject(_ first: BookingOutcome, others: Int, isMoved: Bool) -> String
+    func tripConfirmed(bookings count: Int) -> String
     func subject(_ headline: Headline, _ booking: BookingOutcome) -> String
     func sentence(_ news: News, _ booking: BookingOutcome) -> String
     func warning(earlierBy length: String, _ departure: String) -> String

@@ -64,8 +64,10 @@ struct FollowUps: Sendable {
     /// Nil if the mail is true, or went to an address that is no longer the passenger's.
     private static func followUp(of mail: LastMails.Unconfirmed, _ booking: BookingOutcome) -> FollowUp? {
         guard booking.email == mail.booking.email else { return nil }
-        guard let present = Notification.outcome(mail.booking).checked(against: booking, at: .now), present.isRenewed
-        else { return nil }
+        var sent = Notification.outcome(mail.booking)
+        // The passenger already knows of a move before the confirmation.
+        sent.before = BookingChanged.Before()
+        guard let present = sent.checked(against: booking, at: .now), present.isRenewed else { return nil }
         return FollowUp(
             id: "\(booking.requestID).follow-up.\(mail.sentAt.milliseconds)", sentAt: mail.sentAt,
             booking: present.booking, before: present.before)

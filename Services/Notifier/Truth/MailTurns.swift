@@ -9,7 +9,7 @@ final class MailTurns: Sendable {
         var waiting: [Timestamp] = []
     }
 
-    /// By request id.
+    /// By request id, or by ``Notification/tripKey``.
     private let lines = Mutex<[String: Line]>([:])
 
     /// How long a mail waits for others about the same booking.
@@ -17,18 +17,20 @@ final class MailTurns: Sendable {
 
     /// Waits for the notification's turn. A welcome does not wait.
     func begin(_ notification: Notification) async {
-        guard notification.kind != .welcome else { return }
-        let (requestID, time) = (notification.booking.requestID, notification.occurredAt)
+        if notification.kind != .welcome { await begin(notification.booking.requestID, at: notification.occurredAt) }
+    }
+
+    func begin(_ key: String, at time: Timestamp) async {
         let deadline = ContinuousClock.now + Self.timeout
-        lines.withLock { $0[requestID, default: Line()].waiting.append(time) }
+        lines.withLock { $0[key, default: Line()].waiting.append(time) }
         while true {
             let isOverdue = .now >= deadline || Task.isCancelled
             let hasBegun = lines.withLock { lines in
-                var line = lines[requestID, default: Line()]
+                var line = lines[key, default: Line()]
                 guard isOverdue || line.active == 0 && line.waiting.min() == time else { return false }
                 if let index = line.waiting.firstIndex(of: time) { line.waiting.remove(at: index) }
                 line.active += 1
-                lines[requestID] = line
+                lines[key] = line
                 return true
             }
             if hasBegun { return }
@@ -37,12 +39,14 @@ final class MailTurns: Sendable {
     }
 
     func end(_ notification: Notification) {
-        guard notification.kind != .welcome else { return }
-        let requestID = notification.booking.requestID
+        if notification.kind != .welcome { end(notification.booking.requestID) }
+    }
+
+    func end(_ key: String) {
         lines.withLock { lines in
-            guard var line = lines[requestID] else { return }
+            guard var line = lines[key] else { return }
             line.active -= 1
-            lines[requestID] = line.active == 0 && line.waiting.isEmpty ? nil : line
+            lines[key] = line.active == 0 && line.waiting.isEmpty ? nil : line
         }
     }
 

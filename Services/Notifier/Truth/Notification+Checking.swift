@@ -10,16 +10,23 @@ extension Notification {
         guard let address = present.email, !address.isEmpty else { return nil }
         var checked = self
         checked.checkedAt = time
+        checked.booking.language = present.language ?? booking.language
         if kind == .welcome {
             checked.booking.passengerName = present.passengerName
             // Thanks for a booking must not follow the news that it is cancelled.
             return present.status != .cancelled && address.lowercased() == email?.lowercased() ? checked : nil
         }
         var present = present.withKnownDestination
+        present.language = checked.booking.language
+        // No mail shows the phone number, so follow-ups must not carry it.
+        present.phone = nil
         // Replicas of booking-intake up to 0.3 leave the departure out, of events and of replies.
         if present.flightID == booking.flightID {
             checked.booking.departsAt = booking.departsAt ?? present.departsAt
             present.departsAt = present.departsAt ?? booking.departsAt
+            // These change without an event.
+            checked.booking.origin = present.origin
+            checked.booking.arrivesAt = present.arrivesAt
         }
         return checked.booking.fingerprint == present.fingerprint ? checked : checked.renewed(present, isInDoubt)
     }
@@ -83,7 +90,8 @@ extension BookingOutcome {
     }
 
     /// Whether its flight, if it has one, is certainly registered. Otherwise the id is anybody's text.
-    var hasKnownFlight: Bool {
-        status != .rejected || [.flightCancelled, .wrongDestination, .flightDeparted, .flightFull].contains(reason)
-    }
+    var hasKnownFlight: Bool { status != .rejected || (refusal != nil && refusal != .unknownFlight) }
+
+    /// The reason, if it concerns the flight or the price.
+    var refusal: SaleRefusal? { rawReason.flatMap(SaleRefusal.init).flatMap { $0.rejectsBookings ? $0 : nil } }
 }

@@ -281,10 +281,10 @@ extension JSONReadable where Self: RawRepresentable, RawValue == String {
 extension BookingOutcome.Status: JSONReadable { static var expectation: String { "a status" } }
 extension BookingOutcome.Reason: JSONReadable { static var expectation: String { "a reason" } }
 
-extension [Problem]: JSONReadable {
-    static var expectation: String { "a list of problems" }
+extension Array: JSONReadable where Element: Decodable {
+    static var expectation: String { "a list of objects" }
     init?(_ value: JSON.Value) {
-        try? self.init(from: JSONDecoding(value: value, field: "problems"))
+        try? self.init(from: JSONDecoding(value: value, field: "list"))
     }
 }
 

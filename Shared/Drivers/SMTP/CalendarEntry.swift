@@ -12,6 +12,10 @@ public struct CalendarEntry: Sendable, Equatable {
     public let organizer: MailAddress
     /// When the event begins, in seconds since 1970-01-01T00:00:00Z. Only a cancellation may lack it.
     public var start: Int?
+    /// When the event ends, in the same unit. It is omitted unless it is after the start.
+    public var end: Int?
+    /// Where the event takes place.
+    public var location: String?
     /// Its title.
     public var summary = ""
     /// The lines of its description.
@@ -32,26 +36,32 @@ public struct CalendarEntry: Sendable, Equatable {
 
     var method: String { isCancelled ? "CANCEL" : "PUBLISH" }
 
-    /// The iCalendar object; lines end with CRLF.
-    public var text: String {
+    /// The iCalendar object of one or more entries with the same method; lines end with CRLF.
+    static func text(of entries: [CalendarEntry]) -> String {
+        let head = [
+            "BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Caramelo//notifier//EN", "METHOD:\(entries[0].method)",
+        ]
+        let events = entries.flatMap(\.lines)
+        return (head + events + ["END:VCALENDAR"]).map(folded).joined()
+    }
+
+    private var lines: [String] {
+        let validEnd = end.flatMap { $0 > start ?? .max ? $0 : nil }
         let lines: [String?] = [
-            "BEGIN:VCALENDAR",
-            "VERSION:2.0",
-            "PRODID:-//Caramelo//notifier//EN",
-            "METHOD:\(method)",
             "BEGIN:VEVENT",
             "UID:\(Self.escaped(id))",
             "SEQUENCE:\(sequence)",
             "DTSTAMP:\(Self.time(date))",
             start.map { "DTSTART:\(Self.time($0))" },
+            validEnd.map { "DTEND:\(Self.time($0))" },
+            location.map { "LOCATION:\(Self.escaped($0))" },
             "ORGANIZER:mailto:\(Self.inURI(organizer))",
             "SUMMARY:\(Self.escaped(summary))",
             "DESCRIPTION:\(details.map(Self.escaped).joined(separator: "\\n"))",
             "STATUS:\(isCancelled ? "CANCELLED" : "CONFIRMED")",
             "END:VEVENT",
-            "END:VCALENDAR",
         ]
-        return lines.compactMap { $0.map(Self.folded) }.joined()
+        return lines.compactMap(\.self)
     }
 
     private static func time(_ seconds: Int) -> String { HeaderText.date(seconds, format: "%04Y%m%dT%H%M%SZ") }

@@ -18,8 +18,8 @@ public struct Mail: Sendable {
     public let date: Int
     /// Where replies go, if not to the sender.
     public var replyTo: Mailbox?
-    /// Attached for the recipient's calendar.
-    public var calendarEntry: CalendarEntry?
+    /// Attached for the recipient's calendar, as one file. Either all entries are cancellations, or none.
+    public var calendarEntries: [CalendarEntry] = []
 
     /// - Parameters: as the properties of the same names say.
     public init(
@@ -52,7 +52,7 @@ public struct Mail: Sendable {
         line("Message-ID: \(messageID)")
         line("Auto-Submitted: auto-generated")
         line("MIME-Version: 1.0")
-        if calendarEntry != nil {
+        if !calendarEntries.isEmpty {
             line("Content-Type: multipart/mixed; boundary=\"\(Self.outerBoundary)\"")
             line("\r\n--\(Self.outerBoundary)")
         }
@@ -66,13 +66,13 @@ public struct Mail: Sendable {
             bytes += QuotedPrintable.encode(content)
         }
         line("\r\n--\(Self.boundary)--")
-        if let calendarEntry {
+        if let method = calendarEntries.first?.method {
             line("\r\n--\(Self.outerBoundary)")
-            line("Content-Type: text/calendar; charset=utf-8; method=\(calendarEntry.method)")
+            line("Content-Type: text/calendar; charset=utf-8; method=\(method)")
             line("Content-Transfer-Encoding: quoted-printable")
             line("Content-Disposition: attachment; filename=\"event.ics\"")
             line("")
-            bytes += QuotedPrintable.encode(calendarEntry.text)
+            bytes += QuotedPrintable.encode(CalendarEntry.text(of: calendarEntries))
             line("\r\n--\(Self.outerBoundary)--")
         }
         return bytes

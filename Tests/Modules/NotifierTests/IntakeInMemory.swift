@@ -10,9 +10,20 @@ final class IntakeInMemory: Intake {
         var lost: Set<String> = []
         /// Set while nothing is answered or published.
         var silence: Duration?
+        /// The request ids of the only trip. Empty for booking-intake 0.4, which returns no trips.
+        var trip: [String] = []
         var questions = 0
         var reports: [MailReports] = []
         var followUps: [FollowUp] = []
+
+        func member(_ requestID: String) -> TripMember? {
+            guard let booking = bookings[requestID] else { return TripMember(requestID: requestID, state: .pending) }
+            guard booking.status == .confirmed else { return nil }
+            let isMailed = reports.flatMap(\.mails).contains {
+                $0.requestID == requestID && $0.mail == "confirmed" && $0.reason == nil
+            }
+            return TripMember(requestID: requestID, state: isMailed ? .mailed : .unmailed)
+        }
     }
 
     private let state = Mutex(State())
@@ -21,16 +32,20 @@ final class IntakeInMemory: Intake {
 
     func store(_ booking: BookingOutcome) { state.withLock { $0.bookings[booking.requestID] = booking } }
 
+    func setTrip(_ requestIDs: [String]) { state.withLock { $0.trip = requestIDs } }
+
     func lose(_ requestID: String) { state.withLock { _ = $0.lost.insert(requestID) } }
 
     func beSilent(for time: Duration?) { state.withLock { $0.silence = time } }
 
-    func booking(_ requestID: String) -> Lookup {
+    func booking(_ requestID: String, withTrip: Bool) -> Lookup {
         state.withLock { state in
             state.questions += 1
             if let silence = state.silence { return .silent(for: silence) }
             if state.lost.contains(requestID) { return .lost }
-            return state.bookings[requestID].map { .found($0) } ?? .unknown
+            guard var booking = state.bookings[requestID] else { return .unknown }
+            if withTrip, !state.trip.isEmpty { booking.trip = state.trip.compactMap(state.member) }
+            return .found(booking)
         }
     }
 

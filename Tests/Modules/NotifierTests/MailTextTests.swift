@@ -106,7 +106,7 @@ struct MailTextTests {
     func welcome() throws {
         let customer = CustomerRegistered(
             requestID: "request-1", bookingNumber: 1042, occurredAt: dawn, email: "a@b", passengerName: "Ana")
-        #expect(try mail(.welcome(customer)).subject == "Le damos la bienvenida a Caramelo")
+        #expect(try mail(.welcome(customer)).subject == "Le damos la bienvenida")
         #expect(try mail(.welcome(customer), English()).greeting == "Hello Ana,")
     }
 

@@ -110,8 +110,8 @@ struct TrueMailTests {
         let (slow, fast) = (try replica(), try replica())
         let present = isCancelled ? booked.seatLost : booked.on("AV1", hours: 2)
         intake.store(present)
-        _ = try await fast.handle(
-            isCancelled ? delivery(present) : delivery(booked.change(to: present, .flightRescheduled)))
+        _ = try await fast.verdict(
+            on: isCancelled ? delivery(present) : delivery(booked.change(to: present, .flightRescheduled)))
         // The slow replica had asked before the change.
         intake.store(booked)
         _ = try await slow.verdict(on: delivery(booked))

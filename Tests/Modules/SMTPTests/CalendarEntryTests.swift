@@ -54,7 +54,7 @@ struct CalendarEntryTests {
         var cancellation = try entry(String(repeating: "San Andrés = ", count: 20))
         cancellation.isCancelled = true
         var mail = try mail()
-        mail.calendarEntry = cancellation
+        mail.calendarEntries = [cancellation]
         #expect(try await connect(server).send(mail) == .sent)
         let received = try #require(try server.report().mails.first)
         #expect(received.type == "multipart/mixed" && received.defects.isEmpty)
@@ -62,4 +62,8 @@ struct CalendarEntryTests {
         #expect(received.calendar == cancellation.text && received.calendarMethod == "CANCEL")
         #expect(cancellation.text.contains("METHOD:CANCEL") && cancellation.text.contains("STATUS:CANCELLED"))
     }
+}
+
+extension CalendarEntry {
+    fileprivate var text: String { Self.text(of: [self]) }
 }

@@ -1,0 +1,110 @@
+import CarameloContract
+import CarameloMailServer
+import CarameloRuntime
+import Testing
+
+@testable import CarameloNotifier
+
+@Suite("The confirmation of a trip", .enabled(if: MailServer.isThere, serverIsMissing))
+struct TripMailTests {
+    private let server: MailServer
+    private let intake = IntakeInMemory()
+    private let family = ["Ana", "Luis", "<b>Eva"].enumerated().map { index, name in
+        var booking = confirmed("trip.\(index)", name: name).on(index == 0 ? "BACK" : "OUT", hours: index == 0 ? 99 : 0)
+        booking.groupID = "trip"
+        return booking
+    }
+
+    init() throws {
+        server = try MailServer()
+        intake.setTrip(family.map(\.requestID))
+        for booking in family { intake.store(booking) }
+    }
+
+    private func mails() throws -> [ReceivedMail] { try server.report().mails }
+
+    /// The passengers that each mail names.
+    private func names() throws -> [[String]] {
+        try mails().map { mail in ["Ana", "Luis", "Eva"].filter { mail.parts[0].text.contains($0) } }
+    }
+
+    /// Handles each member's event on a new replica.
+    /// - Returns: the members whose events wait.
+    private func deliver(_ members: Int...) async throws -> [Int] {
+        var waiting: [Int] = []
+        for member in members {
+            let replica = try notifications(server, intake: intake)
+            let verdict = try await replica.verdict(on: delivery(family[member]))
+            await replica.reports.publish()
+            if case .done(let requeued, _) = verdict, requeued.isEmpty { continue }
+            waiting.append(member)
+        }
+        return waiting
+    }
+
+    @Test("is one mail with any replicas, order and duplicates")
+    func once() async throws {
+        #expect(try await deliver(2, 0, 1, 2, 0) == [2])
+        try #require(try names() == [["Ana", "Luis", "Eva"]])
+        let mail = try mails()[0]
+        #expect(mail.parts[0].text.contains(/(?s)Vuelo OUT.*Luis.*Vuelo BACK.*Ana.*Total: \$ 1\.186\.800/))
+        #expect(mail.parts[1].text.contains("&lt;b&gt;Eva"))
+        #expect(mail.calendar?.ranges(of: "SEQUENCE:0\r\n").count == 3)
+        #expect(intake.seen.reports.map { $0.mails.map(\.requestID) } == [family.map(\.requestID)])
+    }
+
+    @Test("keeps its Message-ID when it is sent again")
+    func stableID() {
+        let id = Notification.trip(family, checkedAt: dawn).id
+        #expect(id == Notification.trip(family, checkedAt: evening).id)
+        #expect(id != Notification.trip(family.dropLast(), checkedAt: dawn).id)
+    }
+
+    @Test("reaches the other members if the first member is cancelled")
+    func firstCancelled() async throws {
+        #expect(try await deliver(1, 2) == [1, 2])
+        intake.store(family[0].cancelled(at: dawn))
+        #expect(try await deliver(0, 1, 2).isEmpty)
+        #expect(try names() == [["Ana"], ["Luis", "Eva"]] && mails()[0].subject.hasSuffix("cancelada"))
+    }
+
+    @Test("reaches the other members if booking-intake 0.4 replies for the first member")
+    func mixedReleases() async throws {
+        intake.setTrip([])
+        #expect(try await deliver(0).isEmpty)
+        intake.setTrip(family.map(\.requestID))
+        #expect(try await deliver(1, 2).isEmpty)
+        #expect(try names() == [["Ana"], ["Luis", "Eva"]])
+    }
+
+    @Test("is followed up for a member that changed while it was sent")
+    func followUp() async throws {
+        let replica = try notifications(server, intake: intake)
+        _ = try await replica.verdict(on: delivery(family[0]))
+        intake.store(family[2].seatLost)
+        await replica.followUps.check()
+        #expect(intake.seen.followUps.map(\.booking.requestID) == ["trip.2"])
+    }
+
+    @Test("warns if one of its flights was replaced by an earlier flight")
+    func moved() async throws {
+        intake.store(family[0].moved(from: "LATE", hours: 102))
+        _ = try await deliver(0)
+        let mail = try #require(try mails().first)
+        #expect(mail.subject.hasPrefix("¡SALE ANTES!") && mail.subject.hasSuffix("con cambio de vuelo"))
+        #expect(mail.parts[0].text.contains("Vuelo BACK a San Andrés. ATENCIÓN: ahora sale 3 horas ANTES"))
+    }
+
+    @Test("waits a limited time for prices and for the first member")
+    func limits() {
+        func plan(after state: TripMember.State, retries: Int) -> TripPlan {
+            let trip = [TripMember(requestID: "a", state: state), TripMember(requestID: "b", state: .unmailed)]
+            return TripPlan(for: "b", in: trip, retries: retries)
+        }
+        #expect(plan(after: .pending, retries: 2) == .wait(reason: "another member of the group is not priced yet"))
+        #expect(plan(after: .pending, retries: 3) == .send(requestIDs: ["b"]))
+        #expect(plan(after: .unmailed, retries: 3) == .wait(reason: "the group's confirmation is not sent yet"))
+        #expect(plan(after: .unmailed, retries: 4) == .send(requestIDs: ["a", "b"]))
+        #expect(plan(after: .failed, retries: 0) == .send(requestIDs: ["a", "b"]))
+    }
+}

@@ -1,0 +1,47 @@
+import CarameloClient
+import CarameloContract
+import CarameloMailServer
+import CarameloSupport
+import Testing
+
+extension MailTests {
+    private struct Group: Encodable {
+        let groupID: String
+        let requests: [BookingRequest]
+
+        enum CodingKeys: String, CodingKey {
+            case groupID = "group_id"
+            case requests
+        }
+    }
+
+    @Test("confirm the largest group once for each address, with two replicas")
+    func trip() async throws {
+        let server = try MailServer()
+        defer { server.stop() }
+        try await TestSystem.with(["booking-intake", "pricing", "notifier"], environment: environment(server)) {
+            system in
+            try system.start("notifier")
+            try await system.command("flight schedule AV1 --destination Cali --departs 2100-01-01T14:00:00Z --seats 50")
+            let requests = (0..<50).map { index in
+                BookingRequest(
+                    requestID: "trip.\(index)", passengerName: String(repeating: "𠮷", count: 200), passengerAge: 30,
+                    email: index == 7 ? "guest@example.com" : "family@example.com", destination: "Cali", flightID: "AV1"
+                )
+            }
+            let group = JSON.encode(Group(groupID: "trip", requests: requests))
+            _ = try await system.client.ask("booking.group", group, id: nil, timeout: .seconds(60))
+            for request in requests {
+                let query = JSON.encode(HistoryQuery(requestID: request.requestID))
+                try await eventually("the mail in the history of \(request.requestID)") {
+                    let history = try await system.client.ask("query.history", query, id: nil, timeout: .seconds(60))
+                    return String(decoding: history, as: UTF8.self).contains("\"mailed\"")
+                }
+            }
+            let confirmations = try server.report().mails.filter { $0.calendar != nil }
+            let entries = confirmations.map { "\($0.to) \($0.calendar?.ranges(of: "BEGIN:VEVENT").count ?? 0)" }
+            #expect(Set(entries) == ["family@example.com 49", "guest@example.com 1"])
+            #expect(Set(confirmations.map(\.messageID)).count == 2)
+        }
+    }
+}
