@@ -16,3 +16,17 @@ extension BookingOutcome.Reason {
         }
     }
 }
+
+extension Phrase {
+    /// The words for a reason or refusal as it is on the wire. A reason of a later release is shown unchanged.
+    package init(reason: String) {
+        switch SaleRefusal(rawValue: reason) {
+        case .wrongOrigin: self = Phrase("the flight has another origin", "el vuelo sale de otro lugar")
+        case .saleClosed: self = Phrase("the sale for the flight has ended", "la venta del vuelo ya cerró")
+        case .priceChanged: self = Phrase("the price has changed", "el precio cambió")
+        case .tooManyHolds: self = Phrase("too many seats are held", "hay demasiados puestos apartados")
+        case .unknownFlight, .flightCancelled, .wrongDestination, .flightDeparted, .flightFull, nil:
+            self = BookingOutcome.Reason(rawValue: reason)?.phrase ?? Phrase(reason, reason)
+        }
+    }
+}

@@ -41,7 +41,10 @@ package struct BookingStory: Sendable {
     /// Whether booking-intake has replied that there is no such booking.
     package var isUnknown: Bool { if case .failure(let failure) = status { failure.code == .notFound } else { false } }
 
-    package var flightID: String? { booking?.outcome?.flightID ?? history?.request?.after?.flightID }
+    /// The current flight. Only the history names the flight of a pending booking, which may have been moved.
+    package var flightID: String? {
+        booking?.outcome?.flightID ?? history?.steps.compactMap { $0.after?.flightID }.last
+    }
 
     /// Whether there is a confirmation that can be sent again.
     package var hasConfirmation: Bool {

@@ -28,6 +28,8 @@ package struct StoryWords {
         let fields: [(name: String, before: String?, after: String?)] = [
             (say("Name", "Nombre"), before?.passengerName, after?.passengerName),
             (say("E-mail", "Correo"), before?.email, after?.email),
+            (say("Phone", "Teléfono"), before?.phone, after?.phone),
+            (say("Language", "Idioma"), before?.language.map(languageName), after?.language.map(languageName)),
             (say("Flight", "Vuelo"), before?.flightID, after?.flightID),
             (say("Departure", "Salida"), before?.departsAt.map(local), after?.departsAt.map(local)),
         ]
@@ -39,13 +41,20 @@ package struct StoryWords {
         }
     }
 
+    /// The name of the language of a passenger's mails.
+    package func languageName(_ code: String) -> String {
+        switch Language(rawValue: code) {
+        case .english: say("English", "inglés")
+        case .spanish: say("Spanish", "español")
+        case nil: code
+        }
+    }
+
     /// Erasure leaves an empty text.
     package func orErased(_ text: String) -> String { text.isEmpty ? say("(erased)", "(borrado)") : text }
 
     /// Why a booking was rejected or cancelled.
-    package func reason(ofOutcome reason: String) -> String {
-        BookingOutcome.Reason(rawValue: reason).map { $0.phrase(in: language) } ?? reason
-    }
+    package func reason(ofOutcome reason: String) -> String { Phrase(reason: reason)(in: language) }
 
     /// What a pending booking waits for, as a sentence.
     package func wait(for what: String?, since: Timestamp?) -> String {

@@ -64,7 +64,7 @@ package func field(
             [
                 "id": "f-\(name)", "name": name, "type": type, "value": value, "required": given("required"),
                 "autocomplete": given("autocomplete") ?? "off", "placeholder": given("placeholder"),
-                "min": given("min"), "max": given("max"), "maxlength": given("maxlength"),
+                "min": given("min"), "max": given("max"), "maxlength": given("maxlength"), "list": given("list"),
                 "aria-describedby": hint == nil ? nil : "h-\(name)",
             ])
     }

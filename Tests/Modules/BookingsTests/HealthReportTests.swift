@@ -198,12 +198,26 @@ private struct HealthReportTests {
         situation.set(QueueName.requests, messages: 7, consumers: 3)
         situation.set(QueueName.groups, messages: 2, consumers: 2)
         situation.set(QueueName.records, consumers: 3)
+        situation.set(QueueName.holds, consumers: 3)
         situation.set("pricing.", consumers: 0)
         situation.set(QueueName.candies, messages: nil, consumers: nil)
         situation.failServer(of: .stats)
         let steps = HealthReport(situation.replies, in: .english).steps
         #expect(steps.map(\.state) == [.busy, .stopped, .ok, .ok, .unknown, .failing, .ok, .ok, .off])
         #expect(steps[0].consumers == 2 && steps[0].messages == 9)
+    }
+
+    @Test("counts holds as requests, and accepts services of 0.4, which have no queue for holds")
+    func holds() {
+        var situation = Situation()
+        situation.set(QueueName.holds, consumers: 0)
+        #expect(HealthReport(situation.replies, in: .english).steps[0].state == .stopped)
+        for reporter in HealthReporter.allCases {
+            let queues = situation.replies.answers[reporter]?.queues ?? []
+            situation.replies.answers[reporter]?.queues = queues.filter { !$0.queue.hasPrefix(QueueName.holds) }
+        }
+        let report = HealthReport(situation.replies, in: .english)
+        #expect(report.steps[0].state == .ok && report.findings.isEmpty)
     }
 
     @Test("leaves unknown numbers out of its JSON")

@@ -16,10 +16,11 @@ struct HealthChecks {
     }
 
     func step(_ step: HealthStep) -> HealthReport.Step {
-        let counts = step.queues.map { queues[$0]?.consumers }
+        let names = expectedQueues(of: step)
+        let counts = names.map { queues[$0]?.consumers }
         // One queue without a consumer stops the step, whatever the others have.
         let consumers = counts.contains(0) || !counts.contains(nil) ? counts.compactMap(\.self).min() : nil
-        let messages = messages(in: step.queues)
+        let messages = messages(in: names)
         let isStuck = isFailing(step.service) || stalls.contains { step.queues.contains($0.queue) }
         let state: HealthReport.State =
             switch consumers {
@@ -29,6 +30,11 @@ struct HealthChecks {
             }
         return HealthReport.Step(
             step: step, service: step.service, state: state, consumers: consumers, messages: messages)
+    }
+
+    /// Services of 0.4 do not report the queue of holds, and are healthy without that queue.
+    private func expectedQueues(of step: HealthStep) -> [String] {
+        step.queues.filter { $0 != QueueName.holds || queues[$0] != nil }
     }
 
     /// The first dependency in a reply is the service's own server.
@@ -63,7 +69,7 @@ struct HealthChecks {
     /// The queues that a running service always consumes, without the one in which it is asked how it is.
     func workQueues(of service: String) -> [String] {
         let others = Set(quarantines + HealthReporter.allCases.map(QueueName.health))
-        let ofSteps = HealthStep.allCases.flatMap(\.queues)
+        let ofSteps = HealthStep.allCases.flatMap(expectedQueues(of:))
         let all = Set(ofSteps + queues.keys).subtracting(others)
         return all.filter { HealthStep.service(consuming: $0) == service }.sorted()
     }

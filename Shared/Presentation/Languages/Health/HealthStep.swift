@@ -9,7 +9,7 @@ package enum HealthStep: String, Encodable, Sendable, CaseIterable {
     /// The queues whose consumers and backlog the step shows. All are one service's.
     var queues: [String] {
         switch self {
-        case .requests: [QueueName.requests, QueueName.groups, QueueName.records]
+        case .requests: [QueueName.requests, QueueName.groups, QueueName.records, QueueName.holds]
         case .pricing: [QueueName.accepted]
         case .confirmation: [QueueName.prices]
         case .changes: [QueueName.aftersales, QueueName.changes]

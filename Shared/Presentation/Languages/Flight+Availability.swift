@@ -1,0 +1,15 @@
+import CarameloContract
+
+/// What the pages and the assistant say about a flight's availability.
+extension Flight {
+    /// The seats that are neither taken nor held, also in a reply of 0.4 or earlier.
+    package var availableSeats: Int { seatsFree ?? seats - seatsTaken }
+
+    /// Whether `sale_ends_at` has passed.
+    package var hasSaleEnded: Bool { saleEndsAt.map { $0 <= .now } ?? false }
+
+    /// Whether this many seats can be booked now.
+    package func canSell(seats count: Int) -> Bool {
+        status != .cancelled && status != .departed && !hasSaleEnded && availableSeats >= count
+    }
+}

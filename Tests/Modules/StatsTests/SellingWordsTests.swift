@@ -1,0 +1,24 @@
+import CarameloContract
+import CarameloLanguages
+import CarameloStory
+import CarameloTime
+import Testing
+
+@Suite("The words for refused sales and contact details") struct SellingWordsTests {
+    @Test func everyRefusalHasWords() {
+        for reason in SaleRefusal.allCases.map(\.rawValue) {
+            #expect(Phrase(reason: reason)(in: .english) != Phrase(reason: reason)(in: .spanish), "\(reason)")
+        }
+        #expect(Phrase(reason: "no_visa")(in: .spanish) == "no_visa")
+    }
+
+    @Test func aHistoryShowsPhoneAndLanguage() throws {
+        var before = HistoryStep.Details()
+        before.language = "es"
+        var after = HistoryStep.Details()
+        after.language = "en"
+        after.phone = "300 555 0101"
+        let words = StoryWords(language: .english, clock: try LocalClock(timeZone: "America/Bogota"))
+        #expect(words.details(from: before, to: after) == ["Phone: 300 555 0101", "Language: Spanish → English"])
+    }
+}
