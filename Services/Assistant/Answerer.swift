@@ -56,7 +56,8 @@ final class Answerer: Sendable {
         guard let request = interpretation.request ?? chosen else {
             return .refusal(Refusal(interpretation, destinations: destinations, wording: wording, topic: topic))
         }
-        var sentences = Sentences(wording: wording, facts: try await gather(request, today: wording.today))
+        let bases = try await services.fareBases(of: request, today: wording.today)
+        var sentences = Sentences(wording: wording, facts: try await gather(request, bases, today: wording.today))
         guard var text = sentences.answer(request) else { throw .unreadable("a service has refused its query") }
         var by = "rules"
         // A model that has misread the question doesn't word its answer.
@@ -66,12 +67,16 @@ final class Answerer: Sendable {
             text = worded
             by = "model"
         }
+        // The notes are added last, so that a model cannot omit them.
+        text = ([text] + wording.fareNotes(request, bases)).joined(separator: " ")
         let answer = AskAnswer(answer: text, language: language.rawValue, by: by, understood: wording.question(request))
         return .answer(answer, sentences.facts)
     }
 
-    private func gather(_ request: Request, today: Day) async throws(ClientError) -> [Fact] {
-        var facts = try await services.ask(request.queries(today: today))
+    private func gather(
+        _ request: Request, _ bases: [String: FareBasis], today: Day
+    ) async throws(ClientError) -> [Fact] {
+        var facts = try await services.ask(request.queries(today: today, bases: bases))
         if case .flights(let flights) = request, flights.view == .count || flights.filter != .all {
             var pages = facts.compactMap(\.nextPage)
             while !pages.isEmpty, facts.count + pages.count <= Request.maxQueries {

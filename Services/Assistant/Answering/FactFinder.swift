@@ -44,6 +44,23 @@ final class FactFinder: Sendable {
         cache.withLock { cache in cache.flatMap { $0.at + .seconds(30) > .now ? $0.fact : nil } }
     }
 
+    /// The fare to quote for each destination of a question about a price; empty for other questions.
+    func fareBases(of request: Request, today: Day) async throws(ClientError) -> [String: FareBasis] {
+        guard case .price(let price) = request else { return [:] }
+        var bases: [String: FareBasis] = [:]
+        for place in price.places {
+            var query = FlightsQuery(destination: place, days: today...Period.end)
+            query.origin = price.origin
+            switch await ask(ServiceQuery.flights(query)) {
+            case .success(let fact): bases[place] = FareBasis(price, fact.value(FlightList.self))
+            // A broker user of 0.3 may ask for prices, but not for flights.
+            case .failure(.refused): bases[place] = .standard
+            case .failure(let error): throw error
+            }
+        }
+        return bases
+    }
+
     func destinations() async throws(ClientError) -> [String] {
         let fact = try await ask([.destinations])
         return fact.first?.value(DestinationList.self)?.destinations.map(\.destination) ?? []

@@ -76,8 +76,7 @@ extension Sentences {
     private mutating func sentence(_ departure: Departure) -> String {
         let flight = departure.flight
         let when = when(departure.time)
-        let name = say(
-            "Flight \(flight.flightID) to \(flight.destination)", "El vuelo \(flight.flightID) a \(flight.destination)")
+        let name = wording.name(of: flight).capitalisedFirst
         let taken = words.count(flight.seatsTaken)
         let seats = words.count(flight.seats)
         switch flight.status {
@@ -88,16 +87,30 @@ extension Sentences {
                 "\(name) departed \(when), with \(taken) of its \(seats) seats taken.",
                 "\(name) ya salió \(when), con \(taken) de sus \(seats) asientos ocupados.")
         case .scheduled, nil:
-            var room = say(": it is full.", ": está lleno.")
-            if flight.seatsTaken < flight.seats {
-                let key = "seats_free \(flight.flightID)"
-                let free = words.count(derive(key, flight.seats - flight.seatsTaken, at: departure.index))
-                room = say(", so there is room for \(free).", ", así que hay cupo para \(free).")
-            }
+            let room = availability(departure) + ownPrice(of: flight)
             return say(
                 "\(name) leaves \(when); \(taken) of its \(seats) seats are taken\(room)",
                 "\(name) sale \(when); tiene \(taken) de sus \(seats) asientos ocupados\(room)")
         }
+    }
+
+    /// The end of the sentence about the taken seats.
+    private mutating func availability(_ departure: Departure) -> String {
+        let flight = departure.flight
+        var held = ""
+        if let count = flight.seatsHeld, count > 0 {
+            let state = count == 1 ? say("is held", "apartado") : say("are held", "apartados")
+            held = say(" and ", " y ") + "\(words.count(count)) \(state)"
+        }
+        if flight.availableSeats <= 0 { return held + say(": it is full.", ": está lleno.") }
+        if flight.hasSaleEnded { return held + say(", but the sale has ended.", ", pero la venta ya cerró.") }
+        let free = words.count(derive("seats_free \(flight.flightID)", flight.availableSeats, at: departure.index))
+        return held + say(", so there is room for \(free).", ", así que hay cupo para \(free).")
+    }
+
+    private func ownPrice(of flight: Flight) -> String {
+        guard flight.hasOwnFare, let price = flight.totalPrice.map(pesos) else { return "" }
+        return say(" A seat costs \(price) with taxes.", " Un asiento cuesta \(price) con impuestos.")
     }
 }
 
@@ -109,8 +122,8 @@ extension Request.Flights {
         return switch filter {
         case .all: view == .list || !isCancelled
         case .cancelled: isCancelled
-        case .full: !isCancelled && flight.seatsTaken >= flight.seats
-        case .withRoom: !isCancelled && flight.status != .departed && flight.seatsTaken < flight.seats
+        case .full: !isCancelled && flight.availableSeats <= 0
+        case .withRoom: flight.canSell(seats: 1)
         }
     }
 }

@@ -7,11 +7,8 @@ extension Sentences {
         guard quotes.count == facts.count else { return nil }
         // A place has one quote, or two: with a pet and without.
         let step = quotes.count / price.places.count
-        var texts = stride(from: 0, to: quotes.count, by: step).map { index in
+        let texts = stride(from: 0, to: quotes.count, by: step).map { index in
             journey(price, first: quotes[index], last: quotes[index + step - 1], at: index)
-        }
-        if price.origin != nil {
-            texts.append(say("No fare depends on the origin.", "Ninguna tarifa depende del origen."))
         }
         return texts.joined(separator: " ")
     }

@@ -90,7 +90,7 @@ struct Sentences {
                 return text + say(" Its flight is \(flight)\(time).", " Su vuelo es el \(flight)\(time).")
             case .cancelled: return say("Booking \(id) was cancelled.", "La reserva \(id) fue cancelada.")
             case .rejected:
-                let why = outcome.reason.map { $0.phrase(in: words.language) } ?? ""
+                let why = outcome.rawReason.map { Phrase(reason: $0)(in: words.language) } ?? ""
                 return say("Booking \(id) was rejected: \(why).", "La reserva \(id) fue rechazada: \(why).")
             }
         }

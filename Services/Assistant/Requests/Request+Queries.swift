@@ -5,13 +5,18 @@ extension Request {
     static let maxQueries = 4
 
     /// The queries that answer it.
-    func queries(today: Day) -> [ServiceQuery] {
+    /// - Parameter bases: for a price, the fare to quote for each destination.
+    func queries(today: Day, bases: [String: FareBasis] = [:]) -> [ServiceQuery] {
         switch self {
         case .price(let price):
             // Only those who bring a pet pay its tax.
             let kinds = (price.pets > 0 ? [true] : []) + (price.pets < price.travellers ? [false] : [])
             return price.places.flatMap { place in
-                kinds.map { .quote(QuoteRequest(destination: place, hasPet: $0, hasPromotion: price.hasPromotion)) }
+                kinds.map { hasPet -> ServiceQuery in
+                    var quote = QuoteRequest(destination: place, hasPet: hasPet, hasPromotion: price.hasPromotion)
+                    quote.flightID = bases[place]?.flightID
+                    return .quote(quote)
+                }
             }
         case .petTax(let places): return places.map { .destination(DestinationQuery(destination: $0)) }
         case .destinations: return [.destinations]

@@ -23,7 +23,7 @@ enum Request: Sendable, Equatable {
         enum Part: Sendable { case total, tax, fare }
 
         var places: [String]
-        /// Where the journey begins. No fare depends on it, and the answer says so.
+        /// Where the journey begins. See ``FareBasis``.
         var origin: String?
         var part = Part.total
         var travellers = 1

@@ -11,6 +11,7 @@ extension Interpretation {
 
         let replaced = Set(reading.terms.compactMap(\.slot))
         let kept = earlier.reading.terms.filter { term in
+            if keepsOrigin(term, of: earlier) { return true }
             // A new place also replaces one that was unknown.
             let slot = term.isUnknown && term.link == .to ? .place : term.slot
             return slot.map { !replaced.contains($0) } ?? true
@@ -27,6 +28,12 @@ extension Interpretation {
         ]
         if case .price = earlier.request { candidates.insert(same, at: 0) }
         return candidates.first { $0.request != nil } ?? self
+    }
+
+    /// `and to Leticia?` replaces the destination of a price, but not the origin.
+    private func keepsOrigin(_ term: Term, of earlier: Interpretation) -> Bool {
+        guard case .price = earlier.request, let origin = term.place, term.link == .from else { return false }
+        return !reading.terms.contains { $0.place == origin || $0.place != nil && $0.link == .from }
     }
 
     private func joined(to earlier: [Term], marks: Set<Reading.Mark>) -> Interpretation {
