@@ -71,7 +71,10 @@ struct Delta: Sendable {
             (outcome.totalPrice ?? 0) % SettledChunk.divisor, Int(settledAt.milliseconds) % SettledChunk.divisor,
             Int(outcome.occurredAt.milliseconds) % SettledChunk.divisor,
         ]
-        if outcome.status == .rejected { reason = outcome.reason?.rawValue ?? "" }
+        if outcome.status == .rejected {
+            let refusal = outcome.rawReason.flatMap(SaleRefusal.init)
+            reason = outcome.reason?.rawValue ?? refusal?.rawValue ?? ""
+        }
     }
 
     /// The candies of a booking, on the day of its confirmation.

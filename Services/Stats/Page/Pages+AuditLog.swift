@@ -21,16 +21,21 @@ extension Pages {
         let before = change.before
         let after = change.after
         func part(_ name: String, _ old: String?, _ new: String?) -> String? {
-            guard let new, old != new else { return nil }
+            // The entry of a cancellation has no new values, but removes nothing.
+            if old == new || new == nil && after.cancelled == true { return nil }
+            let new = new ?? visit.say("(none)", "(sin valor)")
             return "\(name) \(old.map { "\($0) → " } ?? "")\(new)"
         }
         func amount(_ hundredths: Int?) -> String? { hundredths.map(visit.words.amount) }
-        let parts = [
+        let parts: [String?] = [
             part(visit.say("departure", "salida"), before?.departsAt.map(time), after.departsAt.map(time)),
+            part(visit.say("arrival", "llegada"), before?.arrivesAt.map(time), after.arrivesAt.map(time)),
+            part(visit.say("end of sale", "cierre de venta"), before?.saleEndsAt.map(time), after.saleEndsAt.map(time)),
             part(visit.say("seats", "puestos"), before?.seats.map(String.init), after.seats.map(String.init)),
             part(visit.say("fare", "tarifa"), amount(before?.baseFare), amount(after.baseFare)),
             part(visit.say("taxes", "impuestos"), amount(before?.tax), amount(after.tax)),
             part(visit.say("tax on a pet", "impuesto por mascota"), amount(before?.petTax), amount(after.petTax)),
+            part(visit.say("from", "desde"), before?.origin, after.origin),
             part(visit.say("to", "a"), before?.destination, after.destination),
             after.cancelled == true ? visit.say("cancelled", "cancelado") : nil,
         ]

@@ -4,16 +4,6 @@ import CarameloWebPages
 
 /// The words for a flight's status.
 extension Pages {
-    /// A status of a later release is shown as it is on the wire.
-    func status(of flight: Flight, _ visit: Visit) -> String {
-        switch flight.status {
-        case .scheduled: visit.say("scheduled", "programado")
-        case .departed: visit.say("departed", "ya salió")
-        case .cancelled: visit.say("cancelled", "cancelado")
-        case nil: flight.rawStatus ?? ""
-        }
-    }
-
     /// The departure and the seats, in sentences.
     func summary(of flight: Flight, _ visit: Visit) -> String {
         let departure = time(flight.departsAt)
@@ -29,10 +19,11 @@ extension Pages {
                 "Departed at \(departure), with \(taken) of \(seats) seats taken.",
                 "Salió el \(departure), con \(taken) de \(seats) puestos ocupados.")
         case .scheduled, nil:
-            let free = visit.words.count(flight.seats - flight.seatsTaken)
+            let free = visit.words.count(flight.availableSeats)
+            let sale = flight.hasSaleEnded ? visit.say(" The sale has ended.", " La venta ya cerró.") : ""
             return visit.say(
-                "Departs at \(departure). \(free) of \(seats) seats are free.",
-                "Sale el \(departure). Quedan \(free) de \(seats) puestos.")
+                "Departs at \(departure). \(free) of \(seats) seats are free.\(sale)",
+                "Sale el \(departure). Quedan \(free) de \(seats) puestos.\(sale)")
         }
     }
 

@@ -70,6 +70,9 @@ struct Pages: Sendable {
 extension Visit {
     var words: Words { Words(language: language) }
 
+    /// `$1,234 COP`
+    func price(_ hundredths: Int) -> String { "\(words.amount(hundredths)) \(Contract.currency)" }
+
     /// The only destination that the page shows; nil for all.
     var destination: String? { query["destination"].map(Text.nfc) }
 

@@ -43,7 +43,7 @@ struct PassengerTable {
             [
                 .text(passenger.passengerName), .number(passenger.passengerAge),
                 .text(passenger.hasPet ? visit.say("yes", "sí") : ""), .text(passenger.groupID ?? ""),
-                .number(passenger.bookingNumber), .text(passenger.email),
+                .number(passenger.bookingNumber), .text(passenger.email), .text(passenger.phone ?? ""),
             ]
         }
         return PageTable(
@@ -55,6 +55,7 @@ struct PassengerTable {
         [
             visit.say("Passenger", "Pasajero"), visit.say("Age", "Edad"), visit.say("Pet", "Mascota"),
             visit.say("Group", "Grupo"), visit.say("Booking", "Reserva"), visit.say("E-mail", "Correo"),
+            visit.say("Phone", "Teléfono"),
         ]
     }
 
@@ -72,6 +73,7 @@ struct PassengerTable {
             }
             tag("td") { visit.number(ofBooking: passenger.bookingNumber) }
             tag("td") { passenger.email }
+            tag("td") { if let phone = passenger.phone { phoneLink(phone) } }
         }
     }
 }

@@ -38,7 +38,7 @@ struct BreakdownTests {
     @Test("count each reason once, from events and from a rebuild alike", arguments: [true, false])
     func reasons(isRebuild: Bool) async throws {
         let stats = try await StatsHarness()
-        let reasons = BookingOutcome.Reason.allCases.map(\.rawValue)
+        let reasons = BookingOutcome.Reason.allCases.map(\.rawValue) + ["sale_closed", "price_changed"]
         let outcomes = (reasons + ["flight_full"]).enumerated().map { rejection($0 + 1, $1) }
         let stored = try await stats.redis.command("HGET", "stats:control", "generation").int
         let part = RebuildBookings(generation: try #require(stored), part: 0, outcomes: outcomes)

@@ -25,7 +25,8 @@ struct BookingTable {
     private func row(_ booking: BookingStatus) -> HTML {
         let outcome = booking.outcome
         let name = visit.name(ofPassenger: outcome?.passengerName ?? booking.id)
-        let trip = [outcome?.destination, outcome?.flightID, outcome?.departsAt.map(clock.wallTime)?.withoutZone]
+        let places = outcome?.destination.map { route(from: outcome?.origin, to: $0) }
+        let trip = [places, outcome?.flightID, outcome?.departsAt.map(clock.wallTime)?.withoutZone]
         return tag("tr") {
             tag("td") {
                 if booking.id == current { name } else { link(name, bookingPath(booking.id)) }

@@ -36,7 +36,10 @@ struct BookingView {
         tag("dl", ["class": "facts"]) {
             fact(visit.say("Passenger", "Pasajero"), request?.after?.passengerName.map(words.orErased))
             fact(visit.say("E-mail", "Correo"), request?.after?.email.map(words.orErased))
-            flight(request?.after?.flightID, departsAt: nil)
+            fact(visit.say("Origin", "Origen"), bookedFlight?.origin)
+            fact(visit.say("Destination", "Destino"), bookedFlight?.destination)
+            flight(story.flightID, of: nil)
+            movedFrom(request?.after?.flightID)
             fact("Id", story.requestID)
         }
     }
@@ -51,17 +54,22 @@ struct BookingView {
         tag("dl", ["class": "facts"]) {
             fact(visit.say("Passenger", "Pasajero"), outcome.passengerName.map(words.orErased))
             fact(visit.say("E-mail", "Correo"), outcome.email.map(words.orErased))
+            fact(visit.say("Phone", "Teléfono"), outcome.phone)
+            fact(visit.say("Language", "Idioma"), outcome.language.map(words.languageName))
             fact(visit.say("Age", "Edad"), outcome.passengerAge.map { String($0) })
+            fact(visit.say("Origin", "Origen"), outcome.origin ?? bookedFlight?.origin)
             fact(visit.say("Destination", "Destino"), outcome.destination)
-            flight(outcome.flightID, departsAt: outcome.departsAt)
+            flight(outcome.flightID, of: outcome)
+            movedFrom(outcome.movedFrom?.flightID)
             fact(visit.say("Pet", "Mascota"), outcome.hasPet == true ? visit.say("yes", "sí") : nil)
-            fact("Total", outcome.totalPrice.map { "\(visit.words.amount($0)) \(Contract.currency)" })
+            fact("Total", outcome.totalPrice.map(visit.price))
+            fact(visit.say("Price when rejected", "Precio al rechazarla"), outcome.currentTotal.map(visit.price))
             fact(visit.say("Sales channel", "Canal de venta"), outcome.publisher)
             fact("Id", outcome.requestID)
         }
     }
 
-    @HTMLBuilder private func flight(_ id: String?, departsAt: Timestamp?) -> HTML {
+    @HTMLBuilder private func flight(_ id: String?, of outcome: BookingOutcome?) -> HTML {
         if let id {
             tag("div") {
                 tag("dt") { visit.say("Flight", "Vuelo") }
@@ -73,18 +81,16 @@ struct BookingView {
                     }
                 }
             }
-            let departure = departsAt ?? bookedFlight?.departsAt
+            let departure = outcome?.departsAt ?? bookedFlight?.departsAt
             fact(visit.say("Departure", "Salida"), departure.map(clock.wallTime).map(visit.words.dateAndTime))
+            let arrival = outcome?.arrivesAt ?? bookedFlight?.arrivesAt
+            fact(visit.say("Arrival", "Llegada"), arrival.map(clock.wallTime).map(visit.words.dateAndTime))
         }
     }
 
-    @HTMLBuilder private func fact(_ name: String, _ value: String?) -> HTML {
-        if let value {
-            tag("div") {
-                tag("dt") { name }
-                tag("dd") { value }
-            }
-        }
+    /// The requested flight, if the booking was moved while it was pending.
+    private func movedFrom(_ requested: String?) -> HTML {
+        fact(visit.say("Moved from flight", "Trasladada del vuelo"), requested == story.flightID ? nil : requested)
     }
 
     func unanswered(_ part: String, by service: String) -> HTML {

@@ -1,0 +1,19 @@
+import CarameloWebPages
+
+/// An entry of a description list; nothing if the value is missing.
+@HTMLBuilder func fact(_ name: String, _ value: String?) -> HTML {
+    if let value {
+        tag("div") {
+            tag("dt") { name }
+            tag("dd") { value }
+        }
+    }
+}
+
+/// A phone number. Only a plain number becomes a link: the digits of an extension or a remark would dial a stranger.
+func phoneLink(_ phone: String) -> HTML {
+    let number = phone.filter { !" -.()".contains($0) }
+    let digits = number.dropFirst(number.hasPrefix("+") ? 1 : 0)
+    let isPlain = (7...15).contains(digits.count) && digits.allSatisfy { $0.isASCII && $0.isNumber }
+    return isPlain ? link(phone, "tel:" + number) : HTML(text: phone)
+}

@@ -1,0 +1,121 @@
+import CarameloContract
+import CarameloLanguages
+import CarameloTime
+import CarameloWebPages
+import CarameloWorkbook
+
+/// Flights, on the page and as a file.
+struct FlightTable {
+    private let flights: [Flight]
+    private let filter: FlightFilter
+    private let clock: LocalClock
+    private let visit: Visit
+
+    init(_ flights: [Flight], _ filter: FlightFilter, _ clock: LocalClock, _ visit: Visit) {
+        self.flights = flights
+        self.filter = filter
+        self.clock = clock
+        self.visit = visit
+    }
+
+    var html: HTML {
+        let headings = [
+            visit.say("Flight", "Vuelo"), visit.say("Route", "Ruta"),
+            visit.say("Departure and arrival", "Salida y llegada"),
+            visit.say("Price", "Precio") + " (\(Contract.currency))", visit.say("Seats", "Puestos"),
+            visit.say("Load factor", "Ocupación"),
+        ]
+        return tag("table", ["class": "flights"]) {
+            tag("thead") { tag("tr") { for heading in headings { tag("th", ["scope": "col"]) { heading } } } }
+            tag("tbody") { for flight in flights { row(flight) } }
+        }
+    }
+
+    private func row(_ flight: Flight) -> HTML {
+        tag("tr") {
+            tag("td") { link(flight.flightID, flightPath(flight.flightID)) }
+            tag("td") { route(from: flight.origin, to: flight.destination) }
+            tag("td", ["class": "number"]) { times(of: flight) }
+            tag("td", ["class": "number"]) { flight.totalPrice.map(visit.words.amount) ?? "" }
+            tag("td") { availability(of: flight) }
+            tag("td", ["class": "number"]) {
+                if let percent = flight.loadPercent {
+                    tag("span", ["class": "load"]) {
+                        tag("meter", ["max": "100", "value": "\(percent)", "aria-hidden": "true"]) {}
+                        visit.words.percent(Double(percent) / 100)
+                    }
+                }
+            }
+        }
+    }
+
+    /// `2026-12-01 23:30 – 00:40 (+1)`
+    private func times(of flight: Flight) -> String {
+        let departure = clock.wallTime(flight.departsAt)
+        guard let arrival = flight.arrivesAt.map(clock.wallTime) else { return departure.withoutZone }
+        let days = arrival.day.daysSince1970 - departure.day.daysSince1970
+        return "\(departure.withoutZone) – \(arrival.minute)" + (days > 0 ? " (+\(days))" : "")
+    }
+
+    @HTMLBuilder private func availability(of flight: Flight) -> HTML {
+        if flight.rawStatus != nil, flight.status != .scheduled {
+            tag("span", ["class": flight.status == .cancelled ? "badge cancelled" : "badge"]) { status(of: flight) }
+        } else if flight.hasSaleEnded {
+            tag("span", ["class": "badge pending"]) { visit.say("sale ended", "venta cerrada") }
+        } else {
+            let free = visit.words.count(flight.availableSeats)
+            let seats = visit.words.count(flight.seats)
+            visit.say("\(free) of \(seats) free", "\(free) de \(seats) libres")
+            if let held = flight.seatsHeld, held > 0 {
+                ", \(visit.words.count(held)) " + visit.say("held", held == 1 ? "apartado" : "apartados")
+            }
+        }
+    }
+
+    /// A status of a later release is shown as it is on the wire.
+    private func status(of flight: Flight) -> String {
+        switch flight.status {
+        case .scheduled: visit.say("scheduled", "programado")
+        case .departed: visit.say("departed", "ya salió")
+        case .cancelled: visit.say("cancelled", "cancelado")
+        case nil: flight.rawStatus ?? ""
+        }
+    }
+
+    var download: PageTable {
+        typealias Cell = Spreadsheet.Cell
+        func time(_ time: Timestamp?) -> Cell? { time.map { .text(clock.wallTime($0).withoutZone) } }
+        // Programs read these files, so new columns go at the end.
+        let columns: [(heading: String, cell: (Flight) -> Cell?)] = [
+            (visit.say("Flight", "Vuelo"), { Cell.text($0.flightID) }),
+            (visit.say("Departure", "Salida"), { time($0.departsAt) }),
+            (visit.say("Destination", "Destino"), { Cell.text($0.destination) }),
+            (visit.say("Seats", "Puestos"), { Cell.number($0.seats) }),
+            (visit.say("Free", "Libres"), { Cell.number($0.availableSeats) }),
+            (visit.say("Status", "Estado"), { Cell.text(status(of: $0)) }),
+            (visit.say("Origin", "Origen"), { $0.origin.map(Cell.text) }),
+            (visit.say("Arrival", "Llegada"), { time($0.arrivesAt) }),
+            (visit.say("Taken", "Ocupados"), { Cell.number($0.seatsTaken) }),
+            (visit.say("Held", "Apartados"), { $0.seatsHeld.map(Cell.number) }),
+            (visit.say("Load factor (%)", "Ocupación (%)"), { $0.loadPercent.map(Cell.number) }),
+            (visit.say("Price", "Precio"), { $0.totalPrice.map(Cell.amount) }),
+            (visit.say("Own fare", "Tarifa propia"), { $0.baseFare.map(Cell.amount) }),
+            (visit.say("Own taxes", "Impuestos propios"), { $0.tax.map(Cell.amount) }),
+            (visit.say("End of sale", "Cierre de venta"), { time($0.saleEndsAt) }),
+        ]
+        let rows: [[Cell]] = flights.map { flight in columns.map { $0.cell(flight) ?? .text("") } }
+        return PageTable(
+            sheet: Spreadsheet(title: visit.say("Flights", "Vuelos"), headings: columns.map(\.heading), rows: rows),
+            path: "/flights", query: filter.form, words: visit.words)
+    }
+}
+
+/// `Bogotá → Cali`, or only the destination if there is no origin.
+func route(from origin: String?, to destination: String) -> String {
+    origin.map { "\($0) → \(destination)" } ?? destination
+}
+
+extension Flight {
+    /// The share of the seats that are taken, rounded down so that 100 means full; nil if cancelled or without seats.
+    var loadPercent: Int? { status == .cancelled || seats == 0 ? nil : 100 * seatsTaken / seats }
+}
