@@ -1,6 +1,7 @@
 import ArgumentParser
 import CarameloCommandLine
 import CarameloContract
+import CarameloRuntime
 
 /// `dead-letter show`
 struct Show: AsyncParsableCommand {
@@ -66,7 +67,9 @@ extension LetterDetail {
 
     /// The headers and properties that the sender gave the message, sorted by name.
     var sendersHeaders: [(String, String)] {
-        headers.filter { !$0.key.hasPrefix("caramelo-") || $0.key == Letter.copiesHeader }.sorted { $0.key < $1.key }
+        // A dead letter keeps the sender's `user_id` in a header.
+        let shown = [Letter.copiesHeader, FailureHeader.userID]
+        return headers.filter { !$0.key.hasPrefix("caramelo-") || shown.contains($0.key) }.sorted { $0.key < $1.key }
             .map { ($0.key, $0.value) }
     }
 }
