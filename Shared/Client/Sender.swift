@@ -22,8 +22,11 @@ final class Sender: Sendable {
 
     /// Logins that never belong to a publisher. Checking them would only put an error into the broker's log.
     private static let sharedLogins = ["guest", "upstream", "operator"]
-    /// The commands that store their publisher with a booking.
-    private static let requests = [RoutingKey.bookingRequest, RoutingKey.bookingGroup, RoutingKey.bookingRecord]
+    /// The commands that store their publisher with a booking or a hold. A request finds only its publisher's holds.
+    private static let requests = [
+        RoutingKey.bookingRequest, RoutingKey.bookingGroup, RoutingKey.bookingRecord, RoutingKey.seatsHold,
+        RoutingKey.seatsRelease,
+    ]
 
     /// - Parameter isService: whether the client belongs to one of our services, whose login is never a publisher's.
     init(login: String, name: String, isService: Bool) {
