@@ -17,6 +17,12 @@ extension CommandReply {
         if rawCode == CommandReply.erased.rawCode {
             return "The passenger's data was erased, so the booking takes no name, address or comment"
         }
+        switch rawCode.flatMap(SaleRefusal.init) {
+        case .wrongOrigin: return "The other flight departs from a different origin"
+        case .saleClosed: return "The sale of seats on the flight is closed"
+        case .priceChanged: return "The other flight costs more, so only an operator can move the booking"
+        default: break
+        }
         return switch code {
         case .invalidRequest: "It was refused as invalid"
         case .notFound: "There is none by that name or id"
@@ -27,8 +33,8 @@ extension CommandReply {
         case .flightDeparted: "The flight is gone"
         case .flightFull: "The flight is full"
         case .unknownDestination: "There is no such destination"
-        case .seatsBelowTaken: "More seats are taken than that"
-        case .seatsTaken: "The flight has passengers, so it can't go elsewhere"
+        case .seatsBelowTaken: "More seats are taken or held than that"
+        case .seatsTaken: "The flight has passengers or held seats, so its route can't change"
         case .requestIDReused: "Another request has this id: nothing was booked"
         case .wrongState, .unavailable, .notUnderstood, nil:
             "It was refused: \((detail ?? rawCode ?? "no reason was given").printable)"

@@ -13,7 +13,7 @@ struct Change: AsyncParsableCommand {
               bookings change 3f0c1c5e-8d2b-4a7e-9c41-5b6f0e2d7a13 \\
                   --name "Ana Gómez" --flight AV9302-2040-12-01
 
-            The new flight must go to the same destination. For a change that affects the price, cancel and book again.
+            The new flight must have the same route. For a change that affects the price, cancel and book again.
             A change to a pending booking waits for the booking's outcome.
             """)
     @Argument(help: "The request's id; `bookings find` shows it.")
@@ -22,6 +22,7 @@ struct Change: AsyncParsableCommand {
     var name: String?
     @Option(help: "The corrected e-mail address.")
     var email: String?
+    @OptionGroup var contact: Contact
     @Option(help: ArgumentHelp("The id of the new flight.", valueName: "id"))
     var flight: String?
     @Option(help: "Set each field only if this revision is greater than the field's stored revision.")
@@ -33,6 +34,7 @@ struct Change: AsyncParsableCommand {
         let change = Typed<BookingChange>([
             "request_id": .text(id), "passenger_name": name.map(FieldValue.text), "email": email.map(FieldValue.text),
             "flight_id": flight.map(FieldValue.text), "revision": revision.map(FieldValue.number),
+            "phone": contact.phone.map(FieldValue.text), "language": contact.language.map(FieldValue.text),
         ])
         if let email { try consent.check(address: email, broker) }
         let before = try await consent.check(id: id, before: "Change", broker)

@@ -39,11 +39,13 @@ struct Changes: AsyncParsableCommand {
 extension SaleTerms {
     /// The terms in a few words.
     fileprivate var sentence: String {
-        [
+        let parts: [String?] = [
             baseFare.map { "fare \(NumberFormat.amount($0))" }, tax.map { "tax \(NumberFormat.amount($0))" },
-            petTax.map { "tax on a pet \(NumberFormat.amount($0))" }, destination.map { "to \($0)" },
-            departsAt.map { "departs at \($0.local)" }, seats.map { "\(NumberFormat.count($0)) seats" },
+            petTax.map { "tax on a pet \(NumberFormat.amount($0))" }, destination == nil ? nil : route,
+            departsAt.map { "departs at \($0.local)" }, arrivesAt.map { "arrives at \($0.local)" },
+            seats.map { "\(NumberFormat.count($0)) seats" }, saleEndsAt.map { "sale ends at \($0.local)" },
             cancelled == true ? "cancelled" : nil,
-        ].compactMap(\.self).joined(separator: ", ")
+        ]
+        return parts.compactMap(\.self).joined(separator: ", ")
     }
 }

@@ -22,7 +22,7 @@ extension Flights {
         var id: String
         @Option(
             help: ArgumentHelp(
-                "Move the passengers to this flight, which must have the same destination.", valueName: "id"))
+                "Move the passengers to this flight, which must have the same route.", valueName: "id"))
         var moveTo: String?
         @Flag(help: "Cancel the flight, instead of showing a preview.")
         var yes = false
@@ -64,7 +64,23 @@ extension Flights {
                 let target = moveTo.map { " to \($0.printable)" } ?? ""
                 Output.standard.line(
                     "\(moved) \(does)\(target), and \(cancelled) bookings \(are) cancelled.")
+                showBrokenTrips(of: reply)
             }
+        }
+
+        private func showBrokenTrips(of reply: CommandReply) {
+            let trips = reply.brokenTrips ?? []
+            let unlisted = reply.moreBrokenTrips ?? 0
+            guard trips.count + unlisted > 0 else { return }
+            let output = Output.standard
+            let count = (trips.count + unlisted).counted("trip")
+            output.line(
+                output.styled("This \(yes ? "breaks" : "would break") \(count). ", .yellow)
+                    + "The bookings on the other flights are not changed:")
+            var table = Table([.text("GROUP"), .text("OTHER FLIGHTS")])
+            for trip in trips { table.add([.init(trip.groupID), .init(trip.flights.joined(separator: ", "))]) }
+            table.write(to: output, indent: 2)
+            if unlisted > 0 { output.line("  and \(NumberFormat.count(unlisted)) more") }
         }
 
         /// Asks for the flight, because `flight_departed` may also mean the other one, where --force does not help.
@@ -83,17 +99,20 @@ extension Flights {
             var free = 0
             if let moveTo, let other = try await broker.stored(FlightQuery(flightID: moveTo)) {
                 Output.standard.line(other.headline(on: .standard))
-                free = other.seats - other.seatsTaken
+                free = other.seats - other.seatsInUse
             }
             let passengers = try await Manifest(of: id, hasLostSeats: false, broker).passengers
             let (moving, staying) = FlightCancel.share(free, among: passengers) {
                 FlightCancel.Traveller(group: $0.groupID, email: $0.email, age: $0.passengerAge)
             }
-            var table = Table([.text("WOULD"), .number("BOOKING"), .text("PASSENGER"), .text("GROUP"), .text("E-MAIL")])
+            let phone = passengers.contains { $0.phone != nil } ? "PHONE" : ""
+            var table = Table([
+                .text("WOULD"), .number("BOOKING"), .text("PASSENGER"), .text("GROUP"), .text("E-MAIL"), .text(phone),
+            ])
             for (fate, passenger) in moving.map({ ("move", $0) }) + staying.map({ ("be cancelled", $0) }) {
                 let cells = [
                     fate, "\(passenger.bookingNumber)", passenger.passengerName, passenger.groupID ?? "",
-                    passenger.email,
+                    passenger.email, passenger.phone ?? "",
                 ]
                 table.add(cells.map { .init($0) })
             }

@@ -61,8 +61,11 @@ extension Flights {
         var sheet: Spreadsheet {
             var sheet = Spreadsheet(
                 title: id, headings: ["Booking", "Passenger", "Age", "Pet", "Group", "E-mail", "Request"])
-            // Bookings have no phone numbers: the publisher may have them. The status keeps the list from the gate.
+            // The publisher may know a missing phone number. The status keeps the list from the gate.
             if hasLostSeats { sheet.headings += ["Publisher", "Status"] }
+            // The column is last, so that the other columns have fixed positions for scripts.
+            let hasPhones = passengers.contains { $0.phone != nil }
+            if hasPhones { sheet.headings.append("Phone") }
             for passenger in passengers {
                 var row: [Spreadsheet.Cell] = [
                     .number(passenger.bookingNumber), .text(passenger.passengerName), .number(passenger.passengerAge),
@@ -70,6 +73,7 @@ extension Flights {
                     .text(passenger.requestID),
                 ]
                 if hasLostSeats { row += [.text(passenger.publisher ?? ""), .text("flight cancelled")] }
+                if hasPhones { row.append(.text(passenger.phone ?? "")) }
                 sheet.rows.append(row)
             }
             return sheet

@@ -9,40 +9,63 @@ extension Flights {
     /// `bookings flight schedule`
     struct Schedule: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Register a flight, or change some of its values.",
+            abstract: "Register or change a flight, or a whole timetable from a file.",
             discussion: """
                 A new flight needs --destination, --departs and --seats. For an existing flight, omitted values don't \
                 change. If the departure changes, the passengers are notified by e-mail, unless the new departure is \
                 in the past.
 
+                With --file, the command shows the new and changed flights, and --yes applies them. Nothing is sent if \
+                a row has a problem. The columns are \
+                \(TimetableColumn.allCases.map(\.rawValue).joined(separator: ", ")). Amounts are in pesos. A missing \
+                column keeps the stored value, and an empty cell removes it.
+
                 Examples:
                   bookings flight schedule AV9301-2040-12-01 --destination Cali \\
                       --departs "2040-12-01 14:30" --seats 180
                   bookings flight schedule AV9301-2040-12-01 --departs "2040-12-01 16:00"
+                  bookings flight schedule AV9301-2040-12-01 --origin Bogotá --base-fare 250,000
+                  bookings flight schedule --file season.xlsx --yes
                 """)
         @Argument(help: "The flight's id.")
-        var id: String
+        var id: String?
         @Option(help: "The destination.")
         var destination: String?
         @Option(help: ArgumentHelp("The departure in local time, such as \"2040-12-01 14:30\".", valueName: "time"))
         var departs: String?
         @Option(help: "The number of seats.")
         var seats: Int?
+        @OptionGroup var details: FlightDetails
         @Option(help: "Apply the change only if this revision is greater than the stored revision.")
         var revision: Int?
         @Flag(help: "Move a flight with passengers by more than a day from the past to the future, or back.")
         var force = false
+        @OptionGroup var timetable: TimetableOptions
         @OptionGroup var consent: Consent
         @OptionGroup var broker: Broker
 
         func validate() throws {
-            guard destination == nil, departs == nil, seats == nil else { return }
-            throw ValidationError("Give --destination, --departs or --seats.")
+            let hasValues = destination != nil || departs != nil || seats != nil || !details.isEmpty
+            if timetable.file != nil {
+                guard id != nil || hasValues || revision != nil else { return }
+                throw ValidationError("Give either --file, or a flight's id and values.")
+            }
+            if id == nil { throw ValidationError("Give a flight's id, or --file.") }
+            if !hasValues { throw ValidationError("Give a value, such as --destination, --departs or --seats.") }
         }
 
         func run() async throws {
-            let typedDeparture = try departure()
-            let before = try await stored()
+            if let path = timetable.file {
+                let timetable = TimetableRun(options: timetable, isConfirmed: consent.yes, force: force, broker: broker)
+                try await timetable.run(path)
+            } else if let id {
+                try await schedule(id)
+            }
+        }
+
+        private func schedule(_ id: String) async throws {
+            let typedDeparture = try broker.validTime(departs, for: "departs_at")
+            let before = try await stored(id)
             guard let destination = destination ?? before?.destination,
                 let departure = typedDeparture ?? before?.departsAt, let seats = seats ?? before?.seats
             else {
@@ -52,7 +75,9 @@ extension Flights {
             var command = FlightSchedule(
                 flightID: id, destination: destination, departsAt: departure, seats: seats, revision: revision)
             if force { command.force = true }
+            try details.apply(to: &command, broker)
             var warnings: [String] = []
+            if let warning = try await originWarning(before) { warnings.append(warning) }
             if departure < .now, departure != before?.departsAt {
                 warnings.append("The departure is in the past: \(departure.local.inWords).")
             }
@@ -66,14 +91,15 @@ extension Flights {
             try await broker.carryOut(command, to: destination) { queries in await report(command, before, queries) }
         }
 
-        private func departure() throws -> Timestamp? {
-            guard let departs else { return nil }
-            if let time = try broker.time(departs, for: "departs_at") { return time }
-            throw broker.refusal(of: "departs_at", "must be a date with a time of day, such as \"2040-12-01 14:30\"")
+        /// An origin need not be registered, so a misspelled origin would hide the flight from searches.
+        private func originWarning(_ before: Flight?) async throws -> String? {
+            guard let origin = details.origin, origin != before?.origin, !broker.json else { return nil }
+            let near = try await broker.lookUp { await $0.destination(near: origin) }
+            return near.map { "A search from \"\($0)\" won't find the origin \"\(origin)\"." }
         }
 
         /// The flight as it is; nil for a new one. If all values are given, the command does without an answer.
-        private func stored() async throws -> Flight? {
+        private func stored(_ id: String) async throws -> Flight? {
             let query = FlightQuery(flightID: id)
             if destination == nil || departs == nil || seats == nil { return try await broker.stored(query) }
             if broker.json { return nil }
@@ -88,17 +114,19 @@ extension Flights {
 
         private func report(_ set: FlightSchedule, _ before: Flight?, _ queries: QueryClient) async {
             let output = Output.standard
-            let flight = "Flight \(id.printable) to \(set.destination.printable)"
-            output.line("\(flight) has \(NumberFormat.count(set.seats)) seats.")
-            output.line("    Departure  " + output.styled(set.departsAt.local.inWords, .bold))
+            let id = set.flightID
+            let terms = set.terms(after: before)
+            output.line("Flight \(id.printable) \(terms.route.printable) has \(NumberFormat.count(set.seats)) seats.")
+            var facts = Table([.text(""), .text("")])
+            facts.add(["Departure", .init(set.departsAt.local.inWords, .bold)])
+            var former = before?.terms ?? terms
+            let isMoved = former.departsAt != terms.departsAt
+            if isMoved, let before { facts.add(["Before", .init(before.departsAt.local.inWords)]) }
+            former.departsAt = terms.departsAt
+            terms.addDetails(to: &facts)
+            for change in terms.differences(from: former) { facts.add(["Changed", .init(change)]) }
+            facts.write(to: output, indent: 4)
             guard let before else { return }
-            let isMoved = before.departsAt != set.departsAt
-            let former: [String?] = [
-                isMoved ? before.departsAt.local.inWords : nil,
-                before.destination == set.destination ? nil : "to \(before.destination.printable)",
-                before.seats == set.seats ? nil : "\(NumberFormat.count(before.seats)) seats",
-            ]
-            for value in former.compactMap(\.self) { output.line("    Before     \(value)") }
             guard isMoved, before.seatsTaken > 0, set.departsAt > .now else {
                 return output.line("Nobody gets a mail.")
             }

@@ -11,46 +11,8 @@ struct Flights: AsyncParsableCommand {
         commandName: "flight", abstract: "Show, register, change and cancel flights.",
         subcommands: [List.self, Show.self, Passengers.self, Schedule.self, CancelFlight.self])
 
-    struct List: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            abstract: "List flights by departure, with their seats and status.")
-        @Option(help: "Only to this destination.")
-        var destination: String?
-        @Option(help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"))
-        var from: String?
-        @Option(help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"))
-        var to: String?
-        @OptionGroup var broker: Broker
-
-        func run() async throws {
-            var table = Table([
-                .text("DEPARTURE"), .text("FLIGHT"), .text("DESTINATION"), .number("SEATS"), .number("TAKEN"),
-                .text("STATUS"),
-            ])
-            try await broker.askPages(
-                { after in
-                    Typed<FlightsQuery>(
-                        ["destination": destination, "from": from, "to": to, "after": after].mapValues {
-                            $0.map(FieldValue.text)
-                        })
-                }, next: \.next
-            ) { page in
-                for flight in page.flights {
-                    let isCancelled = flight.status == .cancelled
-                    let seats = [flight.seats, flight.seatsTaken].map { isCancelled ? "" : NumberFormat.count($0) }
-                    table.add([
-                        .init(flight.departsAt.local.description), .init(flight.flightID, .bold),
-                        .init(flight.destination), .init(seats[0]), .init(seats[1]),
-                        .init(flight.rawStatus ?? "", isCancelled ? .yellow : nil),
-                    ])
-                }
-            }
-            if !broker.json { table.write(to: .standard) }
-        }
-    }
-
     struct Show: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Show a flight and how many of its seats are taken.")
+        static let configuration = CommandConfiguration(abstract: "Show a flight with its price and its free seats.")
         @Argument(help: "The flight's id.")
         var id: String
         @OptionGroup var broker: Broker
@@ -63,9 +25,15 @@ struct Flights: AsyncParsableCommand {
                 if flight.status == .cancelled {
                     return output.line("Whom to phone: bookings flight passengers \(flight.flightID.printable)")
                 }
+                var facts = Table([.text(""), .text("")])
+                flight.terms.addDetails(to: &facts)
+                if let price = flight.totalPrice { facts.add(["Price", .init(NumberFormat.amount(price), .bold)]) }
+                facts.write(to: output, indent: 4)
                 let taken = NumberFormat.bar(flight.seatsTaken, of: flight.seats, width: 30)
-                let seats =
+                var seats =
                     "\(NumberFormat.count(flight.seatsTaken)) of \(NumberFormat.count(flight.seats)) seats are taken"
+                if let held = flight.seatsHeld, held > 0 { seats += ", \(NumberFormat.count(held)) held" }
+                if let free = flight.seatsFree { seats += ", \(NumberFormat.count(free)) free" }
                 output.line("\(output.styled(taken.padded(to: 30), .cyan)) \(seats)")
             }
         }
@@ -73,16 +41,34 @@ struct Flights: AsyncParsableCommand {
 }
 
 extension Flight {
-    /// Its destination, and when it departs, or that it is gone or cancelled.
+    /// The seats that are taken or held.
+    var seatsInUse: Int { seatsTaken + (seatsHeld ?? 0) }
+
+    var isSaleClosed: Bool { status == .scheduled && saleEndsAt.map { $0 <= .now } == true }
+
+    /// Its route, and when it departs, or that it is gone or cancelled.
     func headline(on output: Output) -> String {
         let time = departsAt.local
         let state =
             switch status {
             case .cancelled: output.styled("is cancelled", .yellow) + "; it was to depart at \(time)"
             case .departed: "departed at \(time)"
-            case .scheduled: "departs at \(time)"
+            case .scheduled: "departs at \(time)" + (isSaleClosed ? "; the sale is closed" : "")
             case nil: "departs at \(time)" + (rawStatus.map { " (\($0.printable))" } ?? "")
             }
-        return "\(output.styled(flightID.printable, .bold)) to \(destination.printable), \(state)"
+        return "\(output.styled(flightID.printable, .bold)) \(terms.route.printable), \(state)"
+    }
+}
+
+extension SaleTerms {
+    /// `from Bogotá to Cali`, or `to Cali`
+    var route: String { (origin.map { "from \($0) " } ?? "") + "to \(destination ?? "")" }
+
+    /// Adds a row for each optional time and amount that a flight has.
+    func addDetails(to facts: inout Table) {
+        if let arrivesAt { facts.add(["Arrival", .init(arrivesAt.local.inWords)]) }
+        if let saleEndsAt { facts.add(["Sale ends", .init(saleEndsAt.local.inWords)]) }
+        if let baseFare { facts.add(["Own fare", .init(NumberFormat.amount(baseFare))]) }
+        if let tax { facts.add(["Own tax", .init(NumberFormat.amount(tax))]) }
     }
 }

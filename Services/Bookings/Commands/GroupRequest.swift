@@ -81,9 +81,13 @@ extension GroupAnswer {
         for line in bookings {
             table.add([
                 .init(line.requestID), .init(line.status.rawValue),
-                .init(line.totalPrice.map(NumberFormat.amount) ?? ""),
+                .init((line.totalPrice ?? line.currentTotal).map(NumberFormat.amount) ?? ""),
                 .init(line.rawReason.map(BookingOutcome.Reason.sentence) ?? ""),
             ])
+        }
+        if bookings.allSatisfy({ $0.status == .confirmed }) {
+            let total = bookings.compactMap(\.totalPrice).reduce(0, +)
+            table.add(["Total", "", .init(NumberFormat.amount(total), .bold), ""])
         }
         table.write(to: .standard, indent: 2)
     }

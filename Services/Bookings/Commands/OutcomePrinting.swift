@@ -45,8 +45,10 @@ extension BookingOutcome {
         var facts = Table([.text(""), .text("")])
         facts.add(["Passenger", .init(passenger)])
         if let email { facts.add(["E-mail", .init(email)]) }
+        summary.addContact(to: &facts)
         if let destination { facts.add(["Destination", .init(destination)]) }
         summary.addFlight(to: &facts)
+        if let currentTotal { facts.add(["Current price", .init(NumberFormat.amount(currentTotal), .bold)]) }
         facts.add(["Request", .init(requestID)])
         facts.add(["Decided at", .init(occurredAt.local.toTheSecond)])
         facts.write(to: output, indent: 4)
@@ -69,11 +71,8 @@ extension BookingOutcome {
 }
 
 extension BookingOutcome.Reason {
-    /// The reason in words.
-    var sentence: String { phrase(in: .english) }
-
     /// The sentence for a reason code. A code that this version doesn't know is shown unchanged.
-    static func sentence(for rawReason: String) -> String { Self(rawValue: rawReason)?.sentence ?? rawReason.printable }
+    static func sentence(for rawReason: String) -> String { Phrase(reason: rawReason)(in: .english).printable }
 }
 
 extension Price {

@@ -43,7 +43,12 @@ struct Request: AsyncParsableCommand {
     var age: String
     @Option(help: "The customer's e-mail address.")
     var email: String
+    @OptionGroup var contact: Contact
     @OptionGroup var trip: Trip
+    @Option(help: ArgumentHelp("Book only if each passenger's total price is this amount.", valueName: "pesos"))
+    var expectedTotal: Pesos?
+    @Option(help: ArgumentHelp("Take the seats and the fare from this hold of the same publisher.", valueName: "id"))
+    var hold: String?
     @Option(
         name: .customLong("with"),
         help: ArgumentHelp(
@@ -58,6 +63,12 @@ struct Request: AsyncParsableCommand {
     @OptionGroup var consent: Consent
     @OptionGroup var broker: Broker
 
+    func validate() throws {
+        if hold != nil, trip.flight == nil { throw ValidationError("--hold requires --flight.") }
+        guard expectedTotal != nil, trip.pet, !companions.isEmpty else { return }
+        throw ValidationError("--expected-total can't be used with both --pet and --with: the prices differ.")
+    }
+
     func run() async throws {
         let requestID = id ?? UUID().uuidString.lowercased()
         let expiry = try expires.map { try broker.time($0, for: "expires_at")?.description ?? $0 }
@@ -66,6 +77,9 @@ struct Request: AsyncParsableCommand {
             "passenger_age": Int(age).map(FieldValue.number) ?? .text(age), "email": .text(email),
             "destination": .text(trip.destination), "has_pet": .flag(trip.pet), "has_promotion": .flag(trip.promotion),
             "flight_id": trip.flight.map(FieldValue.text), "expires_at": expiry.map(FieldValue.text),
+            "expected_total": expectedTotal.map { FieldValue.number($0.hundredths) },
+            "hold_id": hold.map(FieldValue.text),
+            "phone": contact.phone.map(FieldValue.text), "language": contact.language.map(FieldValue.text),
         ]
         try consent.check(address: email, broker)
         if !companions.isEmpty {

@@ -13,6 +13,8 @@ struct BookingSummary: Sendable {
     private(set) var outcome: BookingOutcome?
     private(set) var details = HistoryStep.Details()
     private var isFlightCancelled = false
+    private var origin: String?
+    private var arrivesAt: Timestamp?
 
     /// - Parameter request: the values of the request, which the status of a pending booking lacks.
     init(_ booking: BookingStatus, request: HistoryStep.Details? = nil) {
@@ -25,8 +27,12 @@ struct BookingSummary: Sendable {
         self.outcome = outcome
         details.passengerName = outcome.passengerName
         details.email = outcome.email
+        details.phone = outcome.phone
+        details.language = outcome.language
         details.flightID = outcome.flightID
         details.departsAt = outcome.departsAt
+        origin = outcome.origin
+        arrivesAt = outcome.arrivesAt
         isFlightCancelled = outcome.reason == .flightCancelled
     }
 
@@ -34,6 +40,8 @@ struct BookingSummary: Sendable {
     mutating func complete(from flights: [String: Flight]) {
         guard let flight = details.flightID.flatMap({ flights[$0] }) else { return }
         details.departsAt = flight.departsAt
+        origin = flight.origin
+        arrivesAt = flight.arrivesAt
         if flight.status == .cancelled { isFlightCancelled = true }
     }
 
@@ -55,14 +63,26 @@ struct BookingSummary: Sendable {
     func addFlight(to facts: inout Table) {
         guard let flight else { return }
         facts.add(["Flight", .init(flight, isFlightCancelled ? .yellow : nil)])
+        if let former = outcome?.movedFrom?.flightID { facts.add(["Moved from", .init(former)]) }
+        if let origin { facts.add(["Origin", .init(origin)]) }
         guard let departure = details.departsAt?.local.inWords else { return }
         facts.add([.init(isFlightCancelled ? "Was to depart" : "Departure"), .init(departure)])
+        if let arrivesAt, !isFlightCancelled { facts.add(["Arrival", .init(arrivesAt.local.inWords)]) }
+    }
+
+    /// Adds the rows for the phone number and the language, if the booking has them.
+    func addContact(to facts: inout Table) {
+        if let phone = details.phone, !phone.isEmpty { facts.add(["Phone", .init(phone)]) }
+        if let language = details.language {
+            facts.add(["Language", .init(StoryWords.terminal.languageName(language))])
+        }
     }
 
     /// Prints the details of the booking that a command has affected.
     func writeFacts() {
         var facts = Table([.text(""), .text("")])
         if let email = details.email, !email.isEmpty { facts.add(["E-mail", .init(email)]) }
+        addContact(to: &facts)
         if let destination = outcome?.destination { facts.add(["Destination", .init(destination)]) }
         addFlight(to: &facts)
         facts.add(["Request", .init(id)])
@@ -84,13 +104,22 @@ struct BookingSummary: Sendable {
     }
 }
 
+extension BookingHistory {
+    /// The values of the request, with the flight to which the pending booking may have been moved since.
+    var pendingDetails: HistoryStep.Details? {
+        var details = request?.after
+        details?.flightID = steps.compactMap { $0.after?.flightID }.last
+        return details
+    }
+}
+
 extension QueryClient {
     /// The bookings with their flights, and pending ones with their requests, as far as these can be looked up.
     func summaries(of bookings: [BookingStatus]) async -> [BookingSummary] {
         var summaries: [BookingSummary] = []
         for booking in bookings {
             var request: HistoryStep.Details?
-            if booking.outcome == nil { request = await read(HistoryQuery(requestID: booking.id))?.request?.after }
+            if booking.outcome == nil { request = await read(HistoryQuery(requestID: booking.id))?.pendingDetails }
             summaries.append(BookingSummary(booking, request: request))
         }
         let flights = await flights(summaries.compactMap(\.details.flightID))

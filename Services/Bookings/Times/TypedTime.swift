@@ -14,7 +14,7 @@ enum TypedTime: Equatable {
     case unreadable
 
     /// Reads RFC 3339, and a date with a time of day as an import does. Without an offset the time is that of `zone`.
-    init(_ typed: String, in zone: LocalClock?) {
+    init(_ typed: String, in zone: LocalClock?, order: ImportDate.Order? = nil) {
         // The command and the mails write `UTC−5`, the mails in brackets.
         let text = typed.cleaned.replacing("−", with: "-").filter { !"()".contains($0) }
         if let time = Timestamp(text.asTime) {
@@ -23,7 +23,7 @@ enum TypedTime: Equatable {
         }
         let suffix = ImportTime.offset(text)
         let local = suffix?.local ?? text
-        switch ImportDate(local) {
+        switch ImportDate(local, order: order) {
         case .day(let day): self.init(day, local, offset: suffix?.seconds, zone)
         case .ambiguous(let day, let other): self = .unclear("may be on \(day) or on \(other): write one of these")
         case .twoDigitYear: self = .unclear("needs a year of four digits")
@@ -71,6 +71,13 @@ extension Broker {
             Output.error.line("bookings: \(LocalClock.unknownZone)")
             throw ExitCode(78)
         }
+    }
+
+    /// Like ``time(_:for:)``, but refuses a value that is not a time. Returns nil for an omitted option.
+    func validTime(_ typed: String?, for field: String) throws(ExitCode) -> Timestamp? {
+        guard let typed else { return nil }
+        if let time = try time(typed, for: field) { return time }
+        throw refusal(of: field, "must be a date with a time of day, such as \"2040-12-01 14:30\"")
     }
 
     /// Prints a refusal in the form that the services give it, and returns its exit status.

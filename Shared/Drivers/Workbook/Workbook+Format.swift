@@ -3,6 +3,8 @@ extension Workbook {
     public struct Format: Sendable, Equatable {
         /// Whether the value is a number that is shown as a date.
         public var isDate = false
+        /// Whether a time of day is shown. The value of a date omits the time at midnight.
+        public var showsTime = false
         /// What is shown beside a number, such as `%`, `€` or `USD`.
         public var unit = ""
         /// Whether the text, or a part of it, is struck through.
@@ -20,6 +22,7 @@ extension Workbook.Format {
     init(builtIn id: Int) {
         self.init()
         isDate = [14...17, 22...22, 27...36, 50...58].contains { $0.contains(id) }
+        showsTime = id == 22
         if id == 9 || id == 10 { unit = "%" }
     }
 
@@ -43,9 +46,11 @@ extension Workbook.Format {
             // The next character only fills space.
             case "*", "_": rest = rest.dropFirst()
             case "d", "D", "y", "Y": isDate = true
+            case "h", "H": showsTime = true
             default: if character == "%" || character.isCurrencySymbol { unit.append(character) }
             }
         }
+        showsTime = showsTime && isDate
         unit = isDate ? "" : unit.split(separator: " ").joined(separator: " ")
     }
 }

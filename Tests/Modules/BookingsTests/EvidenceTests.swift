@@ -6,7 +6,7 @@ import Testing
 /// A script stops while a column that is not used may decide, and for no other.
 @Suite struct EvidenceTests {
     @Test(arguments: [
-        ("Teléfono", "300 123 4567"), ("Phone number", "2"), ("Notas", "Canceló el hotel, llamar"),
+        ("Teléfono de emergencia", "300 123 4567"), ("Agent phone number", "2"), ("Notas", "Canceló el hotel, llamar"),
         ("Special requests", "Window"), ("Región", "Caribe"), ("Estado", "Antioquia"), ("State", "Nevada"),
         ("Billing State", "OK"), ("Estado civil", "Casada"), ("Order date", "2025-03-04"), ("Dirección", "Calle 5 # 3"),
         ("Address", "12 Main St"), ("Número de documento", "52123456"), ("Agent name", "Luis Pardo"),

@@ -5,7 +5,9 @@ import Testing
 
 @Suite struct ImportHashTests {
     /// Otherwise rows that differ in a new field alone would get one id.
-    @Test("each field of a request changes the id of its row", arguments: BookingRequest.fields.dropFirst().map(\.name))
+    @Test(
+        "each hashed field of a request changes the id of its row",
+        arguments: BookingRequest.hashedFields.dropFirst().map(\.name))
     func everyField(name: String) throws {
         let values = ["7", "true", #""a@example.com""#, #""2030-01-01T00:00:00Z""#]
         let hashes = try values.map { value in

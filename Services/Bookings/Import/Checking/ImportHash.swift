@@ -62,7 +62,8 @@ extension ImportHash {
 }
 
 extension BookingRequest {
-    /// The hash of all fields except `request_id`. The e-mail address is hashed in lower case.
+    /// The hash of the fields that identify a booking. The e-mail address is hashed in lower case. The phone number
+    /// and the language are left out, so adding their columns to a file books nobody twice.
     ///
     /// It does not depend on the order of columns or the kind of file.
     /// - Parameters:

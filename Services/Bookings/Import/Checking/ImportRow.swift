@@ -12,6 +12,8 @@ struct ImportRow: Sendable {
     var past: PastSale?
     /// The name of the group that is booked all or nothing; nil without `--groups`.
     var groupID: String?
+    /// The unusable contact values, without which the row is sent.
+    var ignored: [String] = []
 
     /// The same row with a generated id.
     func renamed(_ requestID: String) -> ImportRow {

@@ -60,6 +60,7 @@ struct ImportRows {
             }
             var row = ImportRow(place: record.place, request: request, hasOwnID: hasOwnID, hasBirthday: born != nil)
             row.past = sale?.sale
+            row.addContact(from: values)
             return hasOwnID ? checkID(row, record) : named(row, born: born)
         } catch {
             return .problem(record, "\(error.detail), not \(id.shown)")

@@ -32,6 +32,7 @@ struct CellReader {
         let first = texts[place]
         let text = layout.isReport ? first.withoutGuard : first
         if text.isSpreadsheetError { return .text(text) }
+        if field.isContact, row.formats[column.index]?.isStruck == true, rules.options.struck != .keep { return .other }
         let literal = row.literals[column.index]
         if field.isAmount { return amount(text, of: field, column, in: row, &problems) }
         switch (field, literal) {

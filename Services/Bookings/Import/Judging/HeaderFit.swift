@@ -12,11 +12,17 @@ struct HeaderFit: Comparable {
     init(_ cells: [String], _ rules: ListRules) {
         // A sentence is no heading. `#3` in `--columns` fits any row, and so tells nothing here.
         let headings = cells.filter { $0.utf8.count <= 200 }.map { Heading($0.repaired.cleaned, at: -1) }
+        width = headings.count { $0.text.contains(where: \.isLetter) }
+        if rules.purpose == .timetable {
+            let columns = Set(headings.compactMap { TimetableColumn(heading: $0.text) })
+            fields = columns.count
+            isComplete = columns.count > 1 && columns.contains(.flightID)
+            return
+        }
         let found = Set(
             headings.filter { !AddressSyntax.isUsable($0.text) }.compactMap { rules.likelyRole(of: $0)?.field })
         fields = found.count
         isComplete = fields > 0 && rules.missing(besides: found).isEmpty
-        width = headings.count { $0.text.contains(where: \.isLetter) }
     }
 
     /// Whether it names enough fields to be the headings of a list like this one.

@@ -81,7 +81,7 @@ extension Heading {
 
     private static let settled: [String: ColumnRole] = {
         var roles: [String: ColumnRole] = [:]
-        for field in ImportField.allCases { roles[field.name.folded] = .field(field) }
+        for field in ImportField.allCases where !field.isContact { roles[field.name.folded] = .field(field) }
         for (field, rank, names) in settledHeadings {
             for name in names.split(separator: " ") { roles[String(name)] = .field(field, rank: rank) }
         }

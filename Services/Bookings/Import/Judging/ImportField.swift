@@ -4,12 +4,15 @@ enum ImportField: Int, CaseIterable, Sendable {
     case requestID, hasPet, hasPromotion, flightID, expiresAt
     case confirmedAt, totalPrice, baseFare, discount, tax, petTax, groupID
     case text, rating, writtenAt
+    case phone, language
 
     enum Kind { case text, number, flag, time }
 
     static let ofRequests: [ImportField] = [
         .passengerName, .passengerAge, .email, .destination, .requestID, .hasPet, .hasPromotion, .flightID, .expiresAt,
     ]
+    /// Optional fields of a request that affect neither a row's id nor whether the row is booked.
+    static let ofContact: [ImportField] = [.phone, .language]
     /// With `--groups`.
     static let ofGroups = ofRequests + [.groupID]
     /// With `--history`.
@@ -22,7 +25,7 @@ enum ImportField: Int, CaseIterable, Sendable {
     private static let names = [
         "passenger_name", "passenger_age", "email", "destination", "request_id", "has_pet", "has_promotion",
         "flight_id", "expires_at", "confirmed_at", "total_price", "base_fare", "discount", "tax", "pet_tax", "group_id",
-        "text", "rating", "written_at",
+        "text", "rating", "written_at", "phone", "language",
     ]
 
     /// The name in the contract.
@@ -36,6 +39,8 @@ enum ImportField: Int, CaseIterable, Sendable {
         default: .text
         }
     }
+
+    var isContact: Bool { Self.ofContact.contains(self) }
 
     var isAmount: Bool { [.totalPrice, .baseFare, .discount, .tax, .petTax].contains(self) }
 }

@@ -117,7 +117,7 @@ extension Layout {
         case .rating: return heading.has(.rating) && fits
         case .writtenAt: return heading.isAbout([.date, .time], besides: [.text, .and, .rating]) && fits
         case .confirmedAt: return heading.settledRole?.field == field || fits && rivalsPlainDate(heading)
-        case .passengerName, .petTax: return false
+        case .passengerName, .petTax, .phone, .language: return false
         }
     }
 
@@ -149,7 +149,8 @@ extension Layout {
 
     private func spellingEvidence(_ column: Column) -> Evidence? {
         let word = column.heading.start
-        let roles = rules.fields.filter { !has($0) }.map { ColumnRole.field($0) } + [.status, .quantity]
+        let roles =
+            rules.fields.filter { !has($0) && !$0.isContact }.map { ColumnRole.field($0) } + [.status, .quantity]
         let meant = roles.first { word != $0.name.folded && Text.isNearly(word, $0.name.folded) }
         return meant.map { Evidence("may be \($0.name), misspelled", $0) }
     }

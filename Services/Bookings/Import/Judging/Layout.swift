@@ -31,6 +31,7 @@ struct Layout: Sendable {
         applyOptions()
         applySettledHeadings()
         applyStatedHeadings()
+        applyContactHeadings()
     }
 
     /// The columns of a field, by rank.
@@ -102,6 +103,16 @@ struct Layout: Sendable {
             } else if found.count(where: { $0.role == role }) == 1, !isNamed(field), adds(column, role, to: taken) {
                 columns[column.index].role = role
             }
+        }
+    }
+
+    /// Uses the first column with values for each contact field, unless the column may decide about its rows.
+    private mutating func applyContactHeadings() {
+        for column in columns where column.isOpen && column.profile.filled > 0 {
+            guard let field = column.heading.contactField, rules.fields.contains(field), !has(field),
+                evidence(about: column, flights: []) == nil
+            else { continue }
+            columns[column.index].role = .field(field)
         }
     }
 

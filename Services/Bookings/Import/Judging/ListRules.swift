@@ -3,7 +3,7 @@ import CarameloTime
 
 /// What a list is for, and what the user has said about it by options and answers.
 struct ListRules: Sendable {
-    enum Purpose { case requests, groups, history, comments }
+    enum Purpose { case requests, groups, history, comments, timetable }
 
     let purpose: Purpose
     private(set) var options: ListOptions
@@ -32,13 +32,14 @@ struct ListRules: Sendable {
         if let name = options.timeZone { try apply(Setting(.timeZone, name)) }
     }
 
-    /// The fields that a file can have.
+    /// The fields that a file can have. A timetable has its own columns: see ``TimetableColumn``.
     var fields: [ImportField] {
         switch purpose {
-        case .requests: ImportField.ofRequests
-        case .groups: ImportField.ofGroups
+        case .requests: ImportField.ofRequests + ImportField.ofContact
+        case .groups: ImportField.ofGroups + ImportField.ofContact
         case .history: ImportField.ofRecords
         case .comments: ImportField.ofComments
+        case .timetable: []
         }
     }
 
@@ -49,6 +50,7 @@ struct ListRules: Sendable {
         case .requests, .groups: return passenger
         case .history: return [[.confirmedAt]] + passenger + [[.totalPrice, .baseFare]]
         case .comments: return [[.requestID], [.text]]
+        case .timetable: return []
         }
     }
 

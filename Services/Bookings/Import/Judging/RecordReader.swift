@@ -89,7 +89,7 @@ struct RecordReader {
             caption = rules.verdict(on: row[column]) == false ? row[column] : nil
             return "it has only \(row[column].shown)"
         }
-        if fields.contains(where: { isFilled($0.columns) }) { return nil }
+        if fields.contains(where: { !$0.field.isContact && isFilled($0.columns) }) { return nil }
         // A report stands for an unreadable row by its line alone.
         if layout.isReport, case .problem = reportVerdict(row) { return nil }
         return "it has only \(row.text.shown)"
@@ -101,7 +101,7 @@ struct RecordReader {
         if let caption { verdicts.append(.leftOut("it stands below \(caption.shown)")) }
         if layout.isReport, let verdict = reportVerdict(row) { verdicts.append(verdict) }
         guard !row.formats.isEmpty, rules.options.struck != .keep else { return verdicts }
-        let used = layout.columns.filter { $0.role != nil && $0.role != .ignored }
+        let used = layout.columns.filter { $0.role != nil && $0.role != .ignored && $0.role?.field?.isContact != true }
         if let column = used.first(where: { row.formats[$0.index]?.isStruck == true }) {
             let why = "\(column.heading.shown) is struck through"
             let advice = "--struck skip leaves such rows out, --struck keep takes them"
@@ -159,7 +159,7 @@ extension Layout {
     /// Whether the only cell of a line is a caption. In the column of a field it may be an incomplete row.
     func isCaption(_ text: String, in column: Int) -> Bool {
         guard text.contains(where: \.isLetter) else { return false }
-        guard column < columns.count, columns[column].role?.field != nil else { return true }
+        guard column < columns.count, columns[column].role?.field?.isContact == false else { return true }
         if columns[column].role?.field == .text { return false }
         return rules.verdict(on: text) != nil || StatusWord.warns(text) || StatusWord(text) == .yes
     }

@@ -9,11 +9,10 @@ enum ImportAdvice {
     static let decide = "correct it in the list; or correct it here, and empty this cell"
     static let anotherID = "give this row a request_id of its own if it is another booking"
 
-    static func rejected(_ reason: BookingOutcome.Reason?) -> String {
-        switch reason {
+    static func rejected(_ reason: String) -> String {
+        if SaleRefusal(rawValue: reason) != nil { return "choose another flight, or leave flight_id empty" }
+        return switch BookingOutcome.Reason(rawValue: reason) {
         case .unknownDestination: "correct the destination, or have it registered (bookings destination set)"
-        case .unknownFlight, .wrongDestination, .flightDeparted, .flightFull:
-            "choose another flight, or leave flight_id empty"
         case .expired: "set a later expires_at, or leave it empty"
         default: correct
         }

@@ -8,6 +8,7 @@ struct ImportRehearsal {
         let destination: String
         let hasPet: Bool
         let hasPromotion: Bool
+        let flightID: String?
     }
 
     private static let maxQuotes = 200
@@ -22,9 +23,10 @@ struct ImportRehearsal {
         await state.valid(rows)
         for row in rows where row.past == nil {
             let request = row.request
-            trips[
-                Trip(destination: request.destination, hasPet: request.hasPet, hasPromotion: request.hasPromotion),
-                default: 0] += 1
+            let trip = Trip(
+                destination: request.destination, hasPet: request.hasPet, hasPromotion: request.hasPromotion,
+                flightID: request.flightID)
+            trips[trip, default: 0] += 1
         }
     }
 
@@ -49,7 +51,8 @@ struct ImportRehearsal {
         var unpriced: [String] = []
         for (trip, count) in trips {
             let query = QuoteRequest(
-                destination: trip.destination, hasPet: trip.hasPet, hasPromotion: trip.hasPromotion)
+                destination: trip.destination, hasPet: trip.hasPet, hasPromotion: trip.hasPromotion,
+                flightID: trip.flightID)
             switch try? await client.ask(query, timeout: timeout) {
             case .answered(let quote): sum += quote.totalPrice * count
             case .failed: unpriced.append(trip.destination)

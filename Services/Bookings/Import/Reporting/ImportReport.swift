@@ -14,12 +14,13 @@ struct ImportReport: Sendable {
         /// was not sent (`problem`, `repeated`, `double`, `left_out`). Options add `recorded` (`--history`), `sent`
         /// (`--no-wait`), `valid` (`--dry-run`) and `skipped` (`--rejected`).
         var status: String
-        var reason: BookingOutcome.Reason?
+        var reason: String?
         var problem: String?
         var bookingNumber: Int?
         var totalPrice: Int?
         var currency: String?
         var bookedBefore: Bool?
+        var ignored: [String]?
 
         init(_ place: RowPlace, _ requestID: String?, _ status: String, problem: String? = nil) {
             line = place.line
@@ -32,7 +33,7 @@ struct ImportReport: Sendable {
         private enum CodingKeys: String, CodingKey {
             case line, sheet
             case requestID = "request_id"
-            case status, reason, problem
+            case status, reason, problem, ignored
             case bookingNumber = "booking_number"
             case totalPrice = "total_price"
             case currency
@@ -46,6 +47,7 @@ struct ImportReport: Sendable {
     private var duplicates = RowList()
     private var unanswered = RowList()
     private var newborns = RowList()
+    private var ignoredValues = RowList()
     /// The file that `--report` names.
     var file: ImportReportFile?
 
@@ -59,7 +61,9 @@ struct ImportReport: Sendable {
     mutating func add(
         _ row: ImportRow, _ status: String, _ problem: String? = nil, advice: String = "", isRejected: Bool = false
     ) {
-        print(Row(row.place, row.request.requestID, status, problem: problem))
+        var printed = Row(row.place, row.request.requestID, status, problem: problem)
+        if !row.ignored.isEmpty { printed.ignored = row.ignored }
+        print(printed)
         file?.add(row, status, problem ?? "", advice, isRejected: isRejected)
     }
 
@@ -82,6 +86,10 @@ struct ImportReport: Sendable {
     }
 
     mutating func addNewborn(_ row: ImportRow) { newborns.add(row.place, row.request.passengerName.shown) }
+
+    mutating func addIgnoredValues(_ row: ImportRow) {
+        ignoredValues.add(row.place, row.ignored.joined(separator: ", "))
+    }
 
     /// Reports a row whose id belongs to another request, which has this outcome.
     mutating func addReused(_ row: ImportRow, _ outcome: BookingOutcome) {
@@ -115,7 +123,8 @@ struct ImportReport: Sendable {
     /// - Parameter isBefore: whether it was decided before this import.
     mutating func add(_ row: ImportRow, _ outcome: BookingOutcome, before isBefore: Bool) {
         var printed = Row(row.place, outcome.requestID, outcome.status.rawValue)
-        printed.reason = outcome.reason
+        printed.reason = outcome.rawReason
+        if !row.ignored.isEmpty { printed.ignored = row.ignored }
         printed.bookingNumber = outcome.bookingNumber
         printed.totalPrice = outcome.totalPrice
         printed.currency = outcome.currency
@@ -126,9 +135,10 @@ struct ImportReport: Sendable {
         switch outcome.status {
         case .confirmed: file?.add(booked, "confirmed")
         case .rejected:
-            let reason = Self.sentence(outcome.reason, row.request)
+            let code = outcome.rawReason ?? "rejected"
+            let reason = Self.sentence(code, row.request)
             refusals.add(row.place, reason)
-            file?.add(booked, "rejected", reason, ImportAdvice.rejected(outcome.reason), isRejected: true)
+            file?.add(booked, "rejected", reason, ImportAdvice.rejected(code), isRejected: true)
         case .cancelled:
             refusals.add(row.place, "the booking was cancelled since")
             file?.add(booked, "cancelled", "the booking was cancelled since")
@@ -136,14 +146,11 @@ struct ImportReport: Sendable {
     }
 
     /// Why a request was rejected, with the value to correct.
-    private static func sentence(_ reason: BookingOutcome.Reason?, _ request: BookingRequest) -> String {
-        guard let reason else { return "rejected" }
-        switch reason {
-        case .unknownDestination: return "\(reason.sentence): \(request.destination.shown)"
-        case .unknownFlight, .wrongDestination, .flightDeparted, .flightFull:
-            return "\(reason.sentence): \((request.flightID ?? "").shown)"
-        default: return reason.sentence
-        }
+    private static func sentence(_ reason: String, _ request: BookingRequest) -> String {
+        let sentence = BookingOutcome.Reason.sentence(for: reason)
+        if SaleRefusal(rawValue: reason) != nil { return "\(sentence): \((request.flightID ?? "").shown)" }
+        guard BookingOutcome.Reason(rawValue: reason) == .unknownDestination else { return sentence }
+        return "\(sentence): \(request.destination.shown)"
     }
 
     func show(to output: Output) {
@@ -151,6 +158,7 @@ struct ImportReport: Sendable {
         duplicates.show("Not sent, since they may be there already:", to: output)
         refusals.show("Refused:", to: output)
         unanswered.show("No outcome yet:", to: output)
+        ignoredValues.show("Unusable values, which are ignored:", to: output)
         newborns.show("Passengers with the age 0, which may stand for an unknown one:", to: output)
     }
 }

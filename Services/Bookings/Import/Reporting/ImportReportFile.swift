@@ -43,7 +43,10 @@ struct ImportReportFile: Sendable {
 
     /// A report with the fields and the separator of a list.
     init(_ path: String, of list: JudgedList) throws(ImportFailure) {
-        try self.init(path, fields: list.rules.fields)
+        let fields = list.rules.fields.filter { field in
+            !field.isContact || list.rules.defaults[field] != nil || list.layouts.contains { $0.has(field) }
+        }
+        try self.init(path, fields: fields)
         separator = list.survey.separator
         leftSheets = list.survey.leftSheets
     }
@@ -65,6 +68,8 @@ struct ImportReportFile: Sendable {
         values[.hasPromotion] = .flag(request.hasPromotion)
         values[.flightID] = request.flightID.map { .text($0) }
         values[.expiresAt] = request.expiresAt.map { .text($0.description) }
+        values[.phone] = request.phone.map { .text($0) }
+        values[.language] = request.language.map { .text($0) }
         values[.groupID] = row.groupID.map { .text($0) }
         row.past?.write(to: &values)
         add(row.place, outcome, reason, advice, values)

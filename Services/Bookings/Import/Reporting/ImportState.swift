@@ -53,6 +53,7 @@ actor ImportState {
                 rows.append(row)
                 tally.add(row)
                 if row.hasDoubtfulAge { report.addNewborn(row) }
+                if !row.ignored.isEmpty { report.addIgnoredValues(row) }
             case .repeated(let row, let firstLine):
                 tally.repeated += 1
                 report.add(row, "repeated", "the same as line \(firstLine)")

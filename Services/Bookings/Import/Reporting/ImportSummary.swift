@@ -30,9 +30,9 @@ struct ImportSummary {
         line(
             "✔", .green, tally.recorded,
             "recorded as they were, \(NumberFormat.amount(tally.collected)) collected; none is counted twice")
-        for reason in BookingOutcome.Reason.allCases {
+        for (reason, count) in tally.rejected.sorted(by: { $0.key < $1.key }) {
             let advice = ImportAdvice.rejected(reason)
-            line("✘", .red, tally.rejected[reason] ?? 0, "rejected: \(reason.sentence); \(advice)")
+            line("✘", .red, count, "rejected: \(BookingOutcome.Reason.sentence(for: reason)); \(advice)")
         }
         line("✘", .yellow, tally.cancelled, "booked before and cancelled since")
         line("✘", .red, tally.reused, "refused: another request has used their request_id")
@@ -96,7 +96,6 @@ extension ImportSummary: Encodable {
         ]
         for (key, count) in counts { try container.encode(count, forKey: key) }
         try container.encode(Contract.currency, forKey: .currency)
-        let reasons = tally.rejected.map { ($0.key.rawValue, $0.value) }
-        try container.encode(Dictionary(uniqueKeysWithValues: reasons), forKey: .rejected)
+        try container.encode(tally.rejected, forKey: .rejected)
     }
 }

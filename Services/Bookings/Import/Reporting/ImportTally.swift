@@ -29,7 +29,8 @@ struct ImportTally: Sendable {
     var collected = 0
     /// Bookings of another system that are stored now, whether by this import or an earlier one.
     var recorded = 0
-    var rejected: [BookingOutcome.Reason: Int] = [:]
+    /// By the reason as on the wire.
+    var rejected: [String: Int] = [:]
     /// Bookings that were confirmed and cancelled since.
     var cancelled = 0
     /// Rows whose id belongs to another request.
@@ -69,7 +70,7 @@ struct ImportTally: Sendable {
         case .confirmed:
             confirmed += 1
             collected += outcome.totalPrice ?? 0
-        case .rejected: rejected[outcome.reason ?? .invalidRequest, default: 0] += 1
+        case .rejected: rejected[outcome.rawReason ?? BookingOutcome.Reason.invalidRequest.rawValue, default: 0] += 1
         case .cancelled: cancelled += 1
         }
     }

@@ -1,0 +1,104 @@
+import ArgumentParser
+import CarameloClient
+import CarameloCommandLine
+import CarameloContract
+import CarameloTime
+import CarameloWorkbook
+
+extension Flights {
+    /// `bookings flight list`
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "List or search flights by departure, with their prices, free seats and status.",
+            discussion: """
+                The price is for one passenger, including tax, without a pet or promotion.
+
+                Examples:
+                  bookings flight list --origin Bogotá --destination Leticia \\
+                      --from 2040-12-01 --to 2040-12-07 --seats 4
+                  bookings flight list --output timetable.xlsx
+                """)
+        @Option(help: "Only from this origin.")
+        var origin: String?
+        @Option(help: "Only to this destination.")
+        var destination: String?
+        @Option(help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"))
+        var from: String?
+        @Option(help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"))
+        var to: String?
+        @Option(help: "Only flights that are on sale and have at least this many free seats.")
+        var seats: Int?
+        @Option(
+            help: ArgumentHelp(
+                "Export a timetable for `flight schedule --file`: .csv, .xlsx, or - for CSV.", valueName: "file"))
+        var output: String?
+        @OptionGroup var broker: Broker
+
+        func validate() throws {
+            if broker.json, output != nil { throw ValidationError("Give either --json or --output.") }
+            try Spreadsheet.check(output)
+        }
+
+        func run() async throws {
+            var flights: [Flight] = []
+            try await broker.askPages(query, next: \.next) { flights += $0.flights }
+            if broker.json { return }
+            if origin != nil || seats != nil, flights.contains(where: { $0.seatsFree == nil }) {
+                Output.error.line("--origin and --seats had no effect: the services are of an earlier version.")
+            }
+            if let output { return try Spreadsheet(timetable: flights).save(to: output) }
+            Self.table(of: flights).write(to: .standard)
+            guard flights.isEmpty else { return }
+            for name in [origin, destination].compactMap(\.self) {
+                try await broker.value { client throws(ClientError) in
+                    await broker.suggestDestination(for: name, by: client)
+                }
+            }
+        }
+
+        private func query(after: String?) -> Typed<FlightsQuery> {
+            let texts = ["origin": origin, "destination": destination, "from": from, "to": to, "after": after]
+            var fields = texts.mapValues { $0.map(FieldValue.text) }
+            fields["seats"] = seats.map(FieldValue.number)
+            return Typed(fields)
+        }
+
+        private static func table(of flights: [Flight]) -> Table {
+            var columns: [Table.Column] = []
+            var rows = [[Table.Cell]](repeating: [], count: flights.count)
+            /// Omits a column in which no flight has a value.
+            func add(_ column: Table.Column, _ style: Style? = nil, _ value: (Flight) -> String?) {
+                let values = flights.map(value)
+                guard flights.isEmpty || values.contains(where: { $0 != nil }) else { return }
+                columns.append(column)
+                for (index, flight) in flights.enumerated() {
+                    rows[index].append(Table.Cell(values[index] ?? "", flight.status == .cancelled ? .yellow : style))
+                }
+            }
+            func addNumber(_ heading: String, _ format: (Int) -> String, _ value: (Flight) -> Int?) {
+                add(.number(heading)) { $0.status == .cancelled ? nil : value($0).map(format) }
+            }
+            add(.text("DEPARTURE")) { $0.departsAt.local.description }
+            add(.text("ARRIVAL"), nil, arrival)
+            add(.text("FLIGHT"), .bold) { $0.flightID }
+            add(.text("ORIGIN")) { $0.origin }
+            add(.text("DESTINATION")) { $0.destination }
+            addNumber("SEATS", NumberFormat.count) { $0.seats }
+            addNumber("TAKEN", NumberFormat.count) { $0.seatsTaken }
+            addNumber("HELD", NumberFormat.count) { $0.seatsHeld == 0 ? nil : $0.seatsHeld }
+            addNumber("FREE", NumberFormat.count) { $0.seatsFree }
+            addNumber("PRICE", NumberFormat.amount) { $0.totalPrice }
+            add(.text("STATUS")) { $0.isSaleClosed ? "sale closed" : $0.rawStatus }
+            var table = Table(columns)
+            for row in rows { table.add(row) }
+            return table
+        }
+
+        /// `16:35`, or `00:35 +1` on the day after the departure.
+        private static func arrival(of flight: Flight) -> String? {
+            guard let arrival = flight.arrivesAt?.local else { return nil }
+            let days = arrival.day.daysSince1970 - flight.departsAt.local.day.daysSince1970
+            return arrival.minute + (days > 0 ? " +\(days)" : "")
+        }
+    }
+}

@@ -1,0 +1,73 @@
+import CarameloContract
+import CarameloTime
+import CarameloWorkbook
+
+/// The columns of a timetable file, in the order of the export.
+enum TimetableColumn: String, CaseIterable {
+    case flightID = "flight_id"
+    case origin, destination
+    case departsAt = "departs_at"
+    case arrivesAt = "arrives_at"
+    case seats
+    case baseFare = "base_fare"
+    case tax
+    case saleEndsAt = "sale_ends_at"
+    /// Marks cancelled flights. A file can't change a status.
+    case status
+
+    /// Letter case, spaces and punctuation are ignored.
+    init?(heading: String) {
+        let key = Heading.key(heading)
+        guard let column = Self.allCases.first(where: { $0.rawValue.folded == key }) else { return nil }
+        self = column
+    }
+
+    /// The exported value; nil if the terms have no value for this column.
+    func cell(of terms: SaleTerms) -> Spreadsheet.Cell? {
+        switch self {
+        case .flightID, .status: nil
+        case .origin: terms.origin.map { .text($0) }
+        case .destination: terms.destination.map { .text($0) }
+        case .departsAt: terms.departsAt.map(Self.timeCell)
+        case .arrivesAt: terms.arrivesAt.map(Self.timeCell)
+        case .seats: terms.seats.map { .number($0) }
+        case .baseFare: terms.baseFare.map { .amount($0) }
+        case .tax: terms.tax.map { .amount($0) }
+        case .saleEndsAt: terms.saleEndsAt.map(Self.timeCell)
+        }
+    }
+
+    /// The offset makes the file independent of the reader's zone, and stops spreadsheets from reformatting the time.
+    private static func timeCell(_ time: Timestamp) -> Spreadsheet.Cell {
+        let local = String(time.local.description.map { $0 == "−" ? "-" : $0 })
+        let isExact = TypedTime(local, in: nil) == .time(time)
+        return .text(isExact ? local : time.description)
+    }
+}
+
+extension Spreadsheet {
+    /// The flights in the format that `flight schedule --file` reads.
+    init(timetable flights: [Flight]) {
+        self.init(title: "Timetable", headings: TimetableColumn.allCases.map(\.rawValue))
+        rows = flights.map { flight in
+            let terms = flight.terms
+            return TimetableColumn.allCases.map { column -> Cell in
+                switch column {
+                case .flightID: .text(flight.flightID)
+                case .status: .text(flight.rawStatus ?? "")
+                default: column.cell(of: terms) ?? .text("")
+                }
+            }
+        }
+    }
+}
+
+extension SaleTerms {
+    /// A text such as `seats 48 → 70` for each value of a flight that differs.
+    func differences(from before: SaleTerms) -> [String] {
+        TimetableColumn.allCases.compactMap { column in
+            let (old, new) = (column.cell(of: before), column.cell(of: self))
+            return old == new ? nil : "\(column.rawValue) \(old?.text ?? "none") → \(new?.text ?? "none")"
+        }
+    }
+}

@@ -1,0 +1,31 @@
+import ArgumentParser
+
+/// The options of `flight schedule --file`.
+struct TimetableOptions: ParsableArguments {
+    @Option(help: ArgumentHelp("A timetable in CSV or Excel format; - reads standard input.", valueName: "file"))
+    var file: String?
+    @Flag(help: "Allow the file to change the departure of flights that have passengers or held seats.")
+    var movePassengers = false
+    @Option(help: ArgumentHelp("Ignore the column with this heading; can be repeated.", valueName: "heading"))
+    var ignoreColumn: [String] = []
+    @Option(help: "Which comes first in dates like 03/04/2040: dmy the day, mdy the month.")
+    var dates: ImportDate.Order?
+    @Option(help: ArgumentHelp("A workbook's sheet; can be repeated. By default the first.", valueName: "name"))
+    var sheet: [String] = []
+    @Option(help: ArgumentHelp("The encoding of a CSV file; by default it is detected.", valueName: "name"))
+    var encoding: String?
+
+    func validate() throws {
+        guard file == nil, movePassengers || dates != nil || encoding != nil || !(ignoreColumn + sheet).isEmpty
+        else { return }
+        throw ValidationError("--move-passengers, --ignore-column, --dates, --sheet and --encoding require --file.")
+    }
+
+    /// The rules for the table readers.
+    func rules() throws -> ListRules {
+        var options = try ListOptions.parse([])
+        options.sheets = sheet
+        options.encoding = encoding
+        return try ListRules(.timetable, options)
+    }
+}

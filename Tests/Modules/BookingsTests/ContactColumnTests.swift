@@ -1,0 +1,29 @@
+import CarameloContract
+import Testing
+
+@testable import CarameloBookings
+
+@Suite struct ContactColumnTests {
+    @Test func valuesAreSentUnderTheSameID() async throws {
+        let list = try await SampleList(SampleList.text(with: "Teléfono;Idioma", ["+57 300 123 4567;Inglés"]))
+        #expect(list.requests.map(\.phone) == ["+57 300 123 4567"] && list.requests.map(\.language) == ["en"])
+        #expect(try await SampleList("\(SampleList.header)\n\(SampleList.ana)\n").ids == list.ids)
+        #expect(try await SampleList(list.reported().report).requests == list.requests)
+    }
+
+    @Test(arguments: [
+        ("phone", "#N/A"), ("phone", "5.73E+11"), ("phone", String(repeating: "3", count: 33)), ("language", "fr"),
+    ])
+    func unusableValueIsNamed(heading: String, value: String) async throws {
+        let row = try #require(try await SampleList(SampleList.text(with: heading, [value])).rows.first)
+        #expect(row.ignored == ["\(heading) '\(value)'"])
+        #expect(row.request.phone == nil && row.request.language == nil)
+    }
+
+    @Test func otherColumnsStopNoScript() async throws {
+        let text = SampleList.text(with: "Celular;Teléfono;languages", ["300;601;es"]) + ";;;;310 555 0000;;\n"
+        let list = try await SampleList(text)
+        #expect(list.requests.map(\.phone) == ["300"] && list.problems.isEmpty)
+        #expect(list.notes.contains("ignored: 'Teléfono', 'languages'"))
+    }
+}
