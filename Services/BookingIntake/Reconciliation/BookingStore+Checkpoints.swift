@@ -87,6 +87,10 @@ extension StoredBooking {
         outcome.currency = nil
         outcome.flightID = nil
         outcome.departsAt = nil
+        outcome.setRoute(nil)
+        outcome.language = nil
+        outcome.movedFrom = nil
+        outcome.currentTotal = nil
         // In `forServices`, the group's id stands for the reason `group`.
         if outcome.reason != .group { outcome.groupID = nil }
         return outcome.forServices
