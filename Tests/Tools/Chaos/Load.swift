@@ -19,6 +19,7 @@ final class Load: Sendable {
     private struct State {
         var entries: [History.Entry] = []
         var sent = 0
+        var sentAtRate = 0
         /// Requests of which nobody knows whether they arrived.
         var unknown: Set<String> = []
         /// Requests that the broker has confirmed.
@@ -54,6 +55,8 @@ final class Load: Sendable {
     }
 
     var sent: Int { state.withLock { $0.sent } }
+    /// Leaves out the commands that were sent after the load was complete, because they include no new bookings.
+    var sentAtRate: Int { state.withLock(\.sentAtRate) }
     var isComplete: Bool { state.withLock(\.isComplete) }
     var confirmed: Int { state.withLock { $0.entries.count(where: \.isCertain) } }
 
@@ -153,7 +156,10 @@ final class Load: Sendable {
     }
 
     private func perform(_ order: Order) async {
-        state.withLock { $0.sent += 1 }
+        state.withLock { state in
+            state.sent += 1
+            if !state.isComplete { state.sentAtRate += 1 }
+        }
         let begins = Session.now
         var entry = await send(order)
         entry.times = begins...max(begins, Session.now)

@@ -27,7 +27,8 @@ extension Session {
     var workDone: WorkDone {
         let commands = probe.count(of: RoutingKey.bookingChanged) + probe.count(of: RoutingKey.bookingCancelled)
         return WorkDone(
-            sent: load.sent, completed: [.bookings: probe.count(of: RoutingKey.bookingConfirmed), .commands: commands])
+            sent: load.sentAtRate,
+            completed: [.bookings: probe.count(of: RoutingKey.bookingConfirmed), .commands: commands])
     }
 
     /// Waits until a booking and a command are completed, or the load has ended without more work.
