@@ -72,9 +72,12 @@ final class Session: Sendable {
     /// The prefix of the probe's queues.
     static let queues = "caramelo-chaos"
 
-    /// Leaves out the empty queues, the probe's, and the store of the dead letters.
+    /// Leaves out the empty queues, the probe's, the store of the dead letters, and the run's own health queries.
     static func backlog(_ queues: [String: Int]) -> [String: Int] {
-        queues.filter { !$0.key.hasPrefix(self.queues) && !$0.key.hasPrefix("dead-letter.store") && $0.value > 0 }
+        queues.filter { name, count in
+            count > 0 && !name.hasPrefix(self.queues) && !name.hasPrefix("dead-letter.store")
+                && !name.hasSuffix(".health")
+        }
     }
 
     static var now: Int { Int(Timestamp.now.milliseconds) }
