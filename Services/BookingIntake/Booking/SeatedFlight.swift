@@ -18,9 +18,10 @@ struct SeatedFlight {
     var departsAt: Timestamp { stored.departsAt }
     var free: Int { max(0, stored.seats - taken - held) }
 
-    /// The held seats of a flight `f`. A flight without recent holds needs no lookup.
+    /// The held seats of a flight `f`. A flight without recent holds needs no lookup. The time must follow the
+    /// statement's snapshot, or a hold that has just expired could be counted beside the booking that took its seat.
     static let heldSeats: PostgresStatement =
-        "CASE WHEN f.held_until > now() THEN seats_held_on(f.flight_id, now()) ELSE 0 END"
+        "CASE WHEN f.held_until > now() THEN seats_held_on(f.flight_id, clock_timestamp()) ELSE 0 END"
 
     /// Selects flights, and returns them in the order of their departures.
     /// - Parameter condition: what follows `FROM flights f WHERE`, with any ORDER BY, LIMIT or locking clause.

@@ -98,7 +98,13 @@ extension PostgresConnection {
             ORDER BY flight_id FOR UPDATE
             """)
         if locked.isEmpty { return }
-        try run("DELETE FROM held_seats WHERE ctid = ANY(ARRAY(SELECT h.place FROM \(rows)))")
+        // This statement may see a newer hold, whose flights are not locked.
+        let flights = try locked.map { row throws(PostgresError) in try row.string("flight_id") }
+        try run(
+            """
+            DELETE FROM held_seats
+            WHERE ctid = ANY(ARRAY(SELECT h.place FROM \(rows) WHERE h.flight_id = ANY(\(flights)::text[])))
+            """)
     }
 }
 
