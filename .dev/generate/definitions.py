@@ -33,6 +33,8 @@ SEEN = [f"{name}.*" for name in SERVICES]
 REPLY_QUEUES = r"amq\.gen-.*|amq_[^.]*"
 OWN_QUEUE = f"^({REPLY_QUEUES})$"
 DELIVERY_LIMIT = 1_000_000
+# RabbitMQ 4.3 refuses definitions that contain a longer regular expression.
+MAX_PATTERN_LENGTH = 1024
 
 
 def load(name: str) -> dict:
@@ -174,8 +176,16 @@ def text(sections: dict) -> str:
     return "{\n" + ",\n".join(parts) + "\n}\n"
 
 
+def check_pattern_lengths(sections: dict) -> None:
+    for item in sections["permissions"] + sections["topic_permissions"] + sections["policies"]:
+        for field in ("configure", "write", "read", "pattern"):
+            if len(item.get(field, "")) > MAX_PATTERN_LENGTH:
+                sys.exit(f"{field} of {item.get('user') or item['name']} is longer than {MAX_PATTERN_LENGTH} characters")
+
+
 def files() -> output.Files:
     sections = definitions()
+    check_pattern_lengths(sections)
     return {FILE: text(sections), POLICIES_FILE: text({name: sections[name] for name in ("vhosts", "policies")})}
 
 

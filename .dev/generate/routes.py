@@ -30,12 +30,21 @@ def _read() -> list[Route]:
 ROUTES = _read()
 
 
+def _alternatives(keys: list[str]) -> str:
+    """Matches exactly these keys. Keys share their first word, because the broker limits the length of a pattern."""
+    endings: dict[str, list[str]] = {}
+    for key in sorted(keys):
+        word, _, ending = key.partition(".")
+        endings.setdefault(word, []).append(ending.replace(".", r"\."))
+    return "|".join(rf"{word}\.({'|'.join(rest)})" for word, rest in endings.items())
+
+
 def allowed_keys(sender: str, name: str) -> str:
     """The keys that a sender may use, as alternatives of a regular expression. `name` matches a publisher's name."""
     own = [route for route in ROUTES if sender in route.senders]
-    alternatives = sorted(route.key.replace(".", r"\.") for route in own if not route.is_named)
-    if named := sorted(route.key.replace(".", r"\.") for route in own if route.is_named):
-        alternatives.append(rf"({'|'.join(named)})\.{name}")
+    alternatives = [_alternatives([route.key for route in own if not route.is_named])]
+    if named := [route.key for route in own if route.is_named]:
+        alternatives.append(rf"({_alternatives(named)})\.{name}")
     return "|".join(alternatives)
 
 

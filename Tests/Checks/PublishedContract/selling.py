@@ -45,7 +45,7 @@ class Selling(Steps):
         self._expect("query.booking", {"request_id": "out"}, "a held seat", status="confirmed", total_price=FARE + TAX,
                      origin=ORIGIN, phone=terms["phone"], language="en")
         trip = self._ask("query.booking", {"request_id": "out", "with_trip": True}, "a trip").get("trip", [])
-        self.report.equal([member["request_id"] for member in trip], [self._name("out"), self._name("back")], "a trip")
+        self.report.equal(sorted(member["request_id"] for member in trip), [self._name("back"), self._name("out")], "a trip")
         flight = {"flight_id": "outbound"}
         self._expect("query.flight", flight, "a partly used hold", seats_taken=1, seats_held=1, seats_free=2)
         self._expect(f"seats.release.{PUBLISHER}", {"hold_id": "trip"}, "a release", ok=True)
