@@ -46,13 +46,13 @@ final class ErasureSearch: Sendable {
     }
 
     private func replyToWaiting(_ broker: some StoreBroker) async {
-        while let askers = takeNext() {
-            let person = askers[0].message
+        while let requests = takeNext() {
+            let person = requests[0].message
             let letters = try? await letters(about: PersonMatcher(person.email, bookings: person.emptied ?? []))
             if Task.isCancelled { return }
-            let verdicts = askers.map { asker -> (Delivery, Verdict) in
-                guard let letters else { return (asker.delivery, Self.reply(Self.unavailable, to: asker)) }
-                return (asker.delivery, Self.reply(ErasureReply(asker.message, letters: letters), to: asker))
+            let verdicts = requests.map { request -> (Delivery, Verdict) in
+                guard let letters else { return (request.delivery, Self.reply(Self.unavailable, to: request)) }
+                return (request.delivery, Self.reply(ErasureReply(request.message, letters: letters), to: request))
             }
             try? await broker.conclude(verdicts, from: QueueName.letterOperations)
         }
@@ -65,9 +65,9 @@ final class ErasureSearch: Sendable {
             func isSame(_ other: Received<CustomerForgotten>) -> Bool {
                 other.message.email.utf8.elementsEqual(first.email.utf8) && other.message.emptied == first.emptied
             }
-            let askers = waiting.filter(isSame)
+            let requests = waiting.filter(isSame)
             waiting.removeAll(where: isSame)
-            return askers
+            return requests
         }
     }
 
