@@ -29,6 +29,8 @@ public actor PostgresConnection {
     private var isInTransaction = false
     /// The first failure inside the transaction, after which the server refuses everything but its end.
     private var failure: PostgresError?
+    /// The statements that are sent with the next one.
+    private var queued: [QueuedStatement] = []
 
     private struct Prepared {
         /// The name of the prepared statement; `nil` if its text is sent each time.
@@ -91,12 +93,15 @@ public actor PostgresConnection {
     }
 
     /// Runs `body` on the connection's thread in autocommit mode: each statement is a transaction of its own. That
-    /// saves the two round trips of BEGIN and COMMIT.
+    /// saves the round trip of COMMIT.
     /// - Throws: the error of `body`.
     public func statements<T: Sendable>(
         _ body: @Sendable (isolated PostgresConnection) throws(PostgresError) -> T
     ) throws(PostgresError) -> T {
-        try body(self)
+        defer { queued = [] }
+        let value = try body(self)
+        try sendQueued()
+        return value
     }
 
     /// Runs one statement. Outside of `transaction` it is a transaction of its own, and is retried like one.
@@ -105,17 +110,28 @@ public actor PostgresConnection {
     /// numbers the parameters and keeps values out of the text.
     /// - Throws: when the server refuses the statement, and for a lost or silent connection.
     public func query(_ sql: String, _ parameters: [PostgresParameter] = []) throws(PostgresError) -> PostgresRows {
-        let values = try CStrings(parameters)
-        return PostgresRows(
-            try retrying { () throws(PostgresError) in
-                try using { (link) throws(PostgresError) in try execute(sql, values, on: link) }
-            })
+        try rows(of: enqueue(QueuedStatement(sql, parameters)))
+    }
+
+    /// The rows of a statement that ``enqueue(_:)`` has queued. Sends the queued statements if necessary.
+    /// - Throws: the first error of these statements.
+    public func rows(of statement: QueuedStatement) throws(PostgresError) -> PostgresRows {
+        if statement.rows == nil { try sendQueued() }
+        guard let rows = statement.rows else { throw PostgresError(.unexpectedResult, "the statement has failed") }
+        return rows
+    }
+
+    @discardableResult
+    func enqueue(_ statement: QueuedStatement) -> QueuedStatement {
+        queued.append(statement)
+        return statement
     }
 
     /// Runs several statements without parameters, separated by `;`, in one transaction unless they say otherwise
     /// (for migrations). They share the timeout of one statement.
     /// - Throws: the error of the first statement that failed.
     public func execute(script: String) throws(PostgresError) {
+        try sendQueued()
         let timer = timer(of: script)
         _ = try using { (link) throws(PostgresError) in
             try timed(timer) { () throws(PostgresError) in try link.run(script: script, within: statementLimit) }
@@ -140,9 +156,12 @@ public actor PostgresConnection {
         do throws(PostgresError) {
             let value = try body(self)
             if let failure { throw failure }
-            try execute(script: "COMMIT")
+            enqueue(QueuedStatement("COMMIT", isPrepared: false))
+            try sendQueued()
             return value
         } catch {
+            queued = []
+            failure = nil
             // If that fails, closing the connection rolls back, too.
             do throws(PostgresError) { try execute(script: "ROLLBACK") } catch { close() }
             throw error
@@ -150,12 +169,24 @@ public actor PostgresConnection {
     }
 
     private func begin() throws(PostgresError) {
-        let timer = timer(of: "BEGIN")
-        _ = try using { (link) throws(PostgresError) in
-            try timed(timer) { () throws(PostgresError) in
-                try link.run(script: isPooled ? session.beginShared : "BEGIN", within: statementLimit)
-            }
+        _ = try usableLink()
+        if isPooled {
+            try execute(script: session.beginShared)
+        } else {
+            enqueue(QueuedStatement("BEGIN", isPrepared: false))
         }
+    }
+
+    private func sendQueued() throws(PostgresError) {
+        // The failure may have come before BEGIN was sent, and then the server would not refuse what follows.
+        if let failure { throw failure }
+        if queued.isEmpty { return }
+        let statements = queued
+        queued = []
+        let results = try retrying { () throws(PostgresError) in
+            try using { (link) throws(PostgresError) in try execute(statements, on: link) }
+        }
+        for (statement, result) in zip(statements, results) { statement.rows = PostgresRows(result) }
     }
 
     /// Retries after a conflict or a stale prepared statement. Within a transaction it throws instead, because the
@@ -197,16 +228,23 @@ public actor PostgresConnection {
         return link
     }
 
+    /// Makes one round trip, which the metrics attribute to the last statement.
     private func execute(
-        _ sql: String, _ parameters: CStrings, on link: PostgresLink
-    ) throws(PostgresError) -> PostgresResult {
-        let statement = try statement(sql, on: link)
+        _ statements: [QueuedStatement], on link: PostgresLink
+    ) throws(PostgresError) -> [PostgresResult] {
+        var calls: [PostgresLink.Call] = []
+        var timer: Timer?
+        for statement in statements {
+            let parameters = try CStrings(statement.parameters)
+            let prepared = try prepare(statement, on: link)
+            calls.append(PostgresLink.Call(sql: statement.sql, name: prepared.name, parameters: parameters))
+            timer = prepared.timer
+        }
+        guard let timer else { return [] }
         do throws(PostgresError) {
-            return try timed(statement.timer) { () throws(PostgresError) in
-                guard let name = statement.name else {
-                    return try link.execute(sql, parameters: parameters, within: statementLimit)
-                }
-                return try link.execute(name: name, parameters: parameters, within: statementLimit)
+            return try timed(timer) { () throws(PostgresError) in
+                if calls.count == 1 { return [try link.execute(calls[0], within: statementLimit)] }
+                return try link.execute(pipeline: calls, within: statementLimit)
             }
         } catch {
             // A migration makes many stale at once. They get new names, since the server still has the old ones.
@@ -215,16 +253,18 @@ public actor PostgresConnection {
         }
     }
 
-    private func statement(_ sql: String, on link: PostgresLink) throws(PostgresError) -> Prepared {
-        if let statement = known[sql] { return statement }
+    private func prepare(_ statement: QueuedStatement, on link: PostgresLink) throws(PostgresError) -> Prepared {
+        let sql = statement.sql
+        if let prepared = known[sql] { return prepared }
         let isKept = known.count < Self.maxPrepared
-        let statement = Prepared(name: isKept && !isPooled ? "s\(nextName)" : nil, timer: timer(of: sql))
-        if let name = statement.name {
+        let isNamed = statement.isPrepared && isKept && !isPooled
+        let prepared = Prepared(name: isNamed ? "s\(nextName)" : nil, timer: timer(of: sql))
+        if let name = prepared.name {
             nextName += 1
             try link.prepare(sql, name: name, within: statementLimit)
         }
-        if isKept { known[sql] = statement }
-        return statement
+        if isKept { known[sql] = prepared }
+        return prepared
     }
 
     /// Measures a round trip, even a failed one.
@@ -242,30 +282,5 @@ public actor PostgresConnection {
             dimensions: [("db.system.name", "postgresql"), ("db.operation.name", kind)])
         timers[kind] = made
         return made
-    }
-}
-
-/// The kind of a statement, for metrics.
-private enum StatementKind {
-    private static let verbs: Set<Substring> = [
-        "SELECT", "INSERT", "UPDATE", "DELETE", "BEGIN", "COMMIT", "ROLLBACK", "CREATE", "ALTER",
-    ]
-
-    /// The first verb outside of parentheses, which skips those of a WITH clause. `OTHER` if none is known.
-    static func of(_ sql: String) -> String {
-        var depth = 0
-        var word: Substring = ""
-        for index in sql.indices + [sql.endIndex] {
-            let character = index < sql.endIndex ? sql[index] : ";"
-            if character.isLetter {
-                word = word.isEmpty ? sql[index...index] : sql[word.startIndex...index]
-                continue
-            }
-            if depth == 0, verbs.contains(word) { return String(word) }
-            if character == "(" { depth += 1 }
-            if character == ")" { depth -= 1 }
-            word = ""
-        }
-        return "OTHER"
     }
 }

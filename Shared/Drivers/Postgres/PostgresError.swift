@@ -51,6 +51,9 @@ public struct PostgresError: Error, Sendable, CustomStringConvertible {
         code == .server(sqlState: "40001") || code == .server(sqlState: "40P01")
     }
 
+    /// Whether the statement has waited for a lock for longer than `lock_timeout`.
+    public var isLockTimeout: Bool { code == .server(sqlState: "55P03") }
+
     /// Whether the server is read-only: after a failover the address may lead to another one.
     var isReadOnly: Bool { code == .server(sqlState: "25006") }
 

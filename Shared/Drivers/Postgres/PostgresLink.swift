@@ -40,34 +40,62 @@ import Glibc
         _ = try result(of: unsafe PQsendPrepare(connection, name, sql, 0, nil), within: limit)
     }
 
-    /// Executes a prepared statement.
-    func execute(
-        name: String, parameters: CStrings, within limit: Duration
-    ) throws(PostgresError) -> PostgresResult {
-        let sent = unsafe parameters.withPointers { values in
-            unsafe PQsendQueryPrepared(connection, name, Int32(parameters.count), values, nil, nil, 0)
-        }
-        return try result(of: sent, within: limit)
+    /// A statement with its parameters.
+    struct Call {
+        let sql: String
+        /// The name under which the statement is prepared; `nil` if the server parses it for this call only.
+        let name: String?
+        let parameters: CStrings
     }
 
-    /// Has the server parse, plan and execute a statement in one step, after which it forgets it.
-    func execute(
-        _ sql: String, parameters: CStrings, within limit: Duration
-    ) throws(PostgresError) -> PostgresResult {
-        let sent = unsafe parameters.withPointers { values in
-            unsafe PQsendQueryParams(connection, sql, Int32(parameters.count), nil, values, nil, nil, 0)
-        }
-        return try result(of: sent, within: limit)
+    /// Executes a statement.
+    func execute(_ call: Call, within limit: Duration) throws(PostgresError) -> PostgresResult {
+        try result(of: send(call), within: limit)
     }
 
-    /// Sends what libpq has queued and reads the whole response: the last result, or the first error.
+    /// Executes statements in one round trip, with libpq's pipeline mode. The server skips those after a failure.
+    /// Outside of a transaction they share an implicit transaction.
+    /// - Returns: a result for each statement.
+    func execute(pipeline calls: [Call], within limit: Duration) throws(PostgresError) -> [PostgresResult] {
+        guard unsafe PQenterPipelineMode(connection) == 1, calls.allSatisfy({ send($0) == 1 }),
+            unsafe PQpipelineSync(connection) == 1
+        else { throw broken() }
+        let deadline = ContinuousClock.now + limit
+        var results: [PostgresResult] = []
+        while results.last?.status != PGRES_PIPELINE_SYNC {
+            let next = try readResults(until: deadline)
+            results += next
+            if isBroken || next.isEmpty { throw results.firstError ?? broken() }
+        }
+        guard unsafe PQexitPipelineMode(connection) == 1 else { throw broken() }
+        if let failure = results.firstError { throw failure }
+        return results.dropLast()
+    }
+
+    private func send(_ call: Call) -> Int32 {
+        let count = Int32(call.parameters.count)
+        return unsafe call.parameters.withPointers { values in
+            guard let name = call.name else {
+                return unsafe PQsendQueryParams(connection, call.sql, count, nil, values, nil, nil, 0)
+            }
+            return unsafe PQsendQueryPrepared(connection, name, count, values, nil, nil, 0)
+        }
+    }
+
+    /// Reads the whole response to a request: the last result, or the first error.
     private func result(of isQueued: Int32, within limit: Duration) throws(PostgresError) -> PostgresResult {
         guard isQueued == 1 else { throw broken() }
-        let deadline = ContinuousClock.now + limit
+        let results = try readResults(until: .now + limit)
+        if let failure = results.firstError { throw failure }
+        guard let last = results.last else { throw broken() }
+        return last
+    }
+
+    /// Sends what libpq has queued, and reads the results of the next request.
+    private func readResults(until deadline: ContinuousClock.Instant) throws(PostgresError) -> [PostgresResult] {
         var isFlushed = false
-        var last: PostgresResult?
-        var failure: PostgresError?
-        while true {
+        var results: [PostgresResult] = []
+        while !isBroken {
             if !isFlushed {
                 let unsent = unsafe PQflush(connection)
                 if unsent < 0 { throw broken() }
@@ -75,19 +103,15 @@ import Glibc
             }
             if isFlushed, unsafe PQisBusy(connection) == 0 {
                 guard let next = unsafe PQgetResult(connection) else { break }
-                last = unsafe PostgresResult(next)
-                if failure == nil { failure = last?.error }
+                results.append(unsafe PostgresResult(next))
                 // The connection would stay in COPY for ever.
-                if failure?.code == .unexpectedResult { isBroken = true }
-                if isBroken { break }
+                if results.last?.error?.code == .unexpectedResult { isBroken = true }
             } else {
                 try wait(forWriting: !isFlushed, until: deadline)
             }
         }
         if unsafe PQstatus(connection) != CONNECTION_OK { isBroken = true }
-        if let failure { throw failure }
-        guard let last else { throw broken() }
-        return last
+        return results
     }
 
     /// Waits for the socket, then reads what arrived.
@@ -110,4 +134,8 @@ import Glibc
         isBroken = true
         return unsafe PostgresError(.connectionLost, firstLine(String(cString: PQerrorMessage(connection))))
     }
+}
+
+extension [PostgresResult] {
+    fileprivate var firstError: PostgresError? { lazy.compactMap(\.error).first }
 }

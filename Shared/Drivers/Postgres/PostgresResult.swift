@@ -39,6 +39,8 @@ import CarameloCLibPQ
     var error: PostgresError? {
         switch status {
         case PGRES_COMMAND_OK, PGRES_TUPLES_OK, PGRES_EMPTY_QUERY: return nil
+        // An earlier result of the pipeline has the error.
+        case PGRES_PIPELINE_SYNC, PGRES_PIPELINE_ABORTED: return nil
         case PGRES_FATAL_ERROR: break
         default: return PostgresError(.unexpectedResult, "a statement that is not for this interface, such as COPY")
         }

@@ -18,6 +18,51 @@ struct TransactionTests {
         }
     }
 
+    @Test("Queued statements run in their order, and the last ones with the commit")
+    func queued() async throws {
+        let db = connect()
+        try await db.execute(script: "CREATE TEMPORARY TABLE notes (id int PRIMARY KEY)")
+        let counts = try await db.transaction { db throws(PostgresError) in
+            let before = db.enqueue("SELECT count(*) FROM notes")
+            db.enqueue("INSERT INTO notes VALUES (\(1))")
+            let after = try db.run("SELECT count(*) FROM notes")
+            db.enqueue("INSERT INTO notes VALUES (\(2))")
+            return [try db.rows(of: before)[0].int(0), try after[0].int(0)]
+        }
+        #expect(counts == [0, 1])
+        #expect(try await db.number("SELECT count(*) FROM notes") == 2)
+    }
+
+    @Test("A queued statement that fails undoes its transaction, and the connection goes on", arguments: [true, false])
+    func queuedFailure(isExplicit: Bool) async throws {
+        let db = connect()
+        try await db.execute(script: "CREATE TEMPORARY TABLE notes (id int PRIMARY KEY)")
+        let body: @Sendable (isolated PostgresConnection) -> Void = { db in
+            for id in [1, 1, 2] { db.enqueue("INSERT INTO notes VALUES (\(id))") }
+        }
+        let error = await #expect(throws: PostgresError.self) {
+            try await isExplicit ? db.transaction(body) : db.statements(body)
+        }
+        #expect(error?.code == .server(sqlState: "23505"))
+        #expect(try await db.number("SELECT count(*) FROM notes") == 0)
+    }
+
+    @Test("A limit on lock waits ends with its transaction")
+    func lockWaits() async throws {
+        let (holder, db) = (connect(), connect())
+        let key = try await holder.process()
+        try await holder.run("SELECT pg_advisory_lock(\(key)::bigint)")
+        let error = await #expect(throws: PostgresError.self) {
+            try await db.statements { db throws(PostgresError) in
+                db.limitLockWaits(to: .milliseconds(1))
+                return try db.run("SELECT pg_advisory_lock(\(key)::bigint)")
+            }
+        }
+        #expect(error?.isLockTimeout == true)
+        #expect(try await db.run("SHOW lock_timeout")[0].string(0) == "0")
+        await holder.close()
+    }
+
     @Test("What throws undoes everything, and the connection goes on")
     func rollback() async throws {
         try await withAccounts { table in

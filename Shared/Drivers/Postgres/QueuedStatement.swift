@@ -1,0 +1,36 @@
+/// A statement that waits for the connection's next round trip. ``PostgresConnection/rows(of:)`` returns its result.
+public final class QueuedStatement {
+    let sql: String
+    let parameters: [PostgresParameter]
+    /// Whether the statement is worth preparing.
+    let isPrepared: Bool
+    /// Set when the statement has succeeded.
+    var rows: PostgresRows?
+
+    init(_ sql: String, _ parameters: [PostgresParameter] = [], isPrepared: Bool = true) {
+        self.sql = sql
+        self.parameters = parameters
+        self.isPrepared = isPrepared
+    }
+}
+
+extension PostgresConnection {
+    /// Sends a statement together with the next one, or with the commit, which saves a round trip. The statements run
+    /// in their order. If this statement fails, the call that sends it throws the error.
+    ///
+    /// Call it only in the body of `transaction` or `statements`. In `statements`, the statements of one round trip
+    /// share a transaction.
+    @discardableResult
+    public func enqueue(_ statement: PostgresStatement) -> QueuedStatement {
+        let (sql, parameters) = statement.rendered()
+        return enqueue(QueuedStatement(sql, parameters))
+    }
+
+    /// Makes the following statements of the current transaction fail if they wait for a lock for longer than `limit`.
+    public func limitLockWaits(to limit: Duration) {
+        enqueue("SELECT set_config('lock_timeout', \(String(Int(limit / .milliseconds(1)))), true)")
+    }
+
+    /// Lets the current transaction commit without waiting for the disk. A crash of the server may then undo it.
+    public func commitAsynchronously() { enqueue("SELECT set_config('synchronous_commit', 'off', true)") }
+}
