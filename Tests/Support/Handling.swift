@@ -48,9 +48,11 @@ extension Verdict {
     package var replies: [Reply] {
         switch self {
         case .done(_, let replies), .deadLetter(_, _, let replies): replies
-        case .tryLater, .tryForDays, .putBack, .stored: []
+        case .tryLater, .tryForDays, .putBack, .setAside, .stored: []
         }
     }
+
+    package var isSetAside: Bool { if case .setAside = self { true } else { false } }
 
     package var isRetry: Bool { if case .tryLater = self { true } else { false } }
 

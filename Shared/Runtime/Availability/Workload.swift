@@ -9,11 +9,15 @@ final class Workload: Sendable {
         var lastEnd = ContinuousClock.now
         var isWithdrawn = false
         var failure: (error: String, until: ContinuousClock.Instant)?
+        /// The latest period in which messages were set aside again and again.
+        var setAside: ClosedRange<ContinuousClock.Instant>?
     }
     private let state = Mutex(State())
 
     /// From this many failures of one message on, health reports them. The third comes 6 s after the first.
     private static let persistentFailures = 3
+    /// A message that was set aside has returned after this time.
+    private static let setAsidePause = Duration.seconds(5)
 
     /// Records the start of a batch, which must not be empty.
     func begin(_ batch: [Delivery]) { state.withLock { $0.batches.append((.now, batch)) } }
@@ -44,11 +48,24 @@ final class Workload: Sendable {
         state.withLock { $0.failure = (String(error.prefix(300)), max(until, $0.failure?.until ?? until)) }
     }
 
+    /// Records that a message was set aside. If that goes on, health reports a stall.
+    func recordSetAside(now: ContinuousClock.Instant = .now) {
+        state.withLock { $0.setAside = min(Self.ongoing($0.setAside, at: now) ?? now, now)...now }
+    }
+
+    /// The start of a period that has not ended.
+    private static func ongoing(
+        _ period: ClosedRange<ContinuousClock.Instant>?, at now: ContinuousClock.Instant
+    ) -> ContinuousClock.Instant? {
+        period.flatMap { now - $0.upperBound < setAsidePause ? $0.lowerBound : nil }
+    }
+
     /// What keeps the subscription from making progress; `nil` if nothing does.
     func obstacle(of subscription: Subscription, now: ContinuousClock.Instant = .now) -> ServiceHealth.Stall? {
-        let (oldest, failure) = state.withLock { ($0.batches.first?.start, $0.failure) }
+        let (oldest, failure, setAside) = state.withLock { ($0.batches.first?.start, $0.failure, $0.setAside) }
         // A batch delays the acknowledgement of all later ones. A single slow message, such as a mail, does not.
-        let wait = subscription.batchLimit == 1 ? stall(now: now) : now - (oldest ?? now)
+        let busy = subscription.batchLimit == 1 ? stall(now: now) : now - (oldest ?? now)
+        let wait = max(busy, now - (Self.ongoing(setAside, at: now) ?? now))
         if wait >= .seconds(ServiceHealth.stallSeconds), !isWithdrawn {
             return ServiceHealth.Stall(subscription.queue, seconds: Int(wait.components.seconds))
         }

@@ -109,7 +109,7 @@ public final class Delivery: Sendable {
     }
 
     /// A name that is safe in a routing key: 1 to 64 of the characters allowed in a `request_id`, without dots.
-    static func publisher(_ name: String?) -> String {
+    package static func publisher(_ name: String?) -> String {
         guard let name, !name.isEmpty else { return "unknown" }
         return String(
             decoding: name.unicodeScalars.prefix(64).map { scalar in

@@ -76,12 +76,7 @@ struct Worker: Sendable {
             var messages: [OutgoingMessage] = []
             for (index, (delivery, verdict)) in zip(fresh, verdicts).enumerated() {
                 let next = service.consequences(of: verdict, for: delivery, replier, isQuery: subscription.isQuery)
-                if case .tryLater(let error) = verdict, let delay = service.retrySchedule.rung(after: delivery.attempts)
-                {
-                    buffer.noteRetry(after: delay.milliseconds)
-                    workload.recordFailure(
-                        error, failures: delivery.attempts + 1, retryingIn: .milliseconds(delay.milliseconds))
-                }
+                noteReturn(of: delivery, after: verdict)
                 messages += trace?.conclude(index, verdict, next) ?? next
             }
             try await publisher.publish(messages)
@@ -91,6 +86,19 @@ struct Worker: Sendable {
             telemetry.handled(batch.count, within: ContinuousClock.now - start)
             trace?.end()
             for message in messages { await message.next?() }
+        }
+    }
+
+    /// Records a message that will return from a retry queue. Until then its queue does not count as drained.
+    private func noteReturn(of delivery: Delivery, after verdict: Verdict) {
+        if case .setAside = verdict {
+            buffer.noteRetry(after: service.retrySchedule.rungs[0].milliseconds)
+            workload.recordSetAside()
+        } else if case .tryLater(let error) = verdict, let delay = service.retrySchedule.rung(after: delivery.attempts)
+        {
+            buffer.noteRetry(after: delay.milliseconds)
+            workload.recordFailure(
+                error, failures: delivery.attempts + 1, retryingIn: .milliseconds(delay.milliseconds))
         }
     }
 

@@ -14,6 +14,7 @@ extension ServiceContext {
             return publishing + (delivery.replayed.map { [$0] } ?? [])
         case .stored: return []
         case .putBack: return isQuery ? [] : [delivery.putBack]
+        case .setAside: return isQuery ? [] : [delivery.setAside(for: retrySchedule.rungs[0])]
         case .tryLater(let error), .tryForDays(let error):
             log(delivery, "failed", error)
             if isQuery { return [] }

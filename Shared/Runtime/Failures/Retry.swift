@@ -13,6 +13,15 @@ extension Delivery {
         return OutgoingMessage(to: delay.name, routingKey: queue, message: failed(error).fitting)
     }
 
+    /// The message for another delivery after a delay, without a failed attempt.
+    ///
+    /// The copy of a redelivered message would look like a new one, although an earlier consumer may have stored its
+    /// effect without publishing the events. Only an attempt can record that, so such a message is given one, once.
+    func setAside(for delay: RetryLadder.Rung) -> OutgoingMessage {
+        let next = isRedelivered && attempts == 0 ? failed("set aside after a redelivery") : copy
+        return OutgoingMessage(to: delay.name, routingKey: queue, message: next.fitting)
+    }
+
     /// The message with its latest error and the number of its failures.
     func failed(_ error: String) -> AMQPMessage {
         var next = copy

@@ -13,6 +13,9 @@ public enum Verdict: Sendable {
     case tryForDays(String)
     /// It was not handled, which is not a failure: requeue it at the end.
     case putBack
+    /// It needs something that is in use, such as a locked row: deliver it again after the shortest retry delay. This
+    /// does not count as an attempt.
+    case setAside
     /// It can never succeed: make it a dead letter, with a reason as one `snake_case` word and a text for people.
     case deadLetter(reason: String, detail: String, replies: [Reply] = [])
 }

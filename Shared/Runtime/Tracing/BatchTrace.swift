@@ -41,7 +41,7 @@ struct BatchTrace {
         switch verdict {
         case .done: return messages.map { published($0, because: span) }
         // The original message, which keeps its publisher's context.
-        case .putBack: break
+        case .putBack, .setAside: break
         case .stored: break
         case .tryLater(let error), .tryForDays(let error): span.setStatus(SpanStatus(code: .error, message: error))
         case .deadLetter(let reason, let detail, _):

@@ -120,6 +120,7 @@ func word(_ verdict: Verdict) -> String {
     case .tryLater: "later"
     case .tryForDays: "for days"
     case .putBack: "put back"
+    case .setAside: "set aside"
     case .stored: "stored"
     case .deadLetter(let reason, _, _): reason
     }
