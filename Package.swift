@@ -153,7 +153,8 @@ let package = Package(
             ],
             path: "Shared/Presentation/WebPages", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
 
-        service("BookingIntake", ["CarameloAMQP", "CarameloConnections", "CarameloPostgres"], hasFiles: true),
+        service(
+            "BookingIntake", ["CarameloAMQP", "CarameloConnections", "CarameloPostgres", lifecycle], hasFiles: true),
         service("Pricing"),
         service("CandyAccounting"),
         service(

@@ -19,7 +19,7 @@ struct Handlers: Sendable {
         logins = Logins(store: store)
         rebuilds = Rebuilds(store: store)
         inbox = CommandInbox(store: store, logins: logins)
-        executor = InboxExecutor(inbox: inbox, counters: counters, retrySchedule: retrySchedule)
+        executor = InboxExecutor(inbox: inbox, counters: counters, limits: WaitLimits(retrySchedule: retrySchedule))
     }
 
     /// A handler for each query, and for each command that doesn't go through the inbox.

@@ -6,12 +6,14 @@ extension Handlers {
         let sweeper = Sweeper(store: store, timeout: .seconds(settings.fastRetry ? 12 : 120))
         let checkpoints = CheckpointPublisher(store: store, interval: .seconds(settings.fastRetry ? 1 : 10))
         let watch = InboxWatch(inbox: inbox)
-        return [
-            // The next job wakes this job whenever commands are due.
-            BackgroundJob("inbox", retryDelay: .seconds(60), wokenBy: inbox.due) {
+        // While one executor waits for the broker, the other uses the database.
+        let executors = (1...2).map { _ in
+            BackgroundJob("inbox", retryDelay: .seconds(60), wokenBy: inbox.claims.due) {
                 try await executor.executeDueCommands(broker)
                 return .after(.seconds(60))
-            },
+            }
+        }
+        return executors + [
             BackgroundJob("waiting commands", retryDelay: InboxWatch.longInterval, wokenBy: inbox.waiting) {
                 .after(try await watch.round(broker))
             },

@@ -103,7 +103,7 @@ extension LockedBookings {
 }
 
 extension BookingChange {
-    fileprivate func movesFlight(of booking: StoredBooking) -> Bool {
+    func movesFlight(of booking: StoredBooking) -> Bool {
         flightID != nil && flightID.map(StoredKey.init) != booking.flightID.map(StoredKey.init)
     }
 

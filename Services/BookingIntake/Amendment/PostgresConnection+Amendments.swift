@@ -8,12 +8,10 @@ extension PostgresConnection {
     func store(_ amendments: [Amendment], _ locked: inout LockedBookings) throws(PostgresError) -> [Int: CommandResult]
     {
         if amendments.isEmpty { return [:] }
-        try markApplied(amendments)
+        markApplied(amendments)
+        let numbers = nextChangeNumbers(of: amendments.map(\.booking.number))
         locked.update(try updateBookings(amendments))
-        var events: [BookingChanged] = []
-        for (author, own) in Dictionary(grouping: amendments, by: \.command.author) {
-            events += try record(own.filter { $0.before != BookingChanged.Before() }, by: author, locked)
-        }
+        let events = try addToOutbox(changes(by: amendments, locked), reason: .requested, numberedBy: numbers)
         let byBooking = Dictionary(grouping: events, by: \.booking.bookingNumber)
         var results: [Int: CommandResult] = [:]
         for amendment in amendments {
@@ -50,21 +48,20 @@ extension PostgresConnection {
                 """)
     }
 
-    /// Adds changes to their bookings' history.
+    /// The changes that get an event. A record of another system has no events, so its change is only stored.
     /// - Parameter locked: has the bookings as they are after the changes.
-    /// - Returns: the events. A record of another system has none.
-    private func record(
-        _ amendments: [Amendment], by author: String, _ locked: LockedBookings
-    ) throws(PostgresError) -> [BookingChanged] {
-        var published: [(booking: BookingOutcome, departsAt: Timestamp?, before: BookingChanged.Before)] = []
-        for amendment in amendments {
+    private func changes(by amendments: [Amendment], _ locked: LockedBookings) throws(PostgresError) -> [NewChange] {
+        var published: [NewChange] = []
+        for amendment in amendments where amendment.before != BookingChanged.Before() {
             guard let changed = locked[amendment.booking.requestID] else { continue }
+            let (before, author) = (amendment.before, amendment.command.author)
             if changed.isRecord {
-                try storeSilentChanges(of: [changed], from: amendment.before, reason: .requested, by: author)
+                try storeSilentChanges(of: [changed], from: before, reason: .requested, by: author)
             } else {
-                published.append((changed.current, changed.departsAt, amendment.before))
+                published.append(
+                    NewChange(booking: changed.current, departsAt: changed.departsAt, before: before, author: author))
             }
         }
-        return try addToOutbox(changes: published, reason: .requested, by: author)
+        return published
     }
 }

@@ -32,12 +32,13 @@ struct RepeatableCommands {
 
     /// By the commands' numbers.
     private var entries: [Int: [Entry]] = [:]
+    private var lookup: (entries: [Entry], statement: QueuedStatement)?
 
-    /// Looks up the changes and comments among commands about different bookings.
-    init(_ commands: [InboxCommand], on connection: isolated PostgresConnection) throws(PostgresError) {
+    /// Queues the lookup of the changes and comments among commands about different bookings. Call ``load(on:)`` next.
+    init(_ commands: [InboxCommand], on connection: isolated PostgresConnection) {
         let all = commands.flatMap(Self.entries)
         if all.isEmpty { return }
-        let rows = try connection.run(
+        let statement = connection.enqueue(
             """
             SELECT own.arrival, own.is_superseded, other.is_contested
             FROM unnest(\(all.map(\.identity))::text[], \(all.map(\.requestID))::text[],
@@ -48,7 +49,12 @@ struct RepeatableCommands {
                 WHERE request_id = c.request_id AND field = c.field AND NOT is_superseded LIMIT 1) other ON true
             ORDER BY c.place
             """)
-        for (var entry, row) in zip(all, rows) {
+        lookup = (all, statement)
+    }
+
+    mutating func load(on connection: isolated PostgresConnection) throws(PostgresError) {
+        guard let lookup else { return }
+        for (var entry, row) in zip(lookup.entries, try connection.rows(of: lookup.statement)) {
             entry.arrival = try row.optionalInt("arrival")
             entry.isSuperseded = try row.optionalBool("is_superseded") ?? false
             entry.isContested = try row.optionalBool("is_contested") ?? false

@@ -14,11 +14,11 @@ struct Settlements: Sendable {
 extension BookingStore {
     /// Confirms the pending bookings in one statement. Then cancels those whose cancellation arrived while they were
     /// pending. If that second step fails, the redelivered price repeats it.
-    func settle(_ prices: [BookingPriced]) async throws -> Settlements {
+    func settle(_ prices: [BookingPriced], lockWait: Duration) async throws -> Settlements {
         if prices.isEmpty { return Settlements() }
         let distinct = Array(Dictionary(prices.map { ($0.bookingNumber, $0) }, uniquingKeysWith: { $1 }).values)
         let confirmation: PostgresStatement = distinct.count == 1 ? .confirmOne(distinct[0]) : .confirm(distinct)
-        var settlements = try await inStatements { connection throws(PostgresError) in
+        var settlements = try await inStatements(lockWait: lockWait) { connection throws(PostgresError) in
             var settlements = Settlements()
             for booking in try connection.bookings(returnedBy: confirmation) {
                 settlements.bookings[booking.number] = booking
@@ -33,7 +33,7 @@ extension BookingStore {
             settlements.replyAddresses = try connection.replyAddresses(of: settlements.bookings.values)
             return settlements
         }
-        for booking in try await applyRequestedCancellations(Array(settlements.bookings.values)) {
+        for booking in try await applyRequestedCancellations(Array(settlements.bookings.values), lockWait: lockWait) {
             settlements.bookings[booking.number] = booking
         }
         return settlements

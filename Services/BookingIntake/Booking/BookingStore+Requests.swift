@@ -16,7 +16,7 @@ struct Acceptances: Sendable {
 extension BookingStore {
     /// Stores the new requests, takes their seats, and stores the reply addresses of pending ones. This is one
     /// transaction, or one statement if no request wants a seat, a firm price or a reply.
-    func accept(_ entries: [Requests.Entry]) async throws -> Acceptances {
+    func accept(_ entries: [Requests.Entry], lockWait: Duration) async throws -> Acceptances {
         if entries.isEmpty { return Acceptances() }
         let first = Dictionary(entries.map { ($0.message.requestID, $0) }, uniquingKeysWith: { first, _ in first })
         let creators = first.mapValues(\.delivery.id)
@@ -25,6 +25,7 @@ extension BookingStore {
                 request: sale.validated($0.message), publisher: $0.sender,
                 hasReplyAddress: ReplyAddress($0.delivery) != nil)
         }
+        let wantsReplies = entries.contains { $0.delivery.message.replyTo != nil }
         let accept: @Sendable (isolated PostgresConnection) throws(PostgresError) -> Acceptances = { connection in
             var acceptances = Acceptances()
             let new = try connection.insert(distinct)
@@ -34,9 +35,13 @@ extension BookingStore {
             }
             let duplicates = distinct.map(\.request.requestID).filter { acceptances.bookings[$0] == nil }
             if !duplicates.isEmpty {
+                let named: PostgresStatement = "request_id = ANY(\(duplicates)::text[])"
                 // The lock keeps a booking from being settled before its reply address is stored.
-                let stored = try connection.bookings(
-                    where: "request_id = ANY(\(duplicates)::text[]) ORDER BY number FOR UPDATE")
+                if wantsReplies {
+                    connection.enqueue(
+                        "SELECT FROM bookings WHERE \(named) AND status = 'pending' ORDER BY number FOR UPDATE")
+                }
+                let stored = try connection.bookings(where: named)
                 for booking in stored { acceptances.bookings[booking.requestID] = booking }
             }
             for entry in entries where !acceptances.creators.contains(entry.delivery.id) {
@@ -54,10 +59,10 @@ extension BookingStore {
             try connection.storeReplyAddresses(Self.waiting(entries, acceptances))
             return acceptances
         }
-        let isOneStatement = entries.allSatisfy {
-            !$0.message.needsSale && $0.delivery.message.replyTo == nil
-        }
-        let acceptances = try await isOneStatement ? inStatements(accept) : inTransaction(accept)
+        let isOneStatement = !wantsReplies && !entries.contains(where: \.message.needsSale)
+        let acceptances =
+            try await isOneStatement
+            ? inStatements(lockWait: lockWait, accept) : inTransaction(lockWait: lockWait, accept)
         if let highest = acceptances.bookings.values.lazy.map(\.number).max() { witness.saw(booking: highest) }
         return acceptances
     }

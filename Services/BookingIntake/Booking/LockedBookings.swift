@@ -11,37 +11,42 @@ struct LockedBookings {
     private var bookings: [String: StoredBooking] = [:]
     /// The request ids of each group that a command names.
     private var groups: [String: [String]] = [:]
-    /// The flights of the bookings, and those that changes name.
+    /// The database's time.
+    private var now = Timestamp.now
+    /// The flights between which passengers may move. Other commands need no seat, and don't wait for a flight.
     var flights: LockedFlights
 
     init(for commands: [InboxCommand], on connection: isolated PostgresConnection) throws(PostgresError) {
-        var requestIDs: [String] = []
-        var groupIDs: [String] = []
-        var cancelled: Set<Subject> = []
-        var flightIDs: [String] = []
+        flights = try LockedFlights([], on: connection)
+        let groupIDs = commands.compactMap { if case .group(let id) = $0.subject { id } else { nil } }
+        groups = try connection.members(ofGroups: groupIDs).mapValues { $0.map(\.requestID) }
+        let named = commands.flatMap { requestIDs(of: $0.subject) }
+        if named.isEmpty { return }
+        let rows = try connection.run(
+            """
+            SELECT \(StoredBooking.columns), \(milliseconds: "now()") AS now_ms FROM bookings b
+            WHERE request_id = ANY(\(named)::text[]) ORDER BY number FOR UPDATE
+            """)
+        update(try rows.map { row throws(PostgresError) in try StoredBooking(row) })
+        now = try rows.first?.time("now_ms") ?? now
+        var cancelled: [StoredBooking] = []
+        var moves: [String?] = []
         for command in commands {
-            if case .booking(let id) = command.subject { requestIDs.append(id) }
-            if case .group(let id) = command.subject { groupIDs.append(id) }
+            let own = requestIDs(of: command.subject).compactMap { bookings[$0] }
             switch command {
-            case .cancel, .cancelGroup: if let subject = command.subject { cancelled.insert(subject) }
-            case .change(let change): if let id = change.message.flightID { flightIDs.append(id) }
+            case .cancel, .cancelGroup: cancelled += own
+            case .change(let change):
+                moves += own.filter(change.message.movesFlight).flatMap { [$0.flightID, change.message.flightID] }
             default: break
             }
         }
-        groups = try connection.members(ofGroups: groupIDs).mapValues { $0.map(\.requestID) }
-        requestIDs += groups.values.joined()
-        flights = try LockedFlights([], on: connection)
-        if requestIDs.isEmpty { return }
-        let stored = try connection.bookings(
-            where: "request_id = ANY(\(requestIDs)::text[]) ORDER BY number FOR UPDATE")
-        update(stored)
-        let customers = stored.filter { !cancelled.isDisjoint(with: subjects(relatedTo: .booking($0.requestID))) }
-            .map(\.customer)
-        if !customers.isEmpty {
-            try connection.run(
-                "SELECT 1 FROM customers WHERE email = ANY(\(customers)::text[]) ORDER BY email FOR UPDATE")
+        if !cancelled.isEmpty {
+            let customers = cancelled.map(\.customer)
+            connection.enqueue(
+                "SELECT FROM customers WHERE email = ANY(\(customers)::text[]) ORDER BY email FOR UPDATE")
         }
-        flights = try LockedFlights(stored.compactMap(\.flightID) + flightIDs, on: connection)
+        if moves.isEmpty { return }
+        flights = try LockedFlights((moves + cancelled.map(\.flightID)).compactMap(\.self), on: connection)
     }
 
     /// `nil` if no such request is stored.
@@ -52,16 +57,6 @@ struct LockedBookings {
 
     mutating func update(_ changed: [StoredBooking]) {
         for booking in changed { bookings[booking.requestID] = booking }
-    }
-
-    /// The subjects whose earlier commands come first: a booking and its group, or a group and its members.
-    func subjects(relatedTo subject: Subject?) -> [Subject] {
-        switch subject {
-        case .booking(let id): [.booking(id)] + (bookings[id]?.groupID.map { [.group($0)] } ?? [])
-        case .group(let id): [.group(id)] + (groups[id] ?? []).map(Subject.booking)
-        case let other?: [other]
-        case nil: []
-        }
     }
 
     /// The request ids of the bookings that a command about this subject may change.
@@ -76,7 +71,7 @@ struct LockedBookings {
     /// What becomes of a command that the booking's state does not allow now; `nil` if it allows all its actions.
     /// - Parameter publisher: the name in the command's key.
     func obstacle(to actions: [BookingState.Action], on booking: StoredBooking, by publisher: String?) -> Execution? {
-        for state in booking.states(hasDeparted: flights[booking.flightID]?.hasDeparted ?? false) {
+        for state in booking.states(hasDeparted: booking.departsAt.map { $0 <= now } ?? false) {
             for action in actions {
                 switch state.permits(action, isPublisher: publisher != nil) {
                 case .allowed: continue

@@ -26,10 +26,16 @@ struct LockedFlights {
         if let id { count(-1, on: StoredKey(id), isHeld: isHeld) }
     }
 
-    mutating func store(on connection: isolated PostgresConnection) throws(PostgresError) {
+    /// Queues the update. A seat can be freed on a flight that is not locked yet. If the commit follows, such a flight
+    /// is locked for no round trip at all.
+    mutating func store(on connection: isolated PostgresConnection) {
         if taken.isEmpty { return }
         let ids = PostgresBinding(.texts(taken.map(\.key.text)))
-        try connection.run(
+        if !taken.keys.allSatisfy(flights.keys.contains) {
+            connection.enqueue(
+                "SELECT FROM flights WHERE flight_id = ANY(\(ids)::text[]) ORDER BY flight_id FOR UPDATE")
+        }
+        connection.enqueue(
             """
             UPDATE flights f SET seats_taken = seats_taken + t.seats
             FROM unnest(\(ids)::text[], \(taken.map(\.value))::int[]) AS t(flight_id, seats)

@@ -10,17 +10,22 @@ struct Prices: Sendable {
     let logger: Logger
 
     func handle(_ batch: [Delivery]) async throws -> [Verdict] {
+        let key = { (price: Delivery) in "event " + (price.message.messageID ?? "") }
+        return try await store.locks.run(batch, key: key, handle).map { $0 ?? .setAside }
+    }
+
+    private func handle(_ batch: [Delivery], lockWait: Duration) async throws -> [Verdict?] {
         let readings = batch.map { delivery in
             Result { () throws(Unreadable) in try JSON.decode(BookingPriced.self, from: delivery.body) }
         }
-        let settled = try await store.settle(readings.compactMap { try? $0.get() })
+        let settled = try await store.settle(readings.compactMap { try? $0.get() }, lockWait: lockWait)
         counters.confirmed(settled.confirmed.compactMap { settled.bookings[$0] })
         let groups = Set(settled.bookings.values.compactMap(\.groupID))
         var groupReplies = groups.isEmpty ? [] : try await store.replies(toGroups: groups, causedBy: batch[0])
         let isAnyUnknown = readings.contains { (try? settled.bookings[$0.get().bookingNumber]) == nil }
         let gaps = isAnyUnknown ? try await store.gaps() : []
         var inOutbox = settled.bookings.values.filter { $0.status != .pending }.map(\.number)
-        return zip(batch, readings).map { delivery, reading in
+        return zip(batch, readings).map { delivery, reading -> Verdict in
             switch reading {
             case .failure(let unreadable): return Verdict(failure: unreadable)
             case .success(let priced):

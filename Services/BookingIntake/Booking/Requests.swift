@@ -13,7 +13,11 @@ struct Requests: Sendable {
     typealias Entry = Received<ReceivedRequest>
 
     func handle(_ batch: [Entry]) async throws -> [Verdict] {
-        let acceptances = try await store.accept(batch)
+        try await store.locks.run(batch, key: \.message.lockKey, handle).map { $0 ?? .setAside }
+    }
+
+    private func handle(_ batch: [Entry], lockWait: Duration) async throws -> [Verdict?] {
+        let acceptances = try await store.accept(batch, lockWait: lockWait)
         return batch.map { entry in
             guard let booking = acceptances.bookings[entry.message.requestID] else {
                 return .tryLater("the request was neither stored nor found")
@@ -45,4 +49,9 @@ struct Requests: Sendable {
         return .done(
             mustPublish ? booking.events(causedBy: delivery) : [], replies: Reply.to(delivery, booking.reply))
     }
+}
+
+extension ReceivedRequest {
+    /// For ``LockIsolation``. The requests for a flight stay together, and so keep their order.
+    var lockKey: String { contents.flightID.map { Subject.flight($0).key } ?? Subject.booking(requestID).key }
 }

@@ -10,7 +10,7 @@ extension PostgresConnection {
         let flights = try LockedFlights(pending.compactMap(\.flightID), on: self)
         var sale = Sale(flights: flights, holds: try HeldSeats(for: pending, flights, on: self))
         for party in parties { sale.decide(party) }
-        try sale.flights.store(on: self)
+        sale.flights.store(on: self)
         try sale.holds.store(on: self)
         return try reject(sale.rejections) + reprice(sale.prices)
     }

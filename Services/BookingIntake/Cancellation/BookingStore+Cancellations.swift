@@ -4,12 +4,14 @@ import CarameloPostgres
 extension BookingStore {
     /// Cancels the confirmed bookings whose cancellation arrived while they were pending, in one transaction.
     /// - Returns: all of the bookings as they are stored now.
-    func applyRequestedCancellations(_ bookings: [StoredBooking]) async throws -> [StoredBooking] {
+    func applyRequestedCancellations(_ bookings: [StoredBooking], lockWait: Duration? = nil) async throws
+        -> [StoredBooking]
+    {
         let numbers = bookings.filter { $0.status == .confirmed && $0.cancelRequested }.map(\.number)
         if numbers.isEmpty { return bookings }
         let others = bookings.filter { !numbers.contains($0.number) }
         return try await others
-            + inTransaction { connection throws(PostgresError) in
+            + inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
                 let stored = try connection.bookings(
                     where: "number = ANY(\(numbers)::bigint[]) ORDER BY number FOR UPDATE")
                 let cancelled = try connection.cancel(stored.filter { $0.status == .confirmed }, by: nil)
@@ -23,28 +25,32 @@ extension PostgresConnection {
     /// - Parameter author: `nil` for a cancellation that was remembered, whose author is stored already.
     /// - Returns: the bookings as they are stored now.
     func cancel(_ confirmed: [StoredBooking], by author: String?) throws(PostgresError) -> [StoredBooking] {
-        try takePointsBack(of: confirmed)
-        var flights = try LockedFlights(confirmed.compactMap(\.flightID), on: self)
+        takePointsBack(of: confirmed)
+        var flights = try LockedFlights([], on: self)
         for booking in confirmed { flights.freeSeat(on: booking.flightID) }
-        try flights.store(on: self)
-        return try markCancelled(confirmed, by: author)
+        flights.store(on: self)
+        return try markCancelled(confirmed.map { ($0, author) })
     }
 
     /// The part of ``cancel(_:by:)`` that changes the bookings themselves.
-    func markCancelled(_ confirmed: [StoredBooking], by author: String?) throws(PostgresError) -> [StoredBooking] {
+    func markCancelled(_ confirmed: [(booking: StoredBooking, author: String?)]) throws(PostgresError)
+        -> [StoredBooking]
+    {
         if confirmed.isEmpty { return [] }
+        let numbers = PostgresBinding(.ints(confirmed.map(\.booking.number)))
         return try bookings(
             returnedBy: """
                 UPDATE bookings b SET status = 'cancelled', cancelled_at = now(), cancelled_epoch = \(PostgresStatement.epoch),
                     cancelled_departure = departure_of(flight_id), cancelled_schedule = schedule_of(flight_id),
-                    cancelled_by = coalesce(cancelled_by, \(author))
-                WHERE number = ANY(\(confirmed.map(\.number))::bigint[])
+                    cancelled_by = coalesce(cancelled_by, r.author)
+                FROM unnest(\(numbers)::bigint[], \(confirmed.map(\.author))::text[]) AS r(number, author)
+                WHERE b.number = r.number AND b.number = ANY(\(numbers)::bigint[])
                 RETURNING \(StoredBooking.columns)
                 """)
     }
 
     /// Takes back the points for the prices. A customer keeps the bonus for the first booking.
-    func takePointsBack(of bookings: [StoredBooking]) throws(PostgresError) {
+    func takePointsBack(of bookings: [StoredBooking]) {
         var customers: [StoredKey: (points: Int, bookings: Int)] = [:]
         for booking in bookings {
             guard let customer = booking.customer.map(StoredKey.init) else { continue }
@@ -55,7 +61,7 @@ extension PostgresConnection {
         }
         if customers.isEmpty { return }
         let emails = PostgresBinding(.texts(customers.map(\.key.text)))
-        try run(
+        enqueue(
             """
             WITH locked AS (
                 SELECT c.email, t.points, t.bookings FROM customers c

@@ -69,12 +69,9 @@ extension PostgresConnection {
     func store(
         _ cancellations: [Cancellation], _ locked: inout LockedBookings
     ) throws(PostgresError) -> [Int: CommandResult] {
-        for (author, own) in Dictionary(grouping: cancellations, by: \.author) {
-            try requestCancellation(of: own.flatMap(\.pending), by: author)
-            let confirmed = own.flatMap(\.confirmed)
-            try takePointsBack(of: confirmed)
-            locked.update(try markCancelled(confirmed, by: author))
-        }
+        for cancellation in cancellations { requestCancellation(of: cancellation.pending, by: cancellation.author) }
+        takePointsBack(of: cancellations.flatMap(\.confirmed))
+        locked.update(try markCancelled(cancellations.flatMap { own in own.confirmed.map { ($0, own.author) } }))
         var results: [Int: CommandResult] = [:]
         for cancellation in cancellations {
             var result = CommandResult(cancellation.reply)
@@ -85,9 +82,9 @@ extension PostgresConnection {
         return results
     }
 
-    private func requestCancellation(of pending: [StoredBooking], by author: String) throws(PostgresError) {
+    private func requestCancellation(of pending: [StoredBooking], by author: String) {
         if pending.isEmpty { return }
-        try run(
+        enqueue(
             """
             UPDATE bookings SET cancel_requested = true, cancelled_by = coalesce(cancelled_by, \(author))
             WHERE number = ANY(\(pending.map(\.number))::bigint[])

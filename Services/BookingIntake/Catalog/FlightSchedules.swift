@@ -88,6 +88,7 @@ extension PostgresConnection {
             return outcome
         }
         return try addToOutbox(
-            changes: confirmed.map { ($0, terms.departsAt, before) }, reason: .flightRescheduled, by: author)
+            confirmed.map { NewChange(booking: $0, departsAt: terms.departsAt, before: before, author: author) },
+            reason: .flightRescheduled)
     }
 }

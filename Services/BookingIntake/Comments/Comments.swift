@@ -8,7 +8,7 @@ extension PostgresConnection {
     /// - Returns: `nil` if no such request is stored.
     func comment(
         _ command: Received<BookingComment>, _ locked: LockedBookings, isSuperseded: Bool
-    ) throws(PostgresError) -> Execution? {
+    ) -> Execution? {
         let comment = command.message
         guard let booking = locked[comment.requestID] else { return nil }
         guard booking.isVisible(to: command.publisher) else { return .reply(.notFound(.booking(booking.requestID))) }
@@ -16,7 +16,7 @@ extension PostgresConnection {
         if isSuperseded { return .reply(.superseded) }
         let opinion = Opinion(of: comment.text, rating: comment.rating)
         let topics = opinion.topics.map(\.rawValue).joined(separator: " ")
-        try run(
+        enqueue(
             """
             INSERT INTO comments AS c (booking_number, request_id, destination, publisher, text, rating, sentiment,
                 topics)

@@ -5,7 +5,7 @@ import Logging
 
 /// The database of booking-intake. Each subject's folder extends it with that subject's statements.
 ///
-/// All replicas take locks in the same order, so that they don't deadlock: the inbox, a group, new request ids
+/// All replicas take locks in the same order, so that they don't deadlock: inbox rows, a group, new request ids
 /// (sorted), stored bookings (by number), customers (by address), flights (by id), the holds of publishers (by name).
 /// The lock of a flight also protects its held seats.
 struct BookingStore: Sendable {
@@ -15,6 +15,7 @@ struct BookingStore: Sendable {
     let publishesChanges: Bool
     let sale: SaleSettings
     let witness = Witness()
+    let locks: LockIsolation
 
     /// - Parameters:
     ///   - url: libpq's URI.
@@ -26,34 +27,52 @@ struct BookingStore: Sendable {
         self.publishesChanges = publishesChanges
         self.sale = sale
         self.logger = logger
+        locks = LockIsolation(logger: logger)
     }
 
     /// Runs `body` in one transaction.
-    /// - Throws: ``DependencyUnavailable`` while the database is unavailable; otherwise the database's error.
+    /// - Parameter lockWait: how long a statement may wait for a lock; `nil` for as long as the statement may take.
+    /// - Throws: ``DependencyUnavailable`` while the database is unavailable; ``LockTimeout``; otherwise the database's
+    ///   error.
     func inTransaction<T: Sendable>(
-        _ body: @Sendable (isolated PostgresConnection) throws(PostgresError) -> T
+        lockWait: Duration? = nil, _ body: @Sendable (isolated PostgresConnection) throws(PostgresError) -> T
     ) async throws -> T {
-        try await checkingAvailability { try await pool.transaction(body) }
+        try await checkingAvailability(lockWait: lockWait) {
+            try await pool.transaction { connection throws(PostgresError) in
+                if let lockWait { connection.limitLockWaits(to: lockWait) }
+                return try body(connection)
+            }
+        }
     }
 
-    /// Runs `body` in autocommit mode: each statement is a transaction of its own.
-    /// - Throws: as ``inTransaction(_:)``.
+    /// Runs `body` in autocommit mode: each round trip is a transaction of its own.
+    /// - Parameter lockWait: applies to the first round trip only.
+    /// - Throws: as ``inTransaction(lockWait:_:)``.
     func inStatements<T: Sendable>(
-        _ body: @Sendable (isolated PostgresConnection) throws(PostgresError) -> T
+        lockWait: Duration? = nil, _ body: @Sendable (isolated PostgresConnection) throws(PostgresError) -> T
     ) async throws -> T {
-        try await checkingAvailability { try await pool.with { connection in try await connection.statements(body) } }
+        try await checkingAvailability(lockWait: lockWait) {
+            try await pool.with { connection in
+                try await connection.statements { connection throws(PostgresError) in
+                    if let lockWait { connection.limitLockWaits(to: lockWait) }
+                    return try body(connection)
+                }
+            }
+        }
     }
 
     /// Runs one statement as a transaction of its own.
-    /// - Throws: as ``inTransaction(_:)``.
+    /// - Throws: as ``inTransaction(lockWait:_:)``.
     @discardableResult
     func run(_ statement: PostgresStatement) async throws -> PostgresRows {
         try await checkingAvailability { try await pool.with { connection in try await connection.run(statement) } }
     }
 
-    private func checkingAvailability<T>(_ body: () async throws -> T) async throws -> T {
+    private func checkingAvailability<T>(lockWait: Duration? = nil, _ body: () async throws -> T) async throws -> T {
         do {
             return try await inEpoch(body)
+        } catch let error as PostgresError where error.isLockTimeout && lockWait != nil {
+            throw LockTimeout()
         } catch let error as PostgresError where error.isUnavailable || error.needsEpoch {
             throw DependencyUnavailable("PostgreSQL", error)
         }

@@ -39,12 +39,12 @@ extension PostgresConnection {
     }
 
     /// Stores the keys of changes. Call it in the transaction that applies them.
-    func markApplied(_ amendments: [Amendment]) throws(PostgresError) {
+    func markApplied(_ amendments: [Amendment]) {
         // An erasure deletes the keys that are hashes of personal data.
         let erasable = amendments.map(\.command.message).map { change in
             change.passengerName != nil || change.email != nil || change.phone != nil ? change.requestID : nil
         }
-        try run(
+        enqueue(
             """
             INSERT INTO commands (command, request_id)
             SELECT unnest(ARRAY[decoded, literal]), request_id

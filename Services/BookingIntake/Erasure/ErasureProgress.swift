@@ -73,8 +73,8 @@ extension PostgresConnection {
         let own = PostgresBinding(.int(number))
         let copies = try run(
             """
-            SELECT 1 FROM inbox WHERE state = 'due' AND number <> \(own)::bigint
-                AND body = (SELECT body FROM inbox WHERE number = \(own)::bigint)
+            SELECT 1 FROM inbox WHERE subject = \(Subject.erasures.key) AND state <> 'done'
+                AND number <> \(own)::bigint AND body = (SELECT body FROM inbox WHERE number = \(own)::bigint)
             LIMIT 1
             """)
         return !copies.isEmpty

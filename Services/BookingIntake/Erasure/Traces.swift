@@ -91,7 +91,8 @@ extension PostgresConnection {
         guard let start = progress.lastCommand else { return true }
         let rows = try run(
             """
-            SELECT \(InboxEntry.columns) FROM inbox WHERE number > \(start) AND number < \(own) AND state <> 'done'
+            SELECT \(InboxEntry.columns) FROM inbox i
+            WHERE number > \(start) AND number < \(own) AND state <> 'done'
             ORDER BY number LIMIT \(constant: Self.commandsPerStep)
             """)
         let entries = try rows.map { row throws(PostgresError) in try InboxEntry(row) }

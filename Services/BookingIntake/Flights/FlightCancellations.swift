@@ -91,6 +91,7 @@ extension PostgresConnection {
         try storeSilentChanges(of: pending, from: before, reason: .flightCancelled, by: author)
         let confirmed = moved.filter { $0.status == .confirmed }.sorted { $0.number < $1.number }
         return try addToOutbox(
-            changes: confirmed.map { ($0.current, departure, before) }, reason: .flightCancelled, by: author)
+            confirmed.map { NewChange(booking: $0.current, departsAt: departure, before: before, author: author) },
+            reason: .flightCancelled)
     }
 }

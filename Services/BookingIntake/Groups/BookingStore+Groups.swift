@@ -18,22 +18,30 @@ extension BookingStore {
 
     /// Stores new groups and takes their seats, in their order. The result is the same as if each came alone.
     ///
-    /// They share one transaction. If that would be too large, or one of them has a known request, each half is booked
-    /// by itself.
-    func book(_ commands: [Groups.Entry]) async throws -> [GroupBooking] {
+    /// - Returns: `nil` for a group that needs a locked row.
+    func book(_ commands: [Groups.Entry]) async throws -> [GroupBooking?] {
+        try await locks.run(commands, key: \.message.lockKey, bookTogether)
+    }
+
+    /// The groups share one transaction. If that would be too large, or one of them has a known request, each half is
+    /// booked by itself.
+    /// - Throws: ``LockTimeout`` only if nothing is stored.
+    private func bookTogether(_ commands: [Groups.Entry], lockWait: Duration) async throws -> [GroupBooking?] {
         let fits = commands.reduce(0) { $0 + $1.message.requests.count } <= Self.maxRequestsOfGroups
-        guard fits, let new = try await storeNew(commands) else {
+        guard fits, let new = try await storeNew(commands, lockWait: lockWait) else {
             if commands.count == 1 { return [.knownRequest] }
             let first = try await book(Array(commands[..<(commands.count / 2)]))
             return try await first + book(Array(commands[first.count...]))
         }
         if let highest = new.values.joined().map(\.number).max() { witness.saw(booking: highest) }
-        var results: [GroupBooking] = []
+        var results: [GroupBooking?] = []
         for command in commands {
             if let members = new[command.delivery.id] {
                 results.append(.stored(members, isNew: true))
             } else {
-                results.append(try await compareWithStored(command))
+                results += try await locks.run([command], key: { Subject.group($0.message.groupID).key }) {
+                    [try await compareWithStored($0[0], lockWait: $1)]
+                }
             }
         }
         return results
@@ -41,8 +49,8 @@ extension BookingStore {
 
     /// Stores the groups whose ids are new, with the reply addresses of those that are pending.
     /// - Returns: their bookings by the id of their delivery; `nil` if a request is known, and nothing was stored.
-    private func storeNew(_ commands: [Groups.Entry]) async throws -> [Int: [StoredBooking]]? {
-        try await inTransaction { connection throws(PostgresError) in
+    private func storeNew(_ commands: [Groups.Entry], lockWait: Duration) async throws -> [Int: [StoredBooking]]? {
+        try await inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             try connection.execute(script: "SAVEPOINT before_groups")
             let new = try connection.insertGroups(commands)
             if new.isEmpty { return [:] }
@@ -68,9 +76,9 @@ extension BookingStore {
     }
 
     /// Handles a group whose id is stored. Stores the reply address of a duplicate while the group is pending.
-    private func compareWithStored(_ command: Groups.Entry) async throws -> GroupBooking {
+    private func compareWithStored(_ command: Groups.Entry, lockWait: Duration) async throws -> GroupBooking {
         let group = command.message
-        return try await inTransaction { connection throws(PostgresError) in
+        return try await inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             // The lock keeps the last booking from being settled before the reply address is stored.
             let bookings = try connection.lockMembers(of: group.groupID)
             guard bookings.map(\.requestID) == group.requests.map(\.requestID) else { return .otherContents }
@@ -81,6 +89,11 @@ extension BookingStore {
             return .stored(bookings, isNew: false)
         }
     }
+}
+
+extension BookingGroup {
+    /// For ``LockIsolation``.
+    fileprivate var lockKey: String { Set(requests.map(\.lockKey)).sorted().joined(separator: ", ") }
 }
 
 extension PostgresConnection {

@@ -12,12 +12,14 @@ struct Groups: Sendable {
         try await zip(batch, store.book(batch)).map(verdict)
     }
 
-    private func verdict(on command: Entry, _ booking: GroupBooking) -> Verdict {
+    private func verdict(on command: Entry, _ booking: GroupBooking?) -> Verdict {
         let group = command.message
         let delivery = command.delivery
         let bookings: [StoredBooking]
         let isNew: Bool
         switch booking {
+        case nil:
+            return .setAside
         case .otherContents:
             return .answer(delivery, .failed(.requestIDReused, "another group has used this group_id before"))
         case .knownRequest:

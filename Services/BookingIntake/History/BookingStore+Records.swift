@@ -5,7 +5,7 @@ extension BookingStore {
     /// Stores the records that are new and valid, and registers their customers.
     /// - Returns: for each record its booking, or nil if it is invalid or its id is reused; and the new request ids.
     func record(
-        _ records: [(record: BookingRecord, publisher: String)]
+        _ records: [(record: BookingRecord, publisher: String)], lockWait: Duration
     ) async throws -> (stored: [StoredBooking?], new: Set<String>) {
         if records.isEmpty { return ([], []) }
         let valid = records.filter { $0.record.problems.isEmpty }
@@ -15,7 +15,7 @@ extension BookingStore {
         let sorted = first.sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
         let insertion = Self.insertion(sorted.map(\.value.record), from: sorted.map(\.value.publisher))
         let requestIDs = records.map(\.record.request.requestID)
-        return try await inTransaction { connection throws(PostgresError) in
+        return try await inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             var new: Set<String> = []
             var firsts: [Int] = []
             for row in try connection.run(insertion) {

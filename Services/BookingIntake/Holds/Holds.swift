@@ -9,13 +9,20 @@ struct Holds: Sendable {
     var handlers: [Handler] { [Handler(batches: \.seatsHold, hold), Handler(batches: \.seatsRelease, release)] }
 
     private func hold(_ batch: [Received<SeatHold>]) async throws -> [Verdict] {
-        let replies = try await store.inTransaction { connection throws(PostgresError) in
+        let key = { (hold: Received<SeatHold>) in
+            hold.message.flights.map { Subject.flight($0.flightID).key }.joined(separator: ", ")
+        }
+        return try await store.locks.run(batch, key: key, hold).map { $0 ?? .setAside }
+    }
+
+    private func hold(_ batch: [Received<SeatHold>], lockWait: Duration) async throws -> [Verdict?] {
+        let replies = try await store.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             var holds = try HoldBatch(batch, store.sale, on: connection)
             let replies = batch.map { holds.decide($0) }
             try connection.insert(holds: holds.new)
             return replies
         }
-        return zip(batch, replies).map { command, reply in
+        return zip(batch, replies).map { command, reply -> Verdict in
             switch reply {
             case .answered(let hold): command.reply(hold)
             case .failed(let refusal): .answer(command.delivery, refusal)
@@ -24,9 +31,11 @@ struct Holds: Sendable {
     }
 
     private func release(_ batch: [Received<SeatRelease>]) async throws -> [Verdict] {
-        try await store.inTransaction { connection throws(PostgresError) in
-            try connection.release(holds: batch.map { HoldKey($0.message.holdID, in: $0) })
-        }
-        return batch.map { $0.reply(CommandReply.done) }
+        try await store.locks.run(batch, key: { "hold " + $0.message.holdID }) { batch, lockWait in
+            try await store.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
+                try connection.release(holds: batch.map { HoldKey($0.message.holdID, in: $0) })
+            }
+            return batch.map { $0.reply(CommandReply.done) }
+        }.map { $0 ?? .setAside }
     }
 }

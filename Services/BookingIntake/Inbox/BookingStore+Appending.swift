@@ -10,38 +10,33 @@ struct LeaseLost: Error, CustomStringConvertible {
 extension BookingStore {
     /// Appends messages of one queue to the inbox. If the queue has a lease, leaves out those that the broker has
     /// redelivered after they were appended.
+    /// - Returns: where the new commands of each publisher begin.
     /// - Throws: ``LeaseLost``.
-    func appendToInbox(_ batch: [Delivery]) async throws {
-        guard let first = batch.first else { return }
-        let messages = batch.map { StoredMessage($0) }
-        guard let term = first.term else {
-            try await run(Self.insertion(messages[...]))
-            return
-        }
+    func appendToInbox(_ batch: [Delivery], labels: [InboxLabel]) async throws -> [Turn] {
+        guard let first = batch.first else { return [] }
+        let messages = Array(zip(batch.map { StoredMessage($0) }, labels))
+        guard let term = first.term else { return try await run(Self.insertion(messages[...])).map(Turn.init) }
         let fingerprints = batch.map(\.fingerprint)
         let repeats = batch.prefix(while: \.isRepeat).count
         let isAnonymous = first.message.messageID == nil && first.message.correlationID == nil
-        let isAppended = try await inTransaction { connection throws(PostgresError) in
+        let appended = try await inTransaction { connection throws(PostgresError) -> PostgresRows? in
             let lease = try connection.run(
                 """
                 SELECT array_to_string(recent, ' ') AS recent FROM leases
                 WHERE queue = \(first.queue) AND term = \(term) FOR UPDATE
                 """)
-            guard let row = lease.first else { return false }
+            guard let row = lease.first else { return nil }
             let recent = try row.string("recent").split(separator: " ").compactMap { Int($0) }
             var known = Self.overlap(of: recent, with: fingerprints.prefix(repeats))
             // A command without any id may be a new one that equals the previous one. Executing a command twice in a row
             // undoes nothing, so it is stored in case of doubt.
             if isAnonymous, Set(fingerprints.prefix(known)).count == 1 { known = 0 }
             let latest = Array((recent + fingerprints.dropFirst(known)).suffix(Subscription.leaseWindow))
-            try connection.run(
-                """
-                WITH lease AS (UPDATE leases SET recent = \(latest)::bigint[] WHERE queue = \(first.queue))
-                \(Self.insertion(messages.dropFirst(known)))
-                """)
-            return true
+            connection.enqueue("UPDATE leases SET recent = \(latest)::bigint[] WHERE queue = \(first.queue)")
+            return try connection.run(Self.insertion(messages.dropFirst(known)))
         }
-        if !isAppended { throw LeaseLost() }
+        guard let appended else { throw LeaseLost() }
+        return try appended.map(Turn.init)
     }
 
     /// The length of the longest end of `stored` with which `redelivered` begins.
@@ -53,15 +48,19 @@ extension BookingStore {
         return lengths.first { stored.suffix($0) == redelivered.prefix($0) } ?? 0
     }
 
-    private static func insertion(_ messages: ArraySlice<StoredMessage>) -> PostgresStatement {
-        let repeats = PostgresBinding(.bools(messages.map(\.isRepeat)))
-        return """
-            INSERT INTO inbox (queue, properties, body, is_repeat)
-            SELECT queue, properties, body, is_repeat
-            FROM unnest(\(messages.map(\.queue))::text[], \(messages.map(\.properties))::text[],
-                \(messages.map(\.body))::text[], \(repeats)::boolean[])
-                WITH ORDINALITY AS m(queue, properties, body, is_repeat, place)
-            ORDER BY place
+    private static func insertion(_ messages: ArraySlice<(StoredMessage, InboxLabel)>) -> PostgresStatement {
+        let stored = [
+            InputColumn("queue", "text", .texts(messages.map(\.0.queue))),
+            InputColumn("properties", "text", .texts(messages.map(\.0.properties))),
+            InputColumn("body", "text", .texts(messages.map(\.0.body))),
+            InputColumn("is_repeat", "boolean", .bools(messages.map(\.0.isRepeat))),
+        ]
+        let input =
+            stored + InboxLabel.input(messages.map(\.1)) + [InputColumn("place", "int", .ints(Array(messages.indices)))]
+        return Turn.of(
             """
+            INSERT INTO inbox (\(stored.names), publisher, subject, affects)
+            SELECT \(stored.names), publisher, subject, \(InboxLabel.affects) FROM \(input.allRows) ORDER BY place
+            """)
     }
 }

@@ -5,10 +5,10 @@ import Synchronization
 
 /// Keeps the commands about one booking, flight or fare in order. It is the transactional inbox:
 ///
-/// 1. One replica at a time consumes each of ``queues``, and appends their messages to the table `inbox`.
-/// 2. ``InboxExecutor`` executes them in that order. One that must wait stays in the table, and so do the later ones
-///    about the same subject.
-/// 3. ``InboxWatch`` notices when a wait is over.
+/// 1. One replica at a time consumes each of ``queues``, and appends their messages to the table `inbox`, each with an
+///    ``InboxLabel``.
+/// 2. The ``InboxExecutor`` of every replica claims commands, and executes those whose predecessors are done.
+/// 3. ``InboxWatch`` notices when a wait is over, and finds commands that other replicas have appended.
 ///
 /// A cancellation without a publisher's name comes through the queue of its request, and is appended from there.
 final class CommandInbox: MessageStore {
@@ -21,8 +21,8 @@ final class CommandInbox: MessageStore {
 
     let store: BookingStore
     let logins: Logins
-    /// Rings when commands are due.
-    let due = Signal()
+    let claims: InboxClaims
+    let capacity = InboxCapacity()
     /// Rings when commands have begun to wait.
     let waiting = Signal()
     private let lastAppend = Mutex<ContinuousClock.Instant?>(nil)
@@ -35,6 +35,7 @@ final class CommandInbox: MessageStore {
     init(store: BookingStore, logins: Logins) {
         self.store = store
         self.logins = logins
+        claims = InboxClaims(store: store)
     }
 
     func append(_ batch: [Delivery]) async throws -> [Verdict] {
@@ -46,9 +47,15 @@ final class CommandInbox: MessageStore {
             default: return nil
             }
         }
-        try await store.appendToInbox(zip(batch, refusals).compactMap { $1 == nil ? $0 : nil })
+        let admitted = zip(batch, refusals).compactMap { $1 == nil ? $0 : nil }
+        try await capacity.reserve(for: admitted)
+        // A redelivered command may have crashed the previous consumer. Only the executor counts such crashes.
+        let labels = admitted.map { delivery in
+            delivery.isRedelivered
+                ? .missing : InboxLabel(InboxCommand(delivery.withoutReply, logins: logins), delivery)
+        }
+        claims.add(try await store.appendToInbox(admitted, labels: labels))
         lastAppend.withLock { $0 = .now }
-        due.ring()
         return refusals.map { $0 ?? .stored }
     }
 }

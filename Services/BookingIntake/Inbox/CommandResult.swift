@@ -57,6 +57,8 @@ struct StoredResult: Codable, Sendable {
         self = (try? JSON.decode(Self.self, from: Array(json.utf8), limit: .max)) ?? Self(unreadable)
     }
 
+    var isFailure: Bool { failure != nil }
+
     var json: String { String(decoding: JSON.encode(self), as: UTF8.self) }
 
     /// The result again. Changes that have left their own outbox meanwhile are not published twice.

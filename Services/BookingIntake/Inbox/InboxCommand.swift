@@ -15,6 +15,8 @@ enum InboxCommand: Sendable {
     case unknown(Delivery, Subject?)
     /// It can't be read, or is invalid.
     case refused(Verdict)
+    /// It keeps ending the process, and is not read again.
+    case poison
 
     private typealias Reader = @Sendable (Delivery, _ publisher: String?, Logins) -> InboxCommand
 
@@ -70,7 +72,17 @@ enum InboxCommand: Sendable {
         case .cancelFlight: .flightCancellations
         case .forget: .erasures
         case .unknown(_, let subject): subject
-        case .refused: nil
+        case .refused, .poison: nil
+        }
+    }
+
+    /// The further subjects whose later commands wait for it; at most two.
+    var affects: [Subject] {
+        switch self {
+        case .cancelFlight(let command):
+            [command.message.flightID, command.message.moveTo].compactMap(\.self).map(Subject.seats)
+        case .forget(let command): [.person(email: command.message.email)]
+        default: []
         }
     }
 
@@ -86,7 +98,7 @@ enum InboxCommand: Sendable {
         case .cancelFlight(let command): command.delivery
         case .forget(let command): command.delivery
         case .unknown(let delivery, _): delivery
-        case .refused: nil
+        case .refused, .poison: nil
         }
     }
 }

@@ -15,11 +15,18 @@ struct InboxEntry: Sendable {
     let starts: Int
     /// Set if it has been executed, and its events may not be published.
     let result: StoredResult?
+    let publisher: String
+    /// The number of the command before it about the same subject, if that was still in the inbox.
+    let previous: Int?
 
-    /// What ``init(_:)`` reads.
+    /// How often a command's execution may start without an end. Then it becomes a dead letter.
+    static let maxStarts = 5
+
+    /// What ``init(_:)`` reads from `inbox i`.
     static let columns: PostgresStatement = """
-        number, queue, properties, body, is_repeat, (date_part('epoch', stored_at) * 1000)::bigint AS stored_ms,
-        (date_part('epoch', now() - stored_at) * 1000)::bigint AS age, not_before IS NOT NULL AS has_waited, starts, result
+        number, queue, properties, body, is_repeat, \(milliseconds: "stored_at") AS stored_ms,
+        \(milliseconds: "now() - stored_at") AS age, not_before IS NOT NULL AS has_waited, starts, result, publisher,
+        \(.lastCommand(about: "i.subject", before: "i.number")) AS previous
         """
 
     init(_ row: PostgresRow) throws(PostgresError) {
@@ -33,8 +40,18 @@ struct InboxEntry: Sendable {
         hasWaited = try row.bool("has_waited")
         starts = try row.int("starts")
         result = try row.optionalString("result").map(StoredResult.init(json:))
+        publisher = try row.string("publisher")
+        previous = try row.optionalInt("previous")
+    }
+
+    /// Reads the command. The events of a command that has taken effect are published however often that takes.
+    func command(logins: Logins) -> InboxCommand {
+        starts > Self.maxStarts && result?.isFailure != false ? .poison : InboxCommand(delivery, logins: logins)
     }
 }
+
+/// A claimed command.
+typealias Step = (entry: InboxEntry, command: InboxCommand)
 
 /// What has become of a command in one execution.
 enum Execution: Sendable {
@@ -53,7 +70,7 @@ enum Wait: Sendable {
     case request(until: Timestamp)
     /// Its booking is pending.
     case outcome
-    /// An earlier command about the same subject, which waits.
+    /// An earlier command that must take effect first.
     case predecessor(Int)
     /// The flights that were scheduled before that time. They come through another queue.
     case schedules(until: Timestamp)
@@ -61,15 +78,17 @@ enum Wait: Sendable {
     case retry(milliseconds: Int, error: String)
     /// A replica that knows the command.
     case newerReplica
+    /// A locked row, or earlier commands about other subjects. It is tried again soon, which is not an attempt.
+    case clearance
 
-    /// The value of the column `state`.
+    /// The value of the column `state`. Release 0.4 knows them all, and wakes the commands after a rollback.
     var state: String {
         switch self {
         case .request: "request"
         case .outcome: "outcome"
         case .predecessor: "predecessor"
         case .schedules: "schedules"
-        case .retry, .newerReplica: "retry"
+        case .retry, .newerReplica, .clearance: "retry"
         }
     }
 }

@@ -1,177 +1,153 @@
 import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
-import Synchronization
 
-/// Executes the commands that are due, in batches: claims them, stores their effects and results, publishes their
-/// events, and deletes them. Every replica runs one; they take turns.
-final class InboxExecutor: Sendable {
-    private let inbox: CommandInbox
-    private let counters: BookingCounters
-    private let retrySchedule: RetryLadder
-    private let isBusy = Atomic(false)
-    /// The claimed commands, from their claim until their batch has ended without an error.
-    private let claimed = Mutex<[Int]>([])
-
-    /// How often a command's execution may start without an end. Then it becomes a dead letter.
-    private static let maxStarts = 5
-    /// The most commands in a transaction. Their bookings and flights are locked meanwhile.
-    private static let partSize = 128
-
-    /// The commands of a part that are done.
-    private struct Done {
-        /// In their order.
-        var verdicts: [(Delivery, Verdict)] = []
-        /// What they have added to the outbox.
-        var changes: [ChangeID] = []
-
-        var deliveries: [Delivery] { verdicts.map(\.0) }
-    }
+/// Works off the inbox in batches: claims commands, stores their effects and results, publishes their events, and
+/// deletes them. Any number of batches may be in progress, in one replica or in many.
+struct InboxExecutor: Sendable {
+    let inbox: CommandInbox
+    let counters: BookingCounters
+    let limits: WaitLimits
 
     private var store: BookingStore { inbox.store }
 
-    init(inbox: CommandInbox, counters: BookingCounters, retrySchedule: RetryLadder) {
-        self.inbox = inbox
-        self.counters = counters
-        self.retrySchedule = retrySchedule
-    }
-
     /// Executes batches until no command is due.
     func executeDueCommands(_ broker: any StoreBroker) async throws {
-        isBusy.store(true, ordering: .relaxed)
-        defer { isBusy.store(false, ordering: .relaxed) }
         while !Task.isCancelled, try await executeBatch(broker) {}
     }
 
     /// Gives the commands that this replica has appended up to 3 s before a shutdown. The rest stays in the inbox.
     func finish() async {
         let deadline = ContinuousClock.now + .seconds(3)
-        while isBusy.load(ordering: .relaxed) || inbox.isInUse, .now < deadline {
+        while !inbox.claims.isIdle || inbox.isInUse, .now < deadline {
             guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return }
         }
     }
 
-    /// - Returns: whether there was a batch.
+    /// - Returns: whether commands may be left.
     func executeBatch(_ broker: any StoreBroker) async throws -> Bool {
-        let entries = try await store.claimFromInbox(interrupted: claimed.withLock { $0 })
-        claimed.withLock { $0 = entries.map(\.number) }
-        if entries.isEmpty { return false }
-        do {
-            let done = try await executeAndPublish(entries, broker)
-            try await store.deleteFromInbox(done.flatMap(\.deliveries).map(\.id), with: done.flatMap(\.changes))
-        } catch is InboxTransaction.TakenOver {
-            // The other replica publishes and deletes them all.
-        }
-        claimed.withLock { $0 = [] }
-        return true
-    }
-
-    /// Works in parts, so that the broker takes the events of one while PostgreSQL executes the next. A part is
-    /// published only when the one before is confirmed.
-    private func executeAndPublish(_ entries: [InboxEntry], _ broker: any StoreBroker) async throws -> [Done] {
-        var parts: [Done] = []
-        for start in stride(from: 0, to: entries.count, by: Self.partSize) {
-            let previous = parts.last
-            async let confirmed: Void = publish(previous, broker)
-            let part = Array(entries[start...].prefix(Self.partSize))
-            try await CrashPoints.within(CommandInbox.name, part.map(\.delivery)) {
-                parts.append(try await broker.watching { try await execute(part, broker) })
-                CrashPoints.pass(.stored)
+        try await inbox.claims.withBatch { entries in
+            var turns: [Turn] = []
+            try await CrashPoints.within(CommandInbox.name, entries.map(\.delivery)) {
+                let steps: [Step] = entries.map { ($0, $0.command(logins: inbox.logins)) }
+                let unlabelled = steps.filter(\.entry.publisher.isEmpty)
+                if !unlabelled.isEmpty { turns = try await store.label(unlabelled) }
+                if unlabelled.count == steps.count { return }
+                turns += try await process(steps.filter { !$0.entry.publisher.isEmpty }, broker)
             }
-            try await confirmed
-        }
-        try await publish(parts.last, broker)
-        return parts
-    }
-
-    private func publish(_ done: Done?, _ broker: any StoreBroker) async throws {
-        guard let done else { return }
-        try await CrashPoints.within(CommandInbox.name, done.deliveries) {
-            try await broker.conclude(done.verdicts, from: CommandInbox.name)
-            CrashPoints.pass(.confirmed)
+            return turns
         }
     }
 
-    private func execute(_ entries: [InboxEntry], _ broker: any StoreBroker) async throws -> Done {
-        if let poison = entries.first, poison.starts > Self.maxStarts {
-            if let verdict = try await giveUp(on: poison) { return Done(verdicts: [(poison.delivery, verdict)]) }
+    /// - Returns: the turns of the commands that can go on now.
+    private func process(_ steps: [Step], _ broker: any StoreBroker) async throws -> [Turn] {
+        if steps.contains(where: { if case .poison = $0.command { false } else { true } }) {
+            CrashPoints.pass(.received)
         }
-        CrashPoints.pass(.received)
-        let steps = entries.map { (entry: $0, command: InboxCommand($0.delivery, logins: inbox.logins)) }
+        var order = CommandOrder(steps)
         var executions: [Int: Execution] = [:]
-        for batch in Self.batches(of: steps.filter { $0.entry.result == nil }) {
-            executions.merge(try await execute(batch: batch)) { $1 }
+        for part in Self.transactions(of: steps.filter { $0.entry.result == nil }) {
+            executions.merge(try await broker.watching { try await execute(part, &order) }) { $1 }
         }
-        var done = Done()
+        CrashPoints.pass(.stored)
+        var done: [(delivery: Delivery, verdict: Verdict)] = []
+        var changes: [ChangeID] = []
+        var turns: [Turn] = []
         for (entry, command) in steps {
-            if let execution = executions[entry.number] { record(execution, of: entry, broker) }
             var result = try await entry.result?.load(from: store)
-            if case .done(let new) = executions[entry.number] { result = new }
+            switch executions[entry.number] {
+            case .done(let new):
+                result = new
+                count(new, of: entry.delivery)
+            case .waits(let wait): report(wait, of: entry, broker)
+            case .continues: turns.append(Turn(publisher: entry.publisher, first: entry.number))
+            case nil: break
+            }
             guard let result else { continue }
             var verdict = result.verdict(on: command.delivery ?? entry.delivery, store: store)
             if case .refused(let refusal) = command { verdict = refusal }
-            done.verdicts.append((entry.delivery, verdict))
-            done.changes += result.changes.map(ChangeID.init)
+            done.append((entry.delivery, verdict))
+            changes += result.changes.map(ChangeID.init)
         }
-        return done
+        if !done.isEmpty { try await broker.conclude(done, from: CommandInbox.name) }
+        CrashPoints.pass(.confirmed)
+        return try await turns + delete(done.map(\.delivery.id), with: changes, awaited: order.awaited)
     }
 
-    /// Splits commands into those that share a transaction.
-    private static func batches(of steps: [InboxTransaction.Step]) -> [[InboxTransaction.Step]] {
-        var batches: [[InboxTransaction.Step]] = []
+    /// Consecutive commands about bookings and groups share a transaction.
+    private static func transactions(of steps: [Step]) -> [[Step]] {
+        var parts: [[Step]] = []
         var isOpen = false
         for step in steps {
             let isBatched = step.command.subject?.isBatched ?? true
-            if isOpen, isBatched { batches[batches.count - 1].append(step) } else { batches.append([step]) }
+            if isOpen, isBatched { parts[parts.count - 1].append(step) } else { parts.append([step]) }
             isOpen = isBatched
         }
-        return batches
+        return parts
     }
 
-    /// If the transaction fails for another reason than an unavailable database, executes each command alone.
-    private func execute(batch: [InboxTransaction.Step]) async throws -> [Int: Execution] {
-        do {
-            return try await InboxTransaction(steps: batch, retrySchedule: retrySchedule).run(in: store)
-        } catch let error as PostgresError {
-            if batch.count == 1 {
-                let failed = InboxTransaction(steps: batch, retrySchedule: retrySchedule, error: "\(error)")
-                return try await failed.run(in: store)
+    /// Executes the commands together, and sets those aside that need a locked row.
+    private func execute(_ steps: [Step], _ order: inout CommandOrder) async throws -> [Int: Execution] {
+        var executions: [Int: Execution] = [:]
+        func commit(_ steps: [Step], lockWait: Duration?, fallback: (@Sendable (InboxEntry) -> Execution)? = nil)
+            async throws
+        {
+            let transaction = InboxTransaction(steps: steps, limits: limits, fallback: fallback)
+            let committed = try await store.inTransaction(lockWait: lockWait) {
+                [order] connection throws(PostgresError) in
+                try transaction.run(after: order, on: connection)
             }
-            var executions: [Int: Execution] = [:]
-            for step in batch { executions.merge(try await execute(batch: [step])) { $1 } }
-            return executions
+            order = committed.order
+            executions.merge(committed.executions) { $1 }
+        }
+        let results = try await store.locks.run(steps, key: \.command.lockKey) { part, lockWait in
+            do {
+                try await commit(part, lockWait: lockWait)
+            } catch let error as PostgresError where part.count == 1 {
+                try await commit(part, lockWait: nil) { limits.retry($0, after: "\(error)") }
+            } catch is PostgresError {
+                // The database is available, so one of the commands is at fault.
+                for step in part { executions.merge(try await execute([step], &order)) { $1 } }
+            }
+            return part.map { _ in () }
+        }
+        let locked = zip(steps, results).filter { $1 == nil }.map(\.0)
+        if !locked.isEmpty { try await commit(locked, lockWait: nil) { _ in .waits(.clearance) } }
+        return executions
+    }
+
+    /// Deletes commands whose events the broker has, and their changes from the outbox. If the commit is lost in a
+    /// crash, the events are published again.
+    ///
+    /// Then it wakes their followers. Another executor may be deleting an `awaited` command while this one makes a
+    /// follower wait for it. Both look for followers after their commit, so at least one of them finds that follower.
+    private func delete(_ numbers: [Int], with changes: [ChangeID], awaited: [Int]) async throws -> [Turn] {
+        try await store.inStatements { connection throws(PostgresError) in
+            connection.commitAsynchronously()
+            connection.deleteFromOutbox(changes: changes)
+            try connection.run("DELETE FROM inbox WHERE number = ANY(\(numbers)::bigint[])")
+            return try connection.wake(where: "behind = ANY(\(numbers + awaited)::bigint[]) AND \(.isFreedFollower)")
         }
     }
 
-    /// Makes a dead letter of a command that keeps ending the process, without reading it.
-    /// - Returns: `nil` if it has taken effect: then its events must be published, however often that takes.
-    private func giveUp(on entry: InboxEntry) async throws -> Verdict? {
-        let detail = "its consumer died or hung over it \(Self.maxStarts) times"
-        let result =
-            try await entry.result?.load(from: store)
-            ?? CommandResult(failure: DeadLetterReason.killedConsumer, detail)
-        guard result.failure != nil else { return nil }
-        try await store.inTransaction { connection throws(PostgresError) in
-            try connection.lockInbox(isDurable: true)
-            try connection.finishInInbox([(entry.number, result)])
-        }
-        return result.verdict(on: entry.delivery, store: store)
+    private func count(_ result: CommandResult, of delivery: Delivery) {
+        counters.cancelled(result.cancelled)
+        guard let ignored = result.reply?.ignored ?? result.erasure?.ignored else { return }
+        if let key = RouteTable.find(delivery.routingKey)?.route.key { IgnoredFields.count(ignored, in: key) }
     }
 
-    /// Counts and logs an execution once it is committed.
-    private func record(_ execution: Execution, of entry: InboxEntry, _ broker: any StoreBroker) {
-        let delivery = entry.delivery
-        switch execution {
-        case .done(let result):
-            counters.cancelled(result.cancelled)
-            let ignored = result.reply?.ignored ?? result.erasure?.ignored ?? []
-            if let key = RouteTable.find(delivery.routingKey)?.route.key { IgnoredFields.count(ignored, in: key) }
-        case .waits(let wait):
-            if case .retry(_, let error) = wait { broker.noteRetry(of: delivery, after: error) }
-            if case .newerReplica = wait, !entry.hasWaited { delivery.logAsUnknown(to: store.logger) }
-            inbox.waiting.ring()
-        case .continues:
-            break
-        }
+    private func report(_ wait: Wait, of entry: InboxEntry, _ broker: any StoreBroker) {
+        if case .predecessor = wait { return }
+        if case .retry(_, let error) = wait { broker.noteRetry(of: entry.delivery, after: error) }
+        if case .newerReplica = wait, !entry.hasWaited { entry.delivery.logAsUnknown(to: store.logger) }
+        inbox.waiting.ring()
+    }
+}
+
+extension InboxCommand {
+    /// For ``LockIsolation``.
+    fileprivate var lockKey: String {
+        if case .cancelFlight(let command) = self { return Subject.flight(command.message.flightID).key }
+        return subject?.key ?? ""
     }
 }

@@ -16,7 +16,7 @@ struct InboxReturn: Sendable {
         while true {
             let rows = try await store.run(
                 """
-                SELECT \(InboxEntry.columns) FROM inbox WHERE number > \(last) AND number <= \(highest)
+                SELECT \(InboxEntry.columns) FROM inbox i WHERE number > \(last) AND number <= \(highest)
                 ORDER BY number LIMIT 64
                 """)
             let entries = try rows.map { try InboxEntry($0) }
@@ -31,7 +31,7 @@ struct InboxReturn: Sendable {
                 }
             }
             try await broker.conclude(verdicts, from: CommandInbox.name)
-            try await store.deleteFromInbox(entries.map(\.number), with: [])
+            try await store.run("DELETE FROM inbox WHERE number = ANY(\(entries.map(\.number))::bigint[])")
             count += entries.count
             last = end.number
         }

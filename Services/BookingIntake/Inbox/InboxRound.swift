@@ -16,13 +16,13 @@ enum Decision {
 /// one, in their order, and then stored together. That takes a few statements for the round instead of for each.
 struct InboxRound {
     private let earlier: EarlierChanges
-    private let repeatable: RepeatableCommands
+    private var repeatable: RepeatableCommands
     private var cancellations: [Cancellation] = []
     private var amendments: [Amendment] = []
 
     /// Begins a new round at each command about a booking that the current round has.
-    static func split(_ steps: [InboxTransaction.Step], _ locked: LockedBookings) -> [[InboxTransaction.Step]] {
-        var rounds: [[InboxTransaction.Step]] = [[]]
+    static func split(_ steps: [Step], _ locked: LockedBookings) -> [[Step]] {
+        var rounds: [[Step]] = [[]]
         var current: Set<String> = []
         for step in steps {
             let requestIDs = locked.requestIDs(of: step.command.subject)
@@ -37,16 +37,17 @@ struct InboxRound {
     }
 
     init(
-        _ steps: [InboxTransaction.Step], _ locked: LockedBookings, on connection: isolated PostgresConnection
+        _ steps: [Step], _ locked: LockedBookings, on connection: isolated PostgresConnection
     ) throws(PostgresError) {
         let changes = steps.compactMap { if case .change(let change) = $0.command { change } else { nil } }
+        repeatable = RepeatableCommands(steps.map(\.command), on: connection)
         earlier = try EarlierChanges(than: changes, locked, on: connection)
-        repeatable = try RepeatableCommands(steps.map(\.command), on: connection)
+        try repeatable.load(on: connection)
     }
 
     /// - Returns: `nil` if the command is left to ``store(after:_:on:)``.
     mutating func execute(
-        _ step: InboxTransaction.Step, _ locked: inout LockedBookings, on connection: isolated PostgresConnection
+        _ step: Step, _ locked: inout LockedBookings, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> Execution? {
         let unknown = Execution.waits(.request(until: step.entry.storedAt))
         let superseded = repeatable.supersededFields(of: step.entry.number)
@@ -56,7 +57,7 @@ struct InboxRound {
         case .change(let command):
             return keep(locked.decide(command, after: earlier, superseded: superseded) ?? .ends(unknown))
         case .comment(let command):
-            let execution = try connection.comment(command, locked, isSuperseded: !superseded.isEmpty)
+            let execution = connection.comment(command, locked, isSuperseded: !superseded.isEmpty)
             return execution?.ignoring(command.ignored) ?? unknown
         case .setDestination(let command): return try connection.set(command).ignoring(command.ignored)
         case .schedule(let command): return try connection.schedule(command).ignoring(command.ignored)
@@ -64,10 +65,13 @@ struct InboxRound {
         case .forget(let command): return try connection.erase(command)
         case .unknown: return .waits(.newerReplica)
         case .refused: return .done(CommandResult())
+        case .poison:
+            let detail = "its consumer died or hung over it \(InboxEntry.maxStarts) times"
+            return .done(CommandResult(failure: DeadLetterReason.killedConsumer, detail))
         }
     }
 
-    /// Stores the cancellations and changes, and their seats.
+    /// Stores the cancellations and changes, except for their seats.
     /// - Parameter executions: the results of the round's other commands.
     /// - Returns: their executions by number.
     func store(
@@ -75,7 +79,6 @@ struct InboxRound {
     ) throws(PostgresError) -> [Int: Execution] {
         var results = try connection.store(cancellations, &locked)
         results.merge(try connection.store(amendments, &locked)) { $1 }
-        try locked.flights.store(on: connection)
         for amendment in amendments {
             try repeatable.supersede(amendment.change.givenFields, by: amendment.command.delivery.id, on: connection)
         }
@@ -90,5 +93,14 @@ struct InboxRound {
         case .amends(let amendment): amendments.append(amendment)
         }
         return nil
+    }
+}
+
+extension Execution {
+    /// The same, with these fields named in its reply.
+    func ignoring(_ fields: [String]) -> Execution {
+        guard case .done(var result) = self else { return self }
+        result.reply = result.reply?.ignoring(fields)
+        return .done(result)
     }
 }

@@ -3,14 +3,22 @@ import CarameloPostgres
 import CarameloRuntime
 import Metrics
 
-/// Makes waiting commands due again, and finds those that another replica has left behind. Every replica runs one.
-struct InboxWatch: Sendable {
-    let inbox: CommandInbox
+/// Makes waiting commands due again, and finds the commands that other replicas have appended or left behind. Every
+/// replica runs one.
+actor InboxWatch {
+    private let inbox: CommandInbox
     private let drain: QueueDrain
+    /// Rounds begin at this number, to skip the deleted rows that a dump's snapshot keeps. A command below it, as after
+    /// a restore, only waits for the next full round.
+    private var floor = 0
+    /// The last number that was given out at the previous full round. Earlier appends have been committed since.
+    private var lastNumber = 0
+    private var nextFullRound = ContinuousClock.now
 
-    /// The time between two rounds: short while a command has just begun to wait, since most waits are short.
+    /// The time between two rounds: short during a backlog, and while a command has just begun to wait.
     private static let shortInterval = Duration.milliseconds(20)
     static let longInterval = Duration.milliseconds(500)
+    private static let fullInterval = Duration.seconds(10)
 
     private var store: BookingStore { inbox.store }
 
@@ -23,19 +31,81 @@ struct InboxWatch: Sendable {
     @discardableResult
     func round(_ broker: any StoreBroker) async throws -> Duration {
         let start = ContinuousClock.now
-        let status = try await store.inboxStatus()
+        let isFull = start >= nextFullRound
+        let status = try await isFull ? fullStatus() : store.inboxStatus(from: floor)
         var busy = ContinuousClock.now - start
+        inbox.claims.add(status.turns)
+        inbox.capacity.record(status.usages)
         Gauge(label: "caramelo.inbox.commands").record(status.commands)
         Gauge(label: "caramelo.inbox.oldest.seconds").record(status.oldestSeconds)
-        if status.hasDue { inbox.due.ring() }
-        guard status.hasWaiting else { return Self.longInterval }
+        Gauge(label: "caramelo.inbox.full").record(status.usages.values.contains(where: \.isFull) ? 1 : 0)
         if status.awaitsRequests { try await drain.check(QueueDrain.requestQueues, broker) }
         if status.awaitsSchedules { try await drain.check([QueueName.changes], broker) }
         let waking = ContinuousClock.now
-        if try await store.wakeInInbox() { inbox.due.ring() }
+        if status.hasWaiting || isFull && status.commands > 0 { inbox.claims.add(try await wake()) }
         busy += .now - waking
-        // A round reads all waiting commands. With very many, it must leave most of the time to others.
-        try await Task.sleep(for: min(busy * 4, .seconds(5)))
-        return status.hasNewWaiting ? Self.shortInterval : Self.longInterval
+        // A round reads all commands. With very many, it must leave most of the time to others.
+        if status.commands > 100 { try await Task.sleep(for: min(busy * 10, .seconds(2))) }
+        return status.hasNewWaiting || !status.turns.isEmpty ? Self.shortInterval : Self.longInterval
+    }
+
+    private func fullStatus() async throws -> InboxStatus {
+        let row = try await store.run(
+            """
+            SELECT last_value, (SELECT count(DISTINCT subject) FROM inbox WHERE state = 'due') AS subjects
+            FROM inbox_number_seq
+            """)[0]
+        Gauge(label: "caramelo.inbox.ready.subjects").record(try row.int("subjects"))
+        let status = try await store.inboxStatus()
+        floor = min(status.lowest, lastNumber, try row.int("last_value"))
+        lastNumber = try row.int("last_value")
+        nextFullRound = .now + Self.fullInterval
+        return status
+    }
+
+    /// Makes the commands due whose wait is over. The values of `state` are those of ``Wait``.
+    private func wake() async throws -> [Turn] {
+        let waits: PostgresStatement = "number >= \(floor) AND state NOT IN ('due', 'done')"
+        let id: PostgresStatement = "split_part(i.subject, ' ', 2)"
+        // Scalar subqueries, because PostgreSQL may answer EXISTS by hashing the whole table.
+        let status: PostgresStatement = "(SELECT status FROM bookings WHERE request_id = \(id))"
+        // Once their queue has drained, the schedules that precede a `flight.cancel` are in the inbox. `behind` then
+        // marks their end, so that later schedules don't delay it.
+        let markSchedules: PostgresStatement = """
+            UPDATE inbox SET behind = (SELECT last_value FROM inbox_number_seq) WHERE number = ANY(ARRAY(
+                SELECT number FROM inbox WHERE \(waits) AND state = 'schedules' AND behind IS NULL
+                    AND not_before < \(.drainedAt([QueueName.changes]))
+                FOR NO KEY UPDATE SKIP LOCKED))
+            """
+        let schedule = PostgresStatement.lastCommand(
+            about: "'flight ' || substr(seats, length('seats ') + 1)", before: "i.behind + 1")
+        return try await store.inStatements { connection throws(PostgresError) in
+            connection.enqueue(markSchedules)
+            return try connection.wake(
+                where: """
+                    \(waits) AND publisher <> '' AND CASE state
+                        WHEN 'request' THEN not_before < \(.drainedAt(QueueDrain.requestQueues)) OR CASE
+                            WHEN subject LIKE 'group %' THEN (SELECT true FROM groups WHERE group_id = \(id))
+                            ELSE \(status) IS NOT NULL END
+                        WHEN 'outcome' THEN \(status) IS DISTINCT FROM 'pending'
+                        WHEN 'schedules' THEN behind IS NOT NULL AND (behind >= \(InboxLabel.firstMissing)) IS NOT TRUE
+                            AND (SELECT count(\(schedule)) FROM unnest(affects) AS seats) = 0
+                        WHEN 'retry' THEN not_before <= now()
+                        ELSE \(.isFreedFollower) END
+                    """)
+        }
+    }
+}
+
+extension PostgresConnection {
+    /// Makes waiting commands due. It skips those that another replica is waking.
+    /// - Parameter condition: about `inbox i`.
+    func wake(where condition: PostgresStatement) throws(PostgresError) -> [Turn] {
+        commitAsynchronously()
+        let update: PostgresStatement = """
+            UPDATE inbox SET state = 'due'
+            WHERE number = ANY(ARRAY(SELECT number FROM inbox i WHERE \(condition) FOR NO KEY UPDATE SKIP LOCKED))
+            """
+        return try run(Turn.of(update)).map { row throws(PostgresError) in try Turn(row) }
     }
 }

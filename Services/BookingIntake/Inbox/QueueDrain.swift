@@ -72,16 +72,13 @@ struct QueueDrain: Sendable {
     }
 }
 
-extension PostgresConnection {
-    /// The time up to which all of these queues are drained; `nil` if one has never been.
-    func drainedAt(_ queues: [String]) throws(PostgresError) -> Timestamp? {
+extension PostgresStatement {
+    /// The time up to which all of these queues are drained; null if one has never been.
+    static func drainedAt(_ queues: [String]) -> PostgresStatement {
         // A time in the future means that the clock was set back.
-        try run(
-            """
-            SELECT (date_part('epoch', min(drained_at)) * 1000)::bigint AS drained_ms FROM drains
-            WHERE queue = ANY(\(queues)::text[]) AND drained_at <= clock_timestamp()
-            HAVING count(*) = \(queues.count)
-            """
-        ).first?.time("drained_ms")
+        """
+        (SELECT min(drained_at) FROM drains WHERE queue = ANY(\(queues)::text[]) AND drained_at <= clock_timestamp()
+            HAVING count(*) = \(queues.count))
+        """
     }
 }

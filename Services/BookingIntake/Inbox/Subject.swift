@@ -6,9 +6,13 @@ enum Subject: Hashable, Sendable {
     case group(String)
     case destination(String)
     case flight(String)
-    /// All of `flight.cancel`, because one may move passengers to the flight that the next cancels.
+    /// All of `flight.cancel`. Only release 0.4 orders them by this subject.
     case flightCancellations
     case erasures
+    /// The seats of a flight that `flight.cancel` ends, or moves passengers to.
+    case seats(flight: String)
+    /// The person whom `customer.forget` erases.
+    case person(email: String)
 
     /// The stored form: a word, a blank, and the id.
     var key: String {
@@ -19,6 +23,8 @@ enum Subject: Hashable, Sendable {
         case .flight(let id): "flight " + id
         case .flightCancellations: "all flight.cancel"
         case .erasures: "all customer.forget"
+        case .seats(let flight): "seats " + flight
+        case .person(let email): "person " + email.lowercased()
         }
     }
 
@@ -26,7 +32,7 @@ enum Subject: Hashable, Sendable {
     var isBatched: Bool {
         switch self {
         case .booking, .group: true
-        case .destination, .flight, .flightCancellations, .erasures: false
+        case .destination, .flight, .flightCancellations, .erasures, .seats, .person: false
         }
     }
 }

@@ -16,50 +16,70 @@ struct ChangeID: Codable, Sendable {
     }
 }
 
+/// A change of a locked booking that has no number yet.
+struct NewChange {
+    /// The booking after the change.
+    let booking: BookingOutcome
+    let departsAt: Timestamp?
+    let before: BookingChanged.Before
+    let author: String
+}
+
 extension PostgresConnection {
-    /// Numbers the changes of locked bookings, and adds their events to the outbox. Each epoch skips the numbers that
-    /// lost changes may have had.
+    /// Queues the lookup of the number that each booking's next change gets.
+    ///
+    /// Each epoch skips the numbers that lost changes may have had. That takes a count of the booking's changes, but
+    /// only for its first change in the epoch.
+    func nextChangeNumbers(of bookings: [Int]) -> QueuedStatement {
+        let changes: PostgresStatement = "booking_changes WHERE booking_number = n.number AND change > 0"
+        return enqueue(
+            """
+            SELECT n.number, \(milliseconds: "now()::timestamptz(3)") AS now_ms, \(PostgresStatement.epoch) AS epoch,
+                1 + CASE WHEN last.change IS NOT NULL AND last.epoch IS NOT DISTINCT FROM \(PostgresStatement.epoch)
+                    THEN last.change
+                    ELSE (SELECT greatest(last.change, count(*) + (SELECT skipped_changes FROM lineage)) FROM \(changes))
+                END AS change
+            FROM unnest(\(bookings)::bigint[]) AS n(number)
+            LEFT JOIN LATERAL (SELECT change, epoch FROM \(changes) ORDER BY change DESC LIMIT 1) last ON true
+            """)
+    }
+
+    /// Numbers changes of different bookings, and adds their events to the outbox.
+    /// - Parameter lookup: ``nextChangeNumbers(of:)`` for these bookings, if the caller has queued it earlier.
     func addToOutbox(
-        changes: [(booking: BookingOutcome, departsAt: Timestamp?, before: BookingChanged.Before)],
-        reason: BookingChanged.Reason, by author: String
+        _ changes: [NewChange], reason: BookingChanged.Reason, numberedBy lookup: QueuedStatement? = nil
     ) throws(PostgresError) -> [BookingChanged] {
         if changes.isEmpty { return [] }
         let numbers = changes.map(\.booking.bookingNumber)
-        let rows = try run(
-            """
-            SELECT (
-                SELECT greatest(max(change), count(*) + (SELECT skipped_changes FROM lineage)) + 1
-                FROM booking_changes WHERE booking_number = n.number AND change > 0) AS change,
-                (date_part('epoch', now()::timestamptz(3)) * 1000)::bigint AS now_ms, \(PostgresStatement.epoch) AS epoch
-            FROM unnest(\(numbers)::bigint[]) WITH ORDINALITY AS n(number, place) ORDER BY n.place
-            """)
-        let epoch = try rows[0].optionalInt("epoch")
-        var events: [BookingChanged] = []
-        for (change, row) in zip(changes, rows) {
-            let event = BookingChanged(
-                change.booking, at: try row.time("now_ms"), departsAt: change.departsAt,
-                change: try row.int("change"), reason: reason, before: change.before)
-            events.append(event.inEpoch(epoch))
+        let rows = try rows(of: lookup ?? nextChangeNumbers(of: numbers))
+        let (now, epoch) = (try rows[0].time("now_ms"), try rows[0].optionalInt("epoch"))
+        var next: [Int: Int] = [:]
+        for row in rows { next[try row.int("number")] = try row.int("change") }
+        let events = changes.map { change in
+            BookingChanged(
+                change.booking, at: now, departsAt: change.departsAt, change: next[change.booking.bookingNumber] ?? 1,
+                reason: reason, before: change.before
+            ).inEpoch(epoch)
         }
         let arrivals = PostgresBinding(.times(events.map(\.booking.arrivesAt)))
         let bodies = events.map { String(decoding: JSON.encode($0), as: UTF8.self) }
         let details = changes.map { ChangeDetails(from: $0.before, to: $0.booking, departsAt: $0.departsAt).json }
-        try run(
+        enqueue(
             """
             INSERT INTO booking_changes (booking_number, change, event, details, by, reason, epoch, origin, arrives_ms)
-            SELECT number, change, event, details::jsonb, \(author)::text, \(reason.rawValue)::text, \(epoch)::bigint,
+            SELECT number, change, event, details::jsonb, author, \(reason.rawValue)::text, \(epoch)::bigint,
                 origin, arrives_ms
             FROM unnest(\(numbers)::bigint[], \(events.map(\.change))::int[], \(bodies)::text[], \(details)::text[],
-                \(events.map(\.booking.origin))::text[], \(arrivals)::bigint[])
-                AS c(number, change, event, details, origin, arrives_ms)
+                \(changes.map(\.author))::text[], \(events.map(\.booking.origin))::text[], \(arrivals)::bigint[])
+                AS c(number, change, event, details, author, origin, arrives_ms)
             """)
         return events
     }
 
     /// Deletes changes whose events the broker has.
-    func deleteFromOutbox(changes: [ChangeID]) throws(PostgresError) {
+    func deleteFromOutbox(changes: [ChangeID]) {
         if changes.isEmpty { return }
-        try run(
+        enqueue(
             """
             UPDATE booking_changes c SET event = NULL
             FROM unnest(\(changes.map(\.booking))::bigint[], \(changes.map(\.change))::int[]) AS e(number, change)

@@ -30,9 +30,7 @@ struct OutboxRelay: Sendable {
             if changes.isEmpty { return }
             logger.warning("publishing changes from the outbox", metadata: ["count": "\(changes.count)"])
             try await broker.publish(store.messages(for: changes, causedBy: nil))
-            try await store.inStatements { connection throws(PostgresError) in
-                try connection.deleteFromOutbox(changes: changes.map(ChangeID.init))
-            }
+            try await store.inStatements { $0.deleteFromOutbox(changes: changes.map(ChangeID.init)) }
         }
     }
 

@@ -42,10 +42,12 @@ struct InboxTests {
             let broker = InboxBroker(consumers: 2)
             let watches = [InboxWatch(inbox: intake.handlers.inbox), InboxWatch(inbox: intake.handlers.inbox)]
             for _ in 1...3 { try await watches[0].round(broker) }
-            #expect(try await !intake.handlers.executor.executeBatch(broker))
+            try await intake.handlers.executor.executeDueCommands(broker)
+            #expect(broker.conclusions.isEmpty)
             try await eventually("both replicas have confirmed") {
                 for watch in watches { try await watch.round(broker) }
-                return try await intake.handlers.executor.executeBatch(broker)
+                try await intake.handlers.executor.executeDueCommands(broker)
+                return !broker.conclusions.isEmpty
             }
             #expect(try broker.conclusions.map { try $0.verdict.answer().code } == [.notFound])
         }

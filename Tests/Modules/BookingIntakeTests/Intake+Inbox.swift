@@ -1,8 +1,11 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloPostgres
 import CarameloRuntime
 import CarameloSupport
+import CarameloTime
 import Synchronization
+import Testing
 
 @testable import CarameloBookingIntake
 
@@ -21,7 +24,7 @@ final class InboxBroker: StoreBroker {
     /// - Parameters:
     ///   - isPublishing: false if the service stops before the broker has the events of its first batch.
     ///   - consumers: of each queue; nil for a backlog.
-    ///   - pause: runs before each part of a batch is executed, and gets its number from 1.
+    ///   - pause: runs before each transaction, and gets its number from 1.
     init(isPublishing: Bool = true, consumers: Int? = 1, pause: @escaping @Sendable (Int) async -> Void = { _ in }) {
         self.pause = pause
         self.isPublishing = isPublishing
@@ -50,6 +53,7 @@ extension Intake {
     @discardableResult
     func executeInbox(_ broker: InboxBroker = InboxBroker()) async throws -> [InboxBroker.Conclusion] {
         let watch = InboxWatch(inbox: handlers.inbox)
+        try await watch.round(broker)
         repeat {
             do {
                 while try await handlers.executor.executeBatch(broker) {}
@@ -59,7 +63,7 @@ extension Intake {
             // A queue must have been empty after the millisecond in which a command was stored.
             try await Task.sleep(for: .milliseconds(2))
             try await watch.round(broker)
-        } while try await store.inboxStatus().hasDue
+        } while !handlers.inbox.claims.isIdle
         return broker.conclusions
     }
 
@@ -90,4 +94,40 @@ extension SampleRequest {
     }
 
     func renaming(_ name: String) -> SampleMessage { command("booking.change", #""passenger_name": "\#(name)""#) }
+}
+
+extension Intake {
+    /// Another replica with the same database.
+    var replica: Intake {
+        get throws {
+            let clock = try LocalClock(timeZone: "America/Bogota")
+            let handlers = Handlers(store: store, clock: clock, retrySchedule: RetryLadder(fast: false))
+            return Intake(url: url, store: store, handlers: handlers)
+        }
+    }
+
+    /// Runs `body` while another session holds the locks of a statement.
+    func holding(_ statement: String, _ body: () async throws -> Void) async throws {
+        let other = PostgresConnection(url: url, applicationName: "tests", connectSeconds: 60)
+        try await other.execute(script: "SET idle_in_transaction_session_timeout = 0; BEGIN; \(statement)")
+        try await body()
+        try await other.execute(script: "COMMIT")
+        await other.close()
+    }
+
+    /// Executes one batch, and runs `body` after its claim.
+    @discardableResult
+    func executeBatch(meanwhile body: @escaping @Sendable () async throws -> Void) async throws -> [Verdict] {
+        let broker = InboxBroker { transaction in
+            guard transaction == 1 else { return }
+            do { try await body() } catch { Issue.record(error) }
+        }
+        _ = try await handlers.executor.executeBatch(broker)
+        return broker.conclusions.map(\.verdict)
+    }
+
+    /// Keeps the current claims from ending, however slow the machine is.
+    func extendClaims(during body: @Sendable () async throws -> Void) async throws {
+        try await holding("SELECT FROM inbox WHERE claimed_until IS NOT NULL FOR UPDATE", body)
+    }
 }

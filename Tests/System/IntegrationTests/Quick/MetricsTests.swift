@@ -59,14 +59,21 @@ struct MetricsTests {
             let before = try await value(inserts, of: intake) ?? 0
             let database = PostgresConnection(
                 url: system.databaseURL, applicationName: "tests", connectSeconds: 60)
-            try await database.execute(script: "BEGIN; LOCK TABLE bookings")
+            // A request that waits for a lock is set aside, so this one waits for a row instead.
+            try await database.execute(
+                script: """
+                    CREATE TABLE gate (is_open boolean);
+                    CREATE FUNCTION wait_at_gate() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN
+                        WHILE NOT EXISTS (SELECT FROM gate) LOOP PERFORM pg_sleep(0.05); END LOOP; RETURN NEW; END';
+                    CREATE TRIGGER wait_at_gate BEFORE INSERT ON bookings FOR EACH ROW EXECUTE FUNCTION wait_at_gate()
+                    """)
             var message = AMQPMessage(body: SampleRequest().body)
             message.timestamp = UInt64(Date.now.timeIntervalSince1970) - 100
             var raw = try RawChannel(system.amqpURL)
             try raw.publish(message, to: "bookings", key: "booking.request")
             try await eventually("the message is counted as old") { try await value(age, of: intake) ?? 0 >= 100 }
             #expect(try await value(used, of: intake) ?? 0 >= 1)
-            try await database.execute(script: "COMMIT")
+            try await database.execute(script: "INSERT INTO gate VALUES (true)")
             await database.close()
             try await eventually("no message is old") { try await value(age, of: intake) == 0 }
             #expect(try await value(inserts, of: intake) ?? 0 > before)

@@ -21,8 +21,12 @@ extension AftersalesTests {
             func waitsWithoutFlight(for other: PostgresConnection) async throws {
                 let waiting =
                     "SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY(pg_blocking_pids(pid))"
-                try await eventually("the command waits") { try await !other.query(waiting).isEmpty }
-                #expect(try await system.stored("SELECT seats FROM flights FOR UPDATE NOWAIT") == 9)
+                try await eventually("the command waits, or is set aside") {
+                    try await !other.query(waiting + " UNION ALL SELECT 1 FROM inbox WHERE state = 'retry'").isEmpty
+                }
+                try await eventually("the flight is not locked") {
+                    try await system.stored("SELECT count(*) FROM (SELECT FROM flights FOR UPDATE SKIP LOCKED) f") == 1
+                }
             }
             try await schedule("F1", seats: 9, system)
             let body =

@@ -1,0 +1,62 @@
+import Logging
+import Synchronization
+
+/// Thrown when a statement has waited for a lock for longer than its caller allows. Its transaction is rolled back.
+struct LockTimeout: Error {}
+
+/// Keeps a locked row from delaying the messages that only share a batch with those that need the row.
+///
+/// A batch waits for locks for ``usualWait``. After a timeout it is halved until the messages that need the lock are
+/// found. These are remembered, and tried separately when they return, so that the others do not wait again.
+final class LockIsolation: Sendable {
+    /// Well above the time for which the transactions of a healthy replica hold their locks.
+    static let usualWait = Duration.milliseconds(500)
+    private static let shortWait = Duration.milliseconds(5)
+    /// A key stays if another replica handles its messages. Forgetting a key only costs one ``usualWait``.
+    private static let maxRemembered = 10_000
+
+    private let logger: Logger
+    private let lockedKeys = Mutex<Set<String>>([])
+
+    init(logger: Logger) { self.logger = logger }
+
+    /// - Parameters:
+    ///   - key: names what a message needs, without personal data. Messages with the same key stay together.
+    ///   - handle: gets some of the messages in their order, and how long to wait for a lock. It returns a result for
+    ///     each message. If it throws ``LockTimeout``, it is called again for the same messages.
+    /// - Returns: for each message its result, or `nil` if the message needs a locked row.
+    func run<Message, Result>(
+        _ batch: [Message], key: (Message) -> String,
+        _ handle: ([Message], Duration) async throws -> [Result?]
+    ) async throws -> [Result?] {
+        let places = Dictionary(grouping: batch.indices) { key(batch[$0]) }
+        let suspects = lockedKeys.withLock { locked in places.keys.filter(locked.contains) }
+        var attempts = suspects.map { (keys: [$0], wait: Self.shortWait) }
+        let others = Set(places.keys).subtracting(suspects)
+        if !others.isEmpty { attempts.append((Array(others), Self.usualWait)) }
+        var results = [Result?](repeating: nil, count: batch.count)
+        while let (keys, wait) = attempts.popLast() {
+            let part = keys.flatMap { places[$0] ?? [] }.sorted()
+            do {
+                for (place, result) in zip(part, try await handle(part.map { batch[$0] }, wait)) {
+                    results[place] = result
+                }
+                if wait == Self.shortWait { lockedKeys.withLock { $0.subtract(keys) } }
+            } catch is LockTimeout where keys.count == 1 {
+                remember(keys[0])
+            } catch is LockTimeout {
+                let half = keys.count / 2
+                attempts += [keys[..<half], keys[half...]].map { (Array($0), Self.shortWait) }
+            }
+        }
+        return results
+    }
+
+    private func remember(_ key: String) {
+        let isNew = lockedKeys.withLock { locked in
+            if locked.count >= Self.maxRemembered { locked = [] }
+            return locked.insert(key).inserted
+        }
+        if isNew { logger.warning("set aside until a lock is released", metadata: ["subject": "\(key)"]) }
+    }
+}

@@ -1,0 +1,39 @@
+import CarameloRuntime
+import ServiceLifecycle
+import Synchronization
+
+/// The size limit of the inbox. Each queue has its own, so that a flood of changes does not hold up the fares.
+final class InboxCapacity: Sendable {
+    struct Usage: Sendable {
+        var commands = 0
+        var bytes = 0
+
+        var isFull: Bool { commands >= 100_000 || bytes >= 256 << 20 }
+    }
+
+    private struct Full: Error, CustomStringConvertible {
+        let description = "it is at its size limit"
+    }
+
+    /// After this time the messages go back to their queue, well before the watchdog or the broker ends the consumer.
+    private static let maxWait = Duration.seconds(120)
+
+    /// By queue: what ``InboxWatch`` has counted last, and what this replica has appended since.
+    private let usages = Mutex<[String: Usage]>([:])
+
+    func record(_ counted: [String: Usage]) { usages.withLock { $0 = counted } }
+
+    /// Waits until the inbox has room for messages of one queue. Meanwhile the later messages stay in the broker.
+    func reserve(for batch: [Delivery]) async throws {
+        guard let queue = batch.first?.queue else { return }
+        let deadline = ContinuousClock.now + Self.maxWait
+        while usages.withLock({ $0[queue]?.isFull == true }) {
+            guard .now < deadline else { throw DependencyUnavailable("the inbox", Full()) }
+            try await cancelWhenGracefulShutdown { try await Task.sleep(for: .milliseconds(100)) }
+        }
+        usages.withLock { usages in
+            usages[queue, default: Usage()].commands += batch.count
+            usages[queue, default: Usage()].bytes += batch.reduce(0) { $0 + $1.body.count }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+import CarameloContract
+import CarameloPostgres
+import CarameloRuntime
+
+/// The columns by which commands are ordered and take turns. While a command has no label, it could be about anything,
+/// so no later command is claimed.
+struct InboxLabel: Sendable {
+    private var publisher = ""
+    private var subject: Subject?
+    private var affects: [Subject] = []
+
+    static let missing = InboxLabel()
+    /// The lowest number of a command without a label, or null.
+    static let firstMissing: PostgresStatement = """
+        (SELECT number FROM inbox WHERE publisher <= '' AND (state IN ('due', 'done') OR publisher = '')
+            ORDER BY publisher, number LIMIT 1)
+        """
+
+    /// The labels as input of a statement, in which ``affects`` is the value of that column.
+    static func input(_ labels: [InboxLabel]) -> [InputColumn] {
+        [
+            InputColumn("publisher", "text", .texts(labels.map(\.publisher))),
+            InputColumn("subject", "text", .texts(labels.map(\.subject?.key))),
+            InputColumn("affected", "text", .texts(labels.map(\.affects.first?.key))),
+            InputColumn("also_affected", "text", .texts(labels.map { $0.affects.dropFirst().first?.key })),
+        ]
+    }
+
+    static let affects: PostgresStatement = "nullif(array_remove(ARRAY[affected, also_affected], NULL), '{}')"
+}
+
+extension InboxLabel {
+    init(_ command: InboxCommand, _ delivery: Delivery) {
+        let name = RouteTable.find(delivery.routingKey)?.publisher.map(Delivery.publisher)
+        self.init(publisher: name ?? delivery.publisher, subject: command.subject, affects: command.affects)
+    }
+}
+
+extension BookingStore {
+    /// Labels claimed commands, and ends their claims.
+    /// - Returns: where the commands of each publisher begin.
+    func label(_ steps: [Step]) async throws -> [Turn] {
+        let numbers = steps.map(\.entry.number)
+        let labels = InboxLabel.input(steps.map { InboxLabel($0.command, $0.entry.delivery) })
+        let update: PostgresStatement = """
+            UPDATE inbox i SET publisher = r.publisher, subject = coalesce(r.subject, i.subject),
+                affects = \(InboxLabel.affects), \(InboxClaims.release)
+            FROM \((labels + [InputColumn("number", "bigint", .ints(numbers))]).allRows)
+            WHERE i.number = r.number AND i.number = ANY(\(numbers)::bigint[])
+            """
+        return try await run(Turn.of(update, table: "i")).map(Turn.init)
+    }
+}

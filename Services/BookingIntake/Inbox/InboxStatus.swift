@@ -1,0 +1,69 @@
+import CarameloContract
+import CarameloPostgres
+
+/// What is in the inbox.
+struct InboxStatus: Sendable {
+    var commands = 0
+    var oldestSeconds = 0
+    /// The lowest number of a command.
+    var lowest = Int.max
+    var turns: [Turn] = []
+    /// By queue.
+    var usages: [String: InboxCapacity.Usage] = [:]
+    /// Whether a command waits for something other than a predecessor.
+    var hasWaiting = false
+    /// Whether such a command was stored within the last two seconds.
+    var hasNewWaiting = false
+    /// Whether a command waits for nothing but the drain of the requests' queues.
+    var awaitsRequests = false
+    var awaitsSchedules = false
+}
+
+extension BookingStore {
+    /// - Parameter floor: no command has a lower number.
+    func inboxStatus(from floor: Int = 0) async throws -> InboxStatus {
+        let waits: PostgresStatement = "state NOT IN ('due', 'done', 'predecessor')"
+        // A cancellation may wait for a request that is behind it in the same queue. That queue must stay open.
+        let takesRoom: PostgresStatement = "queue = ANY(\(CommandInbox.queues)::text[]) OR state IN ('due', 'done')"
+        let rows = try await run(
+            """
+            SELECT queue, publisher, count(*) AS commands, min(number) AS lowest,
+                extract(epoch FROM now() - min(stored_at))::bigint AS oldest,
+                min(number) FILTER (WHERE \(InboxClaims.isClaimable)) AS first,
+                count(*) FILTER (WHERE \(takesRoom)) AS used,
+                coalesce(sum(octet_length(body) + octet_length(properties)) FILTER (WHERE \(takesRoom)), 0) AS bytes,
+                bool_or(\(waits)) AS waits, bool_or(\(waits) AND stored_at > \(ago: .seconds(2))) AS has_new_waiting,
+                bool_or(state = 'request' AND not_before <= now()) AS awaits_requests,
+                bool_or(state = 'schedules' AND behind IS NULL) AS awaits_schedules
+            FROM inbox WHERE number >= \(floor) GROUP BY queue, publisher ORDER BY first
+            """)
+        var status = InboxStatus()
+        for row in rows {
+            status.commands += try row.int("commands")
+            status.oldestSeconds = max(status.oldestSeconds, try row.int("oldest"))
+            status.lowest = min(status.lowest, try row.int("lowest"))
+            if try row.optionalInt("first") != nil { status.turns.append(try Turn(row)) }
+            status.usages[try row.string("queue"), default: .init()].commands += try row.int("used")
+            status.usages[try row.string("queue"), default: .init()].bytes += try row.int("bytes")
+            if try row.bool("waits") { status.hasWaiting = true }
+            if try row.bool("has_new_waiting") { status.hasNewWaiting = true }
+            if try row.bool("awaits_requests") { status.awaitsRequests = true }
+            if try row.bool("awaits_schedules") { status.awaitsSchedules = true }
+        }
+        return status
+    }
+
+    /// The command that has waited longest for its execution, and not for a booking; `nil` if there is none.
+    func oldestDueCommand() async throws -> ServiceHealth.Waiting? {
+        try await run(
+            """
+            SELECT number::text AS id, (date_part('epoch', since) * 1000)::bigint AS since_ms FROM (
+                SELECT number, greatest(stored_at, not_before) AS since FROM inbox WHERE state IN ('due', 'done')
+                UNION ALL
+                SELECT number, stored_at FROM inbox
+                WHERE state NOT IN ('due', 'done') AND state IN ('retry', 'schedules')) i
+            ORDER BY since, number LIMIT 1
+            """
+        ).first.map { ServiceHealth.Waiting(count: nil, since: try $0.time("since_ms"), oldest: try $0.string("id")) }
+    }
+}

@@ -1,0 +1,56 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloRuntime
+
+/// Limits how long a command waits for a booking, flight, destination or replica that may still come.
+struct WaitLimits: Sendable {
+    let retrySchedule: RetryLadder
+
+    /// How often a command without `reply_to` is retried if the destination or flight that it names is unknown.
+    private static let maxRetriesOfRefusal = 3
+
+    /// - Parameter drainedAt: the time up to which all requests are handled.
+    func apply(to execution: Execution, of step: Step, drainedAt: Timestamp?) -> Execution {
+        let delivery = step.command.delivery ?? step.entry.delivery
+        // A sender on another channel gets this long to send what is missing: 36 s, or a tenth with `FAST_RETRY`.
+        let grace = retrySchedule.rungs.prefix(Self.maxRetriesOfRefusal).reduce(0) { $0 + $1.milliseconds }
+        switch execution {
+        case .waits(.request(let storedAt)):
+            let deadline = Timestamp(milliseconds: storedAt.milliseconds + Int64(delivery.isReplay ? 0 : grace))
+            guard let drainedAt, drainedAt > deadline else { return .waits(.request(until: deadline)) }
+            return .reply(.notFound(step.command.subject))
+        case .waits(.newerReplica)
+        where delivery.isReplay || step.entry.age >= retrySchedule.unknownCommandMilliseconds:
+            return .done(
+                CommandResult(failure: DeadLetterReason.unknownCommand, "routing key '\(delivery.routingKey)'"))
+        case .done(let result) where result.reply?.code == .unknownDestination || result.reply?.code == .unknownFlight:
+            let isRetried = delivery.message.replyTo?.isEmpty != false && !delivery.isReplay
+            // The time counts from its arrival. Otherwise the delays of all commands about one subject would add up.
+            guard isRetried, step.entry.age < grace, delivery.attempts < Self.maxRetriesOfRefusal else {
+                return execution
+            }
+            return retry(step.entry, after: result.reply?.detail ?? "")
+        default:
+            return execution
+        }
+    }
+
+    /// The command keeps its place while it waits for its next attempt.
+    func retry(_ entry: InboxEntry, after error: String) -> Execution {
+        guard !entry.delivery.isReplay, let delay = retrySchedule.rung(after: entry.delivery.attempts) else {
+            return .done(CommandResult(failure: DeadLetterReason.exhausted, error))
+        }
+        return .waits(.retry(milliseconds: delay.milliseconds, error: error))
+    }
+}
+
+extension CommandReply {
+    /// The refusal of a command whose booking or group is not stored, or is another publisher's.
+    static func notFound(_ subject: Subject?) -> CommandReply {
+        switch subject {
+        case .booking(let id): .failed(.notFound, "no request \(id) is stored")
+        case .group(let id): .failed(.notFound, "no group \(id) is stored")
+        default: .failed(.notFound)
+        }
+    }
+}
