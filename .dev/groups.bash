@@ -73,8 +73,8 @@ group_faults() {
     # Long enough to cut off booking-intake in both ways, and stats in one.
     part "Failing over to PostgreSQL's standby, and cutting replicas off" break_everything "$folder" --seconds 21 --rate 50 \
         --faults postgres-failover,cut-off
-    part "Refusing events, dumping the database, and publishing it for logical replication" break_everything "$folder" \
-        --seconds 40 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published
+    part "Refusing events, locking rows, dumping the database, and publishing it for logical replication" break_everything \
+        "$folder" --seconds 50 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published,row-locked
     part "Asking for health under load, without faults" break_everything "$folder" --seconds 25 --rate 150 --faults none
     part "Replacing every replica under load" break_everything "$folder" --rollout sigterm --rounds 1 --rate 100 --seconds 240
 }

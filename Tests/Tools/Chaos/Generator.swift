@@ -62,6 +62,8 @@ struct Generator: Sendable {
     }
     /// The number of customers: few enough that each books several times.
     var addresses: Int { max(20, count / 30) }
+    /// The e-mail address of a customer, numbered from 1.
+    func address(_ number: Int) -> String { "p\(number).\(prefix)@example.com" }
     /// A destination that is never set.
     var nowhere: String { "Nowhere \(prefix)" }
     /// The destination of all records, which is never set either.
@@ -107,7 +109,7 @@ struct Generator: Sendable {
     static let ordersPerChain = 30
 
     mutating func nextChain() -> Chain {
-        chains.next(email: "p\(random.number(1...addresses)).\(prefix)@example.com")
+        chains.next(email: address(random.number(1...addresses)))
     }
 
     mutating func next() -> Order {
@@ -166,7 +168,7 @@ struct Generator: Sendable {
             return order
         }
         // Few addresses, so that some are families.
-        let email = "p\(random.number(1...4)).\(prefix)@example.com"
+        let email = address(random.number(1...4))
         var request = random.request(
             "\(prefix)-e\(serial)", name: "\(serial)", email: email, to: destinations[0], on: flight)
         request.fields["passenger_age"] = .integer(random.happens(30) ? 8 : 40)
@@ -207,7 +209,7 @@ struct Generator: Sendable {
             destination = destinations[0]
         default: break
         }
-        let email = "p\(random.number(1...addresses)).\(prefix)@example.com"
+        let email = address(random.number(1...addresses))
         return random.request("\(prefix)-r\(serial)", name: "\(serial)", email: email, to: destination, on: flight)
     }
 
@@ -221,7 +223,7 @@ struct Generator: Sendable {
             order.isRightBehind = true
             return order
         }
-        let email = "p\(random.number(1...addresses)).\(prefix)@example.com"
+        let email = address(random.number(1...addresses))
         let record = random.record("\(prefix)-h\(serial)", email: email, to: past)
         lastRecord = record
         return order(.record, .record(record), wantsReply: random.happens(20))

@@ -155,7 +155,8 @@ final class Load: Sendable {
         return ready
     }
 
-    private func perform(_ order: Order) async {
+    /// Sends a command and adds it to the history.
+    func perform(_ order: Order) async {
         state.withLock { state in
             state.sent += 1
             if !state.isComplete { state.sentAtRate += 1 }

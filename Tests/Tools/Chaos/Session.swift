@@ -164,7 +164,7 @@ final class Session: Sendable {
             + generator.ending.flatMap { [$0.flight, $0.other] }
         let ofChains = generator.flightsOfChains.map(\.flight) + load.chains.sent.flights
         let ofCheckouts = shops?.maker.flights.map(\.flight) ?? []
-        let addresses = (1...generator.addresses).map { "p\($0).\(generator.prefix)@example.com" }
+        let addresses = (1...generator.addresses).map(generator.address)
         var observed = Observations()
         observed.reports = try await observer.reports(names.map { .init($0) } + more)
         observed.flights = try await observer.flights(flights + ofChains + ofCheckouts)

@@ -35,6 +35,7 @@ enum Fault: String, CaseIterable, Sendable {
     case listenerRefuses = "listener-refuses"
     case postgresDumped = "postgres-dumped"
     case postgresPublished = "postgres-published"
+    case rowLocked = "row-locked"
 
     var description: String {
         switch self {
@@ -72,6 +73,7 @@ enum Fault: String, CaseIterable, Sendable {
         case .listenerRefuses: "a listener's queue is full, and rejects every event of one exchange"
         case .postgresDumped: "pg_dump runs, and its snapshot and locks are kept for a while"
         case .postgresPublished: "all tables are published for logical replication, and PostgreSQL is restarted"
+        case .rowLocked: "an open transaction locks the rows of two bookings, two flights and a customer"
         }
     }
 
@@ -104,7 +106,7 @@ enum Fault: String, CaseIterable, Sendable {
             .postgresKilled, .postgresRestarted, .postgresFull, .postgresLocked, .postgresFrozen, .postgresFailover,
             .redisKilled, .redisRestarted, .redisWiped, .powerCut:
             .servers
-        case .listenerRefuses, .postgresDumped, .postgresPublished: .operations
+        case .listenerRefuses, .postgresDumped, .postgresPublished, .rowLocked: .operations
         }
     }
 
@@ -137,7 +139,7 @@ enum Fault: String, CaseIterable, Sendable {
         case .networkRefused, .postgresLocked, .postgresFrozen, .rabbitmqMemory, .rabbitmqDisk: 4...12
         case .rabbitmqStopped, .rabbitmqKilled, .postgresKilled, .redisKilled, .powerCut: 0...5
         case .postgresFull: 5...10
-        case .cutOff: 5...40
+        case .cutOff, .rowLocked: 5...40
         case .listenerRefuses, .postgresDumped: 3...40
         case .postgresPublished: 3...3
         case .postgresFailover: 1...2

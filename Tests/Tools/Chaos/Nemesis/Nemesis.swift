@@ -64,6 +64,9 @@ struct Nemesis: Sendable {
     /// - Returns: a finding for each kind of work that made none.
     private func operate(_ step: Schedule.Step) async throws -> [Verdict.Finding] {
         let isAlone = faults.isSubset(of: Fault.routine)
+        if step.fault == .rowLocked {
+            return try await RowLock(stage: stage, session: session, step: step, isAlone: isAlone).run()
+        }
         var stalled: [WorkDone.Kind] = []
         try await stage.operate(step, mayRestart: !faults.contains { $0.lane == .servers }) {
             try await stage.pause(until: .now + .seconds(step.length))

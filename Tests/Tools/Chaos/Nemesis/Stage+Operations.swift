@@ -71,9 +71,10 @@ extension Stage {
         }
     }
 
-    private func withDatabase(_ body: (PostgresConnection) async throws -> Void) async throws {
+    /// Runs `body` with a connection of its own. Closing that connection rolls back an open transaction.
+    func withDatabase<Value>(_ body: (PostgresConnection) async throws -> Value) async throws -> Value {
         let database = PostgresConnection(url: databaseURL, applicationName: "nemesis", connectSeconds: 60)
-        try await attempt {
+        return try await attempt {
             try await body(database)
         } finally: {
             await database.close()

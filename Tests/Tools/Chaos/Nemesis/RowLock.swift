@@ -1,0 +1,141 @@
+import CarameloChecking
+import CarameloModel
+import CarameloPostgres
+import CarameloSupport
+
+/// The fault `row-locked`: an open transaction locks two bookings, two flights and a customer, as a forgotten psql
+/// session would. Commands that need those rows must wait without being lost, and no other command may wait for them.
+///
+/// The fault sends its own commands through the load, so that the checker judges them like all others.
+struct RowLock: Sendable {
+    /// The commands for one set of bookings.
+    private struct Commands {
+        /// The bookings that are made before the rows are locked.
+        var earlier: [Order] = []
+        /// The commands that are sent while the rows are locked.
+        var later: [Order] = []
+    }
+
+    let stage: Stage
+    let session: Session
+    let step: Schedule.Step
+    /// Whether no other fault can delay commands. Only then is the isolation checked.
+    let isAlone: Bool
+
+    private var generator: Generator { session.generator }
+    private var timeout: Duration { isAlone ? session.timeout : .seconds(step.length) }
+
+    /// Holds the locks for the length of the step, and then until the unrelated commands have taken effect.
+    /// - Returns: a finding for each unrelated command that had no effect while the rows were locked.
+    func run() async throws -> [Verdict.Finding] {
+        let (blocked, unrelated) = (blockedCommands, isAlone ? unrelatedCommands : Commands())
+        let unconfirmed = try await complete(blocked.earlier + unrelated.earlier)
+        if isAlone, let order = unconfirmed.first { throw TestFailure("\(order.id) got no outcome before the lock") }
+        return try await stage.withDatabase { database in
+            try await lockRows(on: database)
+            await send(blocked.later.filter { $0.after.map(session.probe.isSettled) ?? true })
+            try await stage.pause(until: .now + .seconds(step.length))
+            return try await complete(unrelated.later).map { order in
+                Verdict.Finding(
+                    kind: "stalled", subject: order.command.requestIDs[0],
+                    problem: "\(order.kind.rawValue) had no effect while unrelated rows were locked")
+            }
+        }
+    }
+
+    // MARK: The rows
+
+    private var lockedBookings: [String] { [id("locked-changed"), id("locked-cancelled")] }
+    /// The load books seats on the first flight, and its chains move bookings to and from the second flight.
+    private var lockedFlights: [String] { [generator.roomy[0], generator.flightsOfChains[1].flight] }
+    private var lockedCustomer: String { generator.address(1) }
+
+    /// Leaves a transaction open, which ends when the connection is closed.
+    private func lockRows(on database: PostgresConnection) async throws {
+        let locks: [(sql: String, keys: [String])] = [
+            ("SELECT 1 FROM bookings WHERE request_id = ANY ($1::text[]) FOR UPDATE", lockedBookings),
+            ("SELECT 1 FROM customers WHERE email = ANY ($1::text[]) FOR UPDATE", [lockedCustomer]),
+            ("SELECT 1 FROM flights WHERE flight_id = ANY ($1::text[]) FOR UPDATE", lockedFlights),
+        ]
+        try await eventually("the rows are locked", within: timeout / .seconds(1)) {
+            // Closing rolls back a failed attempt. Attempts time out long before PostgreSQL would look for a deadlock.
+            await database.close()
+            try await database.execute(
+                script: "SET idle_in_transaction_session_timeout = 0; SET lock_timeout = '100ms'; BEGIN")
+            for (sql, keys) in locks {
+                let rows = try await database.query(sql, [.texts(keys)])
+                if isAlone, rows.count < keys.count { throw TestFailure("a row is missing among \(keys)") }
+            }
+            return true
+        }
+    }
+
+    // MARK: The commands
+
+    /// Each of the later commands needs one locked row.
+    private var blockedCommands: Commands {
+        Commands(
+            earlier: [
+                request("locked-changed"), request("locked-cancelled"), request("flight-cancelled", onFlight: 0),
+                request("customer-cancelled", by: lockedCustomer),
+            ],
+            later: [
+                change("locked-changed"), cancel("locked-cancelled"), cancel("flight-cancelled"),
+                cancel("customer-cancelled"), request("flight-booked", onFlight: 0),
+                request("customer-booked", by: lockedCustomer),
+            ])
+    }
+
+    private var unrelatedCommands: Commands {
+        Commands(
+            earlier: [request("free-changed"), request("free-cancelled", onFlight: 1)],
+            later: [change("free-changed"), cancel("free-cancelled"), request("free-booked", onFlight: 1)])
+    }
+
+    /// The text before the dot is unique to the step, and gives all commands of the step the same publisher.
+    private func id(_ name: String) -> String { "\(generator.prefix)-l\(Int(step.begins)).\(name)" }
+
+    /// - Parameter flight: an index into the generator's roomy flights.
+    private func request(_ name: String, onFlight flight: Int? = nil, by email: String? = nil) -> Order {
+        var fields: [String: Value] = [
+            "passenger_name": .text("Ana"), "passenger_age": .integer(30),
+            "email": .text(email ?? generator.address(2)), "destination": .text(generator.destinations[flight ?? 0]),
+        ]
+        fields["flight_id"] = flight.map { .text(generator.roomy[$0]) }
+        return Order(id: id(name), kind: .request, command: .request(SentRequest(id: id(name), fields: fields)))
+    }
+
+    private func change(_ name: String) -> Order {
+        Order(
+            id: id(name) + ".change", kind: .change, command: .correct(id(name), name: "Bea", revision: 1),
+            after: id(name))
+    }
+
+    private func cancel(_ name: String) -> Order {
+        Order(id: id(name) + ".cancel", kind: .cancel, command: .cancel(id(name)), after: id(name))
+    }
+
+    private func send(_ orders: [Order]) async {
+        await withDiscardingTaskGroup { group in
+            for order in orders { group.addTask { await session.load.perform(order) } }
+        }
+    }
+
+    /// Sends commands and waits for their events.
+    /// - Returns: the commands whose events have not arrived within the timeout.
+    private func complete(_ orders: [Order]) async throws -> [Order] {
+        await send(orders)
+        let deadline = ContinuousClock.now + timeout
+        while !orders.allSatisfy(hasEvent), .now < deadline { try await Task.sleep(for: .milliseconds(100)) }
+        return orders.filter { !hasEvent($0) }
+    }
+
+    private func hasEvent(_ order: Order) -> Bool {
+        let id = order.command.requestIDs[0]
+        return switch order.kind {
+        case .change: session.probe.seen.changes[id] != nil
+        case .cancel: session.probe.seen.outcomes[id]?.cancelled != nil
+        default: session.probe.isSettled(id)
+        }
+    }
+}
