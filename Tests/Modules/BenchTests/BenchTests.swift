@@ -81,6 +81,31 @@ struct BenchTests {
         }
     }
 
+    @Test(
+        "compares one CPU-limited replica with several, and measures waits behind a backlog",
+        .enabled(if: ControlGroups.isAvailable, ControlGroups.hint))
+    func scalingRun() async throws {
+        let (results, page, _) = try await bench(
+            "--scaling", "--replicas", "2", "--cores", "0.5", "--count", "80", "--backlog", "100", "--seconds", "300")
+        let scaling = try #require(results["scaling"] as? [String: Any])
+        let rates = measurements(scaling, "rates")
+        let kinds = ["own", "seat", "change", "cancellation"]
+        #expect(rates.map { $0["kind"] as? String } == kinds + kinds)
+        #expect(rates.map { $0["replicas"] as? Int } == [1, 1, 1, 1, 2, 2, 2, 2])
+        for rate in rates {
+            let sent = try #require(rate["sent"] as? Int)
+            #expect(sent == 80 * (rate["replicas"] as? Int ?? 0))
+            #expect(sent * 9 / 10...sent ~= rate["measured"] as? Int ?? 0)
+        }
+        let waits = measurements(scaling, "waits")
+        #expect(waits.map { $0["kind"] as? String } == ["own", "change"])
+        #expect(waits.allSatisfy { 1...5 ~= ($0["wait"] as? [String: Any])?["count"] as? Int ?? 0 })
+        // Every kind books 240 passengers, and each of the two waits 105.
+        #expect(results["counted"] as? Int == 4 * 240 + 2 * 105)
+        #expect(results["counted_cancelled"] as? Int == 240)
+        #expect(page.contains("Throughput of 2 replicas relative to one") && page.contains("Wait p50"))
+    }
+
     @Test("sends a shop's day to running services as an operator, and leaves nothing booked or on sale")
     func deploymentRun() async throws {
         try await TestSystem.with(hasBrokerUsers: true) { system in
@@ -133,6 +158,13 @@ struct BenchTests {
             (["--flights", "1000"], "--flights must be from"), (["--flights", "2500"], "a multiple of 1000"),
             (["--yes"], "--yes belongs to --against"),
             (["--why", "--rates", "none"], "--why needs"),
+            (["--cores", "1"], "--cores belongs to --scaling"),
+            (["--scaling", "--cores", "0"], "--cores must be from"),
+            (["--scaling", "--cores", "nan"], "--cores must be from"),
+            (["--scaling", "--replicas", "1"], "--replicas 2 or more"),
+            (["--scaling", "--kinds", "seat,plain"], "leave plain out"),
+            (["--scaling", "--rounds", "5"], "does not take --rounds"),
+            (["--scaling", "--why"], "does not take --why"),
             (["--against", "amqp://user:secret@x"], "requests to amqp://x:"),
         ])
     func wrongUsage(_ arguments: [String], _ words: String) async throws {

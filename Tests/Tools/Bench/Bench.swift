@@ -23,20 +23,29 @@ struct Bench: LongRun {
             All messages are persistent and published with confirms, and all queues are quorum queues. Latency is the time from \
             when a request was due, even if it could not be sent then, until its outcome arrived (HdrHistogram, three digits).
 
+            With --scaling it instead compares one replica of booking-intake with several, each under a CPU limit, and \
+            measures how long one publisher waits behind another publisher's backlog. Only --kinds, --count, --seconds, \
+            --backlog, --replicas and --cores change that measurement.
+
             Exit status: 0 done, 1 some commands lack their right outcome or are not counted, 2 wrong usage, 3 the run itself failed.
             """)
 
     @Option(
         help: ArgumentHelp(
             """
-            What to send, separated by commas: \(Kinds.names). By default day; with --raw plain.
+            What to send, separated by commas: \(Kinds.names). By default day; with --raw plain; with --scaling \
+            own, seat, change and cancellation.
             """, valueName: "list"),
         transform: Kinds.init(list:))
     var kinds: Kinds?
     @Flag(help: "Also measure the throughput of every other kind.")
     var allKinds = false
-    @Option(help: "The number of outcomes in each round of the throughput.")
-    var count = 20_000
+    @Option(
+        name: .customLong("count"),
+        help: ArgumentHelp(
+            "The number of outcomes in each round of the throughput (default: 20000); with --scaling per replica (default: 3000).",
+            valueName: "count"))
+    var chosenCount: Int?
     @Option(help: "The number of rounds, of which the median counts; 0 leaves the throughput out.")
     var rounds = 3
     @Option(
@@ -44,13 +53,17 @@ struct Bench: LongRun {
             "The rates for the latency in outcomes per second, separated by commas, or none.", valueName: "list"),
         transform: Rates.init(list:))
     var rates = Rates(perSecond: [100, 500, 1_000])
-    @Option(help: "The duration of each rate, and of each disturbance with --why.")
+    @Option(
+        help:
+            "The duration of each rate and of each disturbance with --why; with --scaling the longest time under the CPU limit."
+    )
     var seconds = 20
     @Option(help: "The number of starts of each service while messages wait for it; 0 leaves them out.")
     var starts = 3
     @Option(
         help: ArgumentHelp(
-            "Also measure how a backlog of this many plain requests is processed.", valueName: "requests"))
+            "Also measure how a backlog of this many plain requests is processed. With --scaling: the backlog behind which another publisher waits (default: 50000).",
+            valueName: "requests"))
     var backlog: Int?
     @Option(
         help: ArgumentHelp(
@@ -66,8 +79,12 @@ struct Bench: LongRun {
             "Store this many bookings first, and measure a migration, a rebuild, a backup and more with them.",
             valueName: "bookings"))
     var stored = 0
-    @Option(help: "The number of replicas of each service.")
-    var replicas = 1
+    @Option(
+        name: .customLong("replicas"),
+        help: ArgumentHelp(
+            "The number of replicas of each service (default: 1); with --scaling of booking-intake (default: 4).",
+            valueName: "replicas"))
+    var chosenReplicas: Int?
     @Flag(help: "Also measure the broker's limit: messages take the way of a plain request, but are not processed.")
     var raw = false
     @Flag(
@@ -76,6 +93,10 @@ struct Bench: LongRun {
             (docs/integrating/why-messages.md).
             """)
     var why = false
+    @Flag(help: "Measure instead how booking-intake scales with replicas. Needs root or a delegated cgroup.")
+    var scaling = false
+    @Option(help: "With --scaling: the CPU limit of each replica (default: 0.03).")
+    var cores: Double?
     @Option(
         help: ArgumentHelp(
             "The broker of services that already run (- reads the URL from standard input). All its flights and bookings are cancelled at the end.",
@@ -90,6 +111,8 @@ struct Bench: LongRun {
     @Option(help: ArgumentHelp("The folder for the results as a page and as JSON.", valueName: "folder"))
     var report = ".local/bench"
 
+    var count: Int { chosenCount ?? (scaling ? 3_000 : 20_000) }
+    var replicas: Int { chosenReplicas ?? (scaling ? 4 : 1) }
     /// The kinds whose throughput and latency are measured.
     var latencyKinds: [LoadKind] { kinds?.list ?? [raw ? .plain : .day] }
     /// The same, and those of which only the throughput is.
@@ -119,6 +142,7 @@ struct Bench: LongRun {
                 throw ValidationError("--flights must be a multiple of \(StoredFlights.blockSize).")
             }
         }
+        try validateScaling()
         let hasExtras = backlog != nil || mails != nil || flights != nil
         let isPrivate = raw || why || hasExtras || stored > 0 || replicas > 1
         guard against == nil || !isPrivate else {
@@ -136,6 +160,7 @@ struct Bench: LongRun {
     }
 
     func run() async throws {
+        let groups = scaling ? try ControlGroups.find() : nil
         if dryRun { return }
         let against = against.map(BrokerAddresses.url(ofOption:))
         if let against, !yes { try askForYes(against) }
@@ -150,9 +175,10 @@ struct Bench: LongRun {
         }
         let results = try await finish(log) {
             if let against { return try await DeploymentRun(plan: self, amqpURL: against, log: log).run() }
+            if let groups { return try await ScalingRun(plan: self, groups: groups, log: log).run() }
             return try await PrivateRun(plan: self, log: log).run()
         }
-        try show(results, "bench", page: results.page, log) { results.write(to: .standard) }
+        try show(results, scaling ? "scaling" : "bench", page: results.page, log) { results.write(to: .standard) }
         guard results.isComplete else { throw ExitCode(1) }
     }
 

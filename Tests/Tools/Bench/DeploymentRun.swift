@@ -31,7 +31,7 @@ struct DeploymentRun: Sendable {
         var results = Results(.init(replicas: nil, stored: nil, deployment: amqpURL))
         try await session.catalog.createDestinations()
         try await LoadRun(plan: plan, log: log).run(session, raw: nil, into: &results)
-        try await results.compare(with: session)
+        try await results.compare(with: [session])
         return results
     }
 

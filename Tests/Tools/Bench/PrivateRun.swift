@@ -47,7 +47,7 @@ struct PrivateRun: Sendable {
             results.backlog = try await Backlog.measure(backlog, stage, session)
         }
         results.startUps = try await StartUp.measure(stage, session, starts: plan.starts)
-        try await results.compare(with: session)
+        try await results.compare(with: [session])
         await session.close()
         return results
     }

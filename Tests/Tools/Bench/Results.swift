@@ -1,7 +1,7 @@
 import CarameloSupport
 import Foundation
 
-/// The results of a run. Its property names are the keys of `bench.json`.
+/// The results of a run. Its property names are the keys of `bench.json` and `scaling.json`.
 struct Results: Codable, Sendable {
     /// The machine, and the options that matter.
     struct Setup: Codable, Sendable {
@@ -9,7 +9,7 @@ struct Results: Codable, Sendable {
         let processors: Int
         let processor: String
         let gigabytes: Int
-        /// Nil for services that run elsewhere.
+        /// Nil for services that run elsewhere, and if the number changes during the run.
         let replicas: Int?
         /// The number of bookings stored before; nil for services that run elsewhere.
         let stored: Int?
@@ -27,6 +27,7 @@ struct Results: Codable, Sendable {
     var searches: [FlightSearch] = []
     var chores: [Chores.Result] = []
     var startUps: [StartUp] = []
+    var scaling: Scaling?
     /// The bookings of this run by their outcomes, and by the system's report. Both include those cancelled later.
     var booked = 0, counted = 0
     /// The same for its cancellations.
@@ -37,19 +38,25 @@ struct Results: Codable, Sendable {
     init(_ setup: Setup) { self.setup = setup }
 
     /// Adds what the outcomes have told, and what the system has counted.
-    mutating func compare(with session: Session) async throws {
-        session.log.line("Comparing with the report and the flights")
-        let told = session.tally
-        let found = try await session.catalog.tally(expecting: told)
-        (booked, cancelled, seats) = (told.bookings, told.cancellations, told.seats)
-        (counted, countedCancelled, countedSeats) = (found.bookings, found.cancellations, found.seats)
+    mutating func compare(with sessions: [Session]) async throws {
+        sessions.first?.log.line("Comparing with the report and the flights")
+        for session in sessions {
+            let told = session.tally
+            let found = try await session.catalog.tally(expecting: told)
+            booked += told.bookings
+            cancelled += told.cancellations
+            seats += told.seats
+            counted += found.bookings
+            countedCancelled += found.cancellations
+            countedSeats += found.seats
+        }
     }
 
     /// Every command is confirmed, has its right outcomes, and has taken effect once.
     var isComplete: Bool {
         (throughput + rates).allSatisfy(\.isComplete) && backlog?.isComplete != false
             && mails.allSatisfy(\.isComplete) && chores.allSatisfy(\.isComplete)
-            && searches.allSatisfy { $0.wrong == 0 }
+            && searches.allSatisfy { $0.wrong == 0 } && scaling?.isComplete != false
             && (booked, cancelled, seats) == (counted, countedCancelled, countedSeats)
     }
 

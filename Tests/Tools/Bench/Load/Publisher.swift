@@ -44,10 +44,11 @@ struct Publisher: Sendable {
             let unanswered = script.kind.isAnswered ? published.count - counts.answers : 0
             return next < script.count && next - counts.confirmed < room && unanswered < Self.answerWindow
         }
+        func due() -> UInt64 { batch.keepsSchedule ? schedule.due(next) : schedule.start }
         while counts.confirmed < script.count {
             if batch.isStopped { throw CancellationError() }
             let end = next + Self.burst
-            while next < end, hasRoom(), schedule.due(next) <= steadyNow, connection.isWritable {
+            while next < end, hasRoom(), due() <= steadyNow, connection.isWritable {
                 let step = script.step(at: next)
                 try send(messages.message(for: step, replyQueue: replyQueue), on: &connection)
                 published.append(step.indices)
@@ -61,7 +62,7 @@ struct Publisher: Sendable {
                 batch.confirm(published[Int(tag) - 1], multiple: multiple)
             }
             counts = batch.counts
-            Self.pause(connection.socket, until: hasRoom() && connection.isWritable ? schedule.due(next) : nil)
+            Self.pause(connection.socket, until: hasRoom() && connection.isWritable ? due() : nil)
         }
     }
 

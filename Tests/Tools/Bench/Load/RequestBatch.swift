@@ -54,6 +54,7 @@ final class RequestBatch: Sendable {
     let script: Script
     private let state: Mutex<Journal>
     private let stopped = Atomic(false)
+    private let scheduled = Atomic(true)
 
     init(_ script: Script, rate: Double?) {
         self.script = script
@@ -136,6 +137,10 @@ final class RequestBatch: Sendable {
             journal.firstRefusal = journal.firstRefusal ?? reply
         }
     }
+
+    /// Lets the remaining commands be published at once, which ends a measurement early without losing an outcome.
+    func abandonSchedule() { scheduled.store(false, ordering: .relaxed) }
+    var keepsSchedule: Bool { scheduled.load(ordering: .relaxed) }
 
     /// Stops publishing.
     func stop() { stopped.store(true, ordering: .relaxed) }

@@ -34,6 +34,7 @@ extension Results {
 
     /// The most important result in one line.
     private var sentence: String {
+        if let scaling { return scaling.sentence }
         guard let kind = mainKind else { return "A benchmark" }
         guard let own = median(of: kind.rawValue) else {
             let slowest = rates.last { $0.name == kind.rawValue }

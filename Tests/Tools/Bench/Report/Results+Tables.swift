@@ -7,7 +7,7 @@ extension Results {
         [
             throughputTable, latencyTable, searchTable, partsTable, costTable, mailTable, backlogTable, choresTable,
             startUpTable,
-        ]
+        ] + (scaling?.tables ?? [])
     }
 
     private var throughputTable: ResultTable {
