@@ -1,4 +1,3 @@
-import CarameloCommandLine
 import CarameloSupport
 
 /// Measures what additional replicas of booking-intake gain, and how one publisher's backlog delays another publisher.
@@ -57,7 +56,7 @@ struct ScalingRun: Sendable {
         for kind in plan.kinds?.list ?? Self.kinds {
             log.line("Throughput with \(replicas.count) × \(plan.coresPerReplica) cores for \(Self.service): \(kind)")
             let rate = try await measure(kind, replicas, sessions)
-            log.line("  \(NumberFormat.count(Int(rate.outcomesPerSecond))) per second")
+            log.line("  \(rate.outcomesPerSecond.decimals(0)) per second")
             rates.append(rate)
         }
         return rates
