@@ -84,7 +84,7 @@ group_examples() {
     part "Checking the published contract against the services" Tests/Checks/PublishedContract/check --live
     part "Running the examples and the shops in each language, and checking permissions" at_once \
         Tests/Checks/Examples/{check\ {swift,python,java,go,shell},shops\ {python,async,checkout,java,go,shell}} \
-        Tests/Checks/Chart/permissions
+        Tests/Checks/Chart/{permissions,publisher}
     part "Looking for statements without an index" Tests/Checks/Statements/check "$CARAMELO_TEST_FOLDER/running/run/postgres.log"
 }
 

@@ -66,7 +66,8 @@ def check_publisher(report, broker, vhost: str) -> None:
             report.equal(keys(connection), ALWAYS | named, "without options it has the keys with its name")
     finally:
         broker.ask("DELETE", f"users/{name}")
-    for arguments in (["--keep-pasword", name], [name, "--keep-password"], ["--old-keys"]):
+    for arguments in (["--keep-pasword", name], [name, "--keep-password"], ["--old-keys"], ["--pause", "--resume", name],
+                      ["--rotate", "--old-keys", name]):
         done = subprocess.run([SCRIPT, *arguments], capture_output=True, text=True, timeout=HANG)
         report.equal((done.returncode, '"permissions"' in done.stdout), (64, False), f"{' '.join(arguments)} is refused")
 
