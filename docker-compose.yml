@@ -207,7 +207,7 @@ configs:
           static_configs: [{targets: ['rabbitmq:15692']}]
         - job_name: rabbitmq-queues
           metrics_path: /metrics/detailed
-          params: {family: [queue_coarse_metrics, queue_consumer_count]}
+          params: {family: [queue_coarse_metrics, queue_metrics]}
           static_configs: [{targets: ['rabbitmq:15692']}]
   datasources:
     content: |

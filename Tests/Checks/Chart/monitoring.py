@@ -23,6 +23,13 @@ SUFFIX = {"Counter": "_total", "Gauge": "", "Timer": "_seconds", "observe": ""}
 DESCRIPTIONS = next((chart.ROOT / "Shared").rglob("MetricDescriptions.swift"))
 SELECTOR = re.compile(r"\b((?:caramelo|messaging|db|rabbitmq)_\w+|up\b)(\{.*?\})?")
 LABELS = {"messaging_destination_name", "db_system_name", "db_operation_name"}
+SCRAPE_CONFIGURATIONS = ("helm/caramelo/templates/monitoring.yaml", "docker-compose.yml", "docs/operating/monitoring.md")
+# The metrics rabbitmq_detailed_queue_… that RabbitMQ 3.10 to 4.3 report for quorum queues, as far as they are used.
+FAMILIES = {
+    "queue_coarse_metrics": {"messages", "messages_ready", "messages_unacked"},
+    "queue_consumer_count": {"consumers"},
+    "queue_metrics": {"consumers", "messages_ready_bytes"},
+}
 
 
 def check(report) -> None:
@@ -62,6 +69,12 @@ def check(report) -> None:
         for name in METRIC.findall(re.sub(r"[a-z_]+:[a-z0-9_:]+", "", query)):
             report.expect(name in LABELS or name in instruments, f"{what}: {name}", "no instrument has this name")
 
+    report.heading("the chart, Compose and the manual scrape the families of RabbitMQ's metrics that are queried")
+    queried = {name for query in queries.values() for name in re.findall(r"rabbitmq_detailed_queue_(\w+)", query)}
+    for path in SCRAPE_CONFIGURATIONS:
+        (families,) = re.findall(r"family: \[(.*?)\]", (chart.ROOT / path).read_text(encoding="utf-8"))
+        report.equal(queried - {name for family in families.split(", ") for name in FAMILIES[family]}, set(), f"missing in {path}")
+
     report.heading("queries find buckets and quantiles as Prometheus 2 and 3 store them")
     for what, query in queries.items():
         # Prometheus 2 keeps le="5" as it is scraped, Prometheus 3 stores it as le="5.0".
@@ -98,7 +111,7 @@ def check(report) -> None:
         file.write_text(yaml.safe_dump(_beside_healthy_installation()), encoding="utf-8")
         _promtool(report, "test", "rules", str(file))
     _promtool(report, "check", "rules", str(ALERTS))
-    _promtool(report, "test", "rules", str(HERE / "alerts.test.yaml"), str(HERE / "namespaces.test.yaml"))
+    _promtool(report, "test", "rules", *map(str, sorted(HERE.glob("*.test.yaml"))))
 
 
 def _beside_healthy_installation() -> dict:

@@ -1,6 +1,6 @@
 # Prometheus rules, for the chart's PrometheusRule and docker-compose.yml. `rabbitmq_…` is the broker's own
 # (rabbitmq_prometheus; the detailed ones from /metrics/detailed with the families queue_coarse_metrics and
-# queue_consumer_count), the rest the services'. Of a cluster, the node that leads a queue knows it best: hence max.
+# queue_metrics), the rest the services'. Of a cluster, the node that leads a queue knows it best: hence max.
 # Every rule keeps the label `namespace`, so that installations can share a Prometheus. The label may be missing, and the
 # broker's namespace may differ from that of the services.
 groups:
@@ -167,6 +167,35 @@ groups:
           summary: '{{ $value }} messages do not come back from {{ $labels.queue }}'
           description: Their queue is missing or full. The broker tries again every three minutes.
           runbook_url: helm/README.md#carameloretryqueuestuck
+
+  # The queue NAME.outcomes of a publisher drops messages above 64 MiB or a million messages, and after 7 days.
+  - name: caramelo.publishers
+    rules:
+      - alert: CarameloOutcomeQueueFills
+        # The number of messages also covers a Prometheus that doesn't scrape the family queue_metrics, which has the size.
+        expr: >-
+          max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue=~"[^.]+\\.outcomes"}) > 20000
+          or max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue=~"[^.]+\\.outcomes"})
+          and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready_bytes) > 16 * 1024 * 1024
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} unread outcomes are filling {{ $labels.queue }}'
+          description: The publisher reads too slowly or not at all. At 64 MiB, the queue drops its oldest outcomes.
+          runbook_url: helm/README.md#caramelooutcomequeuefills
+      - record: caramelo:unread_outcomes
+        expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"[^.]+\\.outcomes"})
+      - alert: CarameloOutcomesUnread
+        # RabbitMQ doesn't report the age of a quorum queue's oldest message. That message can be 2 days old only if the
+        # queue has not been empty since. A `for` clause would start again after each missed scrape, so the last
+        # condition checks that the queue was observed before these 2 days.
+        expr: >-
+          caramelo:unread_outcomes and min_over_time(caramelo:unread_outcomes[2d]) > 0
+          and count_over_time(caramelo:unread_outcomes[1d] offset 2d)
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.queue }} has not been empty for 2 days, and has {{ $value }} unread outcomes'
+          description: The publisher has probably stopped reading. The queue drops each outcome after 7 days.
+          runbook_url: helm/README.md#caramelooutcomesunread
 
   - name: caramelo.failures
     rules:

@@ -52,7 +52,7 @@ spec:
     - port: metrics
       path: /metrics/detailed
       params:
-        family: [queue_coarse_metrics, queue_consumer_count]
+        family: [queue_coarse_metrics, queue_metrics]
         vhost: [/]
       interval: {{ .interval }}
 {{- end }}
