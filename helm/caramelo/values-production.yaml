@@ -12,6 +12,10 @@ defaults:
   # More than 8 replicas need RabbitMQ 4.1.1 or later (docs/operating/servers.md).
   autoscaling: {type: keda, min: 2, max: 8}
 services:
+  # The mail provider limits the rate of mails, and more replicas would only exceed that limit. Equal bounds, unlike
+  # `type: none`, don't conflict with the number of replicas that KEDA has set in an existing installation.
+  notifier:
+    autoscaling: {min: 2, max: 2}
   dead-letter:
     autoscaling: {type: none}
 

@@ -3,7 +3,7 @@
 # Unknown names are refused, so that a typo can't silently leave a default in place.
 
 # Don't set this. It tells a later chart which defaults `helm upgrade --reuse-values` has kept.
-defaultsRevision: 2
+defaultsRevision: 3
 
 image:
   # One image contains all services; Services/Dockerfile builds it.
@@ -39,6 +39,9 @@ defaults:
     max: 8
     # keda: the target number of messages per replica. A bundle of up to 32 events counts as one.
     messagesPerReplica: 2000
+    # keda: also scale booking-intake by its inbox. Each booking, group, flight or destination with a command ready
+    # counts as one message. KEDA reads that number from booking-intake's metrics; see networkPolicy.kedaFrom.
+    inbox: true
     # hpa: per cent of the requested CPU.
     cpu: 70
   podAnnotations: {}
@@ -63,6 +66,7 @@ services:
   candy-accounting: {}
   stats: {}
   assistant: {}
+  # The mail provider limits the rate of mails, so autoscaling rarely helps. values-production.yaml fixes the replicas.
   notifier: {}
   dead-letter:
     replicas: 1
@@ -145,6 +149,9 @@ networkPolicy:
   enabled: true
   # Who may read metrics (NetworkPolicyPeers). Empty: anybody in the cluster.
   metricsFrom: []
+  # Where KEDA runs (NetworkPolicyPeers), if a service is scaled by it. KEDA reads booking-intake's metrics and the
+  # bundled RabbitMQ's management API. Empty: the namespace keda.
+  kedaFrom: []
   # Who may publish to the bundled RabbitMQ (NetworkPolicyPeers), besides pods of this namespace with the label
   # caramelo/upstream: "true".
   upstreamFrom: []

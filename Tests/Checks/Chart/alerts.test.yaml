@@ -10,6 +10,7 @@ tests:
       - {series: 'caramelo_booking_duration_seconds_count{pod="a"}', values: '0+1000x800'}
       - {series: 'caramelo_stuck_bookings{pod="a"}', values: '0x800'}
       - {series: 'caramelo_inbox_oldest_seconds{pod="a"}', values: '36x800'}
+      - {series: 'caramelo_inbox_full{pod="a"}', values: '0x800'}
       - {series: 'rabbitmq_detailed_queue_consumers{queue="pricing.accepted"}', values: '2x800'}
       - {series: 'rabbitmq_detailed_queue_messages_ready{queue="pricing.accepted"}', values: '0 900 0 1200 10x796'}
       - {series: 'rabbitmq_detailed_queue_messages_unacked{queue="pricing.accepted"}', values: '50x800'}
@@ -83,6 +84,16 @@ tests:
         eval_time: 6h
         exp_samples:
           - {labels: 'ALERTS{alertname="CarameloOutcomesSlowly",alertstate="firing",severity="warning"}', value: 1}
+
+  - name: the inbox is full, first briefly and then again and again
+    interval: 30s
+    input_series:
+      - {series: 'caramelo_inbox_full{pod="a"}', values: '1 1 1 0x16 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 5m, exp_samples: []}
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 16m
+        exp_samples: [{labels: 'ALERTS{alertname="CarameloInboxFull",alertstate="firing",severity="warning"}', value: 1}]
 
   - name: a queue without consumers
     interval: 30s

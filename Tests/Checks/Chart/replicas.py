@@ -46,8 +46,47 @@ def check(report) -> None:
     names = dict(re.findall(r'let (\w+) = "(.+)"', _source("Shared", "QueueNames.swift")))
     single = {names[constant.removeprefix("QueueName.")] for constant in constants.split(", ")}
     watched = {trigger["metadata"]["queueName"] for found in chart.render(values=production)
-               if found["kind"] == "ScaledObject" for trigger in found["spec"]["triggers"]}
+               if found["kind"] == "ScaledObject" for trigger in found["spec"]["triggers"] if trigger["type"] == "rabbitmq"}
     report.equal(watched & single, set(), "such queues among the triggers")
+    _check_inbox(report)
+
+    report.heading("the production values don't autoscale notifier")
+    notifier = _production({})["ScaledObject", "caramelo-notifier"]["spec"]
+    report.equal((notifier["minReplicaCount"], notifier["maxReplicaCount"]), (2, 2), "its bounds")
+
+
+def _check_inbox(report) -> None:
+    report.heading("KEDA can read the backlog of the inbox")
+    name = "caramelo-booking-intake"
+
+    def triggers(objects: dict) -> list:
+        return [(key[1], trigger["metadata"]) for key, found in objects.items() if key[0] == "ScaledObject"
+                for trigger in found["spec"]["triggers"] if trigger["type"] == "metrics-api"]
+
+    def readers(objects: dict) -> set:
+        return {peer["namespaceSelector"]["matchLabels"]["kubernetes.io/metadata.name"]
+                for rule in objects["NetworkPolicy", name]["spec"]["ingress"] for peer in rule["from"]}
+
+    objects = _production({})
+    ((scaled, trigger),) = triggers(objects)
+    service, pod = objects["Service", name]["spec"], objects["Deployment", name]["spec"]["template"]
+    (port,) = service["ports"]
+    report.equal((scaled, trigger["url"]), (name, f"http://{name}.{chart.NAMESPACE}.svc:{port['port']}/metrics"), "the trigger's URL")
+    report.expect(service["selector"].items() <= pod["metadata"]["labels"].items()
+                  and port["targetPort"] in [found["name"] for found in pod["spec"]["containers"][0]["ports"]], "the Service leads to the pods")
+    described = re.findall(r'"([a-z._]+)":', _source("Shared", "MetricDescriptions.swift"))
+    report.expect(trigger["valueLocation"] in [label.replace(".", "_") for label in described], "the metric exists", trigger["valueLocation"])
+    report.equal(readers(objects), {"monitoring", "keda"}, "the namespaces that may read the metrics")
+    elsewhere = {"networkPolicy": {"kedaFrom": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "system"}}}]}}
+    report.equal(readers(_production(elsewhere)), {"monitoring", "system"}, "the same with KEDA in another namespace")
+    for values in ({"defaults": {"autoscaling": {"inbox": False}}}, {"services": {"booking-intake": {"autoscaling": {"inbox": False}}}},
+                   {"defaults": {"autoscaling": {"type": "hpa"}}}):
+        objects = _production(values)
+        report.equal((triggers(objects), ("Service", name) in objects, readers(objects)), ([], False, {"monitoring"}), str(values))
+
+
+def _production(values: dict) -> dict:
+    return {chart.key(found): found for found in chart.render(kustomize.PRODUCTION_FILE, values=values)}
 
 
 def _source(folder: str, name: str) -> str:

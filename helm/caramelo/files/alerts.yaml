@@ -79,6 +79,16 @@ groups:
           description: Its booking is pending, or its request may still be in a queue. Later commands about it wait, too.
           runbook_url: helm/README.md#caramelocommandswait
 
+      - alert: CarameloInboxFull
+        # A full inbox takes more commands whenever it has executed some, so the metric alternates between 0 and 1.
+        expr: max by (namespace) (max_over_time(caramelo_inbox_full[2m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The inbox of booking-intake is full
+          description: Further changes, cancellations, fares and flight commands wait in the broker, in their order of arrival.
+          runbook_url: helm/README.md#carameloinboxfull
+
       - alert: CarameloFiguresDiffer
         expr: max by (namespace) (caramelo_missing_parts) > 0
         for: 30m

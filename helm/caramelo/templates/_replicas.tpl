@@ -44,3 +44,9 @@ none either. With server-side apply, which Helm 3 lacks, it also does once it ha
 {{- if eq .autoscaling.type "none" }}{{ .replicas }}
 {{- else if .autoscaling.max }}{{ max .autoscaling.min .autoscaling.max }}{{ end }}
 {{- end }}
+
+{{/* Not empty if KEDA scales a service by the inbox: (dict "root" $ "name" …). */}}
+{{- define "caramelo.scalesByInbox" -}}
+{{- $autoscaling := (include "caramelo.service" . | fromYaml).autoscaling }}
+{{- if and (eq .name "booking-intake") (eq $autoscaling.type "keda") $autoscaling.inbox }}true{{ end }}
+{{- end }}

@@ -17,7 +17,7 @@ spec:
   scaleTargetRef: {name: {{ $full }}}
   minReplicaCount: {{ $service.autoscaling.min }}
   maxReplicaCount: {{ include "caramelo.maxReplicas" $service }}
-  # While the broker can't be asked: as many as there are, and `min` at least. `behavior` needs KEDA 2.17.
+  # While a trigger can't be read: as many as there are, and `min` at least. `behavior` needs KEDA 2.17.
   fallback:
     failureThreshold: 4
     replicas: {{ $service.autoscaling.min }}
@@ -36,6 +36,26 @@ spec:
         queueName: {{ . }}
         mode: QueueLength
         value: {{ $service.autoscaling.messagesPerReplica | quote }}
+    {{- end }}
+    {{- if include "caramelo.scalesByInbox" (dict "root" $ "name" $name) }}
+    # Every replica reports the whole inbox. KEDA's postgresql scaler is not used: while it can't connect, KEDA
+    # evaluates none of the other triggers, and it can't be given caSecret.
+    - type: metrics-api
+      metadata:
+        url: http://{{ $full }}.{{ $.Release.Namespace }}.svc:8080/metrics
+        format: prometheus
+        valueLocation: caramelo_inbox_ready_subjects
+        targetValue: {{ $service.autoscaling.messagesPerReplica | quote }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $full }}
+  namespace: {{ $.Release.Namespace }}
+  labels: {{- include "caramelo.labels" $label | nindent 4 }}
+spec:
+  selector: {{- include "caramelo.selector" $label | nindent 4 }}
+  ports: [{name: ops, port: 8080, targetPort: ops}]
     {{- end }}
 {{- else if eq $service.autoscaling.type "hpa" }}
 ---

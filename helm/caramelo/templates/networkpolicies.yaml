@@ -1,6 +1,7 @@
 {{- include "caramelo.values" . }}
 {{- if .Values.networkPolicy.enabled }}
 {{- $policy := .Values.networkPolicy }}
+{{- $keda := $policy.kedaFrom | default (list (dict "namespaceSelector" (dict "matchLabels" (dict "kubernetes.io/metadata.name" "keda")))) }}
 {{- $facts := include "caramelo.services" . | fromYaml }}
 {{- range $name, $service := $facts }}
 {{- $label := dict "root" $ "component" $name }}
@@ -18,6 +19,10 @@ spec:
   ingress:
     - {{ include "caramelo.from" $policy.metricsFrom }}
       ports: [{port: ops}]
+    {{- if and $policy.metricsFrom (include "caramelo.scalesByInbox" (dict "root" $ "name" $name)) }}
+    - {{ include "caramelo.from" $keda }}
+      ports: [{port: ops}]
+    {{- end }}
     {{- with get (include "caramelo.pages" $ | fromYaml) $name }}
     {{- if and .ingress.enabled (or $policy.metricsFrom .ingress.from) }}
     - {{ include "caramelo.from" .ingress.from }}
@@ -68,7 +73,7 @@ spec:
     - {{ include "caramelo.from" $policy.metricsFrom }}
       ports: [{port: metrics}]
     {{- if contains "keda" (include "caramelo.autoscalers" $) }}
-    - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: keda}}}]
+    - {{ include "caramelo.from" $keda }}
       ports: [{port: management}]
     {{- end }}
     {{- end }}
