@@ -27,6 +27,12 @@ spec:
               kubernetes.io/metadata.name: monitoring
       ports:
         - port: ops
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: keda
+      ports:
+        - port: ops
   egress:
     - ports:
         - port: 53

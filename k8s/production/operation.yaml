@@ -90,6 +90,33 @@ spec:
         queueName: booking-intake.mails
         mode: QueueLength
         value: '2000'
+    - type: metrics-api
+      metadata:
+        url: http://caramelo-booking-intake.caramelo.svc:8080/metrics
+        format: prometheus
+        valueLocation: caramelo_inbox_ready_subjects
+        targetValue: '2000'
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: caramelo-booking-intake
+  namespace: caramelo
+  labels:
+    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/part-of: caramelo
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/component: booking-intake
+spec:
+  selector:
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/component: booking-intake
+  ports:
+    - name: ops
+      port: 8080
+      targetPort: ops
 ---
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
@@ -152,7 +179,7 @@ spec:
   scaleTargetRef:
     name: caramelo-notifier
   minReplicaCount: 2
-  maxReplicaCount: 8
+  maxReplicaCount: 2
   fallback:
     failureThreshold: 4
     replicas: 2
@@ -438,6 +465,15 @@ spec:
             summary: A command has waited for {{ $value | humanizeDuration }}
             description: Its booking is pending, or its request may still be in a queue. Later commands about it wait, too.
             runbook_url: helm/README.md#caramelocommandswait
+        - alert: CarameloInboxFull
+          expr: max by (namespace) (max_over_time(caramelo_inbox_full[2m])) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The inbox of booking-intake is full
+            description: Further changes, cancellations, fares and flight commands wait in the broker, in their order of arrival.
+            runbook_url: helm/README.md#carameloinboxfull
         - alert: CarameloFiguresDiffer
           expr: max by (namespace) (caramelo_missing_parts) > 0
           for: 30m
@@ -505,6 +541,26 @@ spec:
             summary: '{{ $value }} messages do not come back from {{ $labels.queue }}'
             description: Their queue is missing or full. The broker tries again every three minutes.
             runbook_url: helm/README.md#carameloretryqueuestuck
+    - name: caramelo.publishers
+      rules:
+        - alert: CarameloOutcomeQueueFills
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue=~"[^.]+\\.outcomes"}) > 20000 or max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue=~"[^.]+\\.outcomes"}) and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready_bytes) > 16 * 1024 * 1024
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $value }} unread outcomes are filling {{ $labels.queue }}'
+            description: The publisher reads too slowly or not at all. At 64 MiB, the queue drops its oldest outcomes.
+            runbook_url: helm/README.md#caramelooutcomequeuefills
+        - record: caramelo:unread_outcomes
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"[^.]+\\.outcomes"})
+        - alert: CarameloOutcomesUnread
+          expr: caramelo:unread_outcomes and min_over_time(caramelo:unread_outcomes[2d]) > 0 and count_over_time(caramelo:unread_outcomes[1d] offset 2d)
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $labels.queue }} has not been empty for 2 days, and has {{ $value }} unread outcomes'
+            description: The publisher has probably stopped reading. The queue drops each outcome after 7 days.
+            runbook_url: helm/README.md#caramelooutcomesunread
     - name: caramelo.failures
       rules:
         - alert: CarameloDeadLetters
@@ -1438,6 +1494,278 @@ data:
               "datasource": {"type": "prometheus", "uid": "${datasource}"},
               "expr": "sum(db_client_connection_pending_requests{namespace=\"$namespace\"})",
               "legendFormat": "waited for"
+            }
+          ],
+          "options": {
+            "legend": {"displayMode": "table", "placement": "bottom", "calcs": ["lastNotNull", "max"]},
+            "tooltip": {"mode": "multi", "sort": "desc"}
+          }
+        },
+        {
+          "id": 15,
+          "gridPos": {"x": 0, "y": 48, "w": 12, "h": 8},
+          "type": "timeseries",
+          "title": "Inbox",
+          "description": "Stored commands, and the subjects that have a command ready. More replicas help only while many subjects are ready.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "fieldConfig": {"defaults": {"unit": "short", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "max(caramelo_inbox_commands{namespace=\"$namespace\"})",
+              "legendFormat": "commands"
+            },
+            {
+              "refId": "B",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "max(caramelo_inbox_ready_subjects{namespace=\"$namespace\"})",
+              "legendFormat": "ready subjects"
+            }
+          ],
+          "options": {
+            "legend": {"displayMode": "table", "placement": "bottom", "calcs": ["lastNotNull", "max"]},
+            "tooltip": {"mode": "multi", "sort": "desc"}
+          }
+        },
+        {
+          "id": 16,
+          "gridPos": {"x": 12, "y": 48, "w": 12, "h": 8},
+          "type": "timeseries",
+          "title": "Inbox full",
+          "description": "1 while the inbox is at its size limit, and further commands wait in the broker.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "fieldConfig": {"defaults": {"unit": "short", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "max(caramelo_inbox_full{namespace=\"$namespace\"})",
+              "legendFormat": "full"
+            }
+          ],
+          "options": {
+            "legend": {"displayMode": "table", "placement": "bottom", "calcs": ["lastNotNull", "max"]},
+            "tooltip": {"mode": "multi", "sort": "desc"}
+          }
+        }
+      ]
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: caramelo-publishers
+  namespace: caramelo
+  labels:
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/part-of: caramelo
+    app.kubernetes.io/version: 0.4.0
+    grafana_dashboard: '1'
+data:
+  caramelo-publishers.json: |
+    {
+      "uid": "caramelo-publishers",
+      "title": "Caramelo: Publishers",
+      "description": "What each publisher sends, what is refused, and which outcomes are unread.",
+      "tags": ["caramelo"],
+      "schemaVersion": 39,
+      "version": 1,
+      "editable": true,
+      "timezone": "",
+      "refresh": "30s",
+      "time": {"from": "now-1h", "to": "now"},
+      "graphTooltip": 1,
+      "annotations": {"list": []},
+      "links": [
+        {
+          "type": "dashboards",
+          "title": "Caramelo",
+          "tags": ["caramelo"],
+          "asDropdown": false,
+          "includeVars": true,
+          "keepTime": true
+        }
+      ],
+      "templating": {
+        "list": [
+          {"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus", "current": {}},
+          {
+            "name": "namespace",
+            "label": "Namespace",
+            "type": "query",
+            "datasource": {"type": "prometheus", "uid": "${datasource}"},
+            "query": "label_values(up{service=\"booking-intake\"}, namespace)",
+            "refresh": 2,
+            "sort": 1,
+            "current": {}
+          },
+          {
+            "name": "broker",
+            "label": "Broker namespace",
+            "type": "query",
+            "datasource": {"type": "prometheus", "uid": "${datasource}"},
+            "query": "query_result(group by (namespace) (rabbitmq_detailed_queue_consumers{queue=\"booking-intake.requests\",namespace=\"$namespace\"} or on () (rabbitmq_detailed_queue_consumers{queue=\"booking-intake.requests\"} unless on (namespace) up{service=\"booking-intake\"})))",
+            "regex": "/namespace=\"([^\"]+)\"/",
+            "description": "The namespace of the services if it has a broker. Otherwise the namespaces that have only a broker.",
+            "refresh": 2,
+            "sort": 1,
+            "current": {}
+          },
+          {
+            "name": "vhost",
+            "label": "Virtual host",
+            "type": "query",
+            "datasource": {"type": "prometheus", "uid": "${datasource}"},
+            "query": "label_values(rabbitmq_detailed_queue_consumers{queue=\"booking-intake.requests\",namespace=\"$broker\"}, vhost)",
+            "refresh": 2,
+            "sort": 1,
+            "current": {}
+          }
+        ]
+      },
+      "panels": [
+        {
+          "id": 1,
+          "gridPos": {"x": 0, "y": 0, "w": 12, "h": 8},
+          "type": "timeseries",
+          "title": "Commands and queries per second",
+          "description": "By verified login. Messages without user_id are counted as unknown.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "fieldConfig": {"defaults": {"unit": "ops", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "sum by (publisher) (rate(caramelo_publisher_messages_total{namespace=\"$namespace\"}[$__rate_interval]))",
+              "legendFormat": "{{publisher}}"
+            }
+          ],
+          "options": {
+            "legend": {"displayMode": "table", "placement": "bottom", "calcs": ["lastNotNull", "max"]},
+            "tooltip": {"mode": "multi", "sort": "desc"}
+          }
+        },
+        {
+          "id": 2,
+          "gridPos": {"x": 12, "y": 0, "w": 12, "h": 8},
+          "type": "timeseries",
+          "title": "Commands and queries per second, by routing key",
+          "description": "The ten highest rates.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "fieldConfig": {"defaults": {"unit": "ops", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "topk(10, sum by (publisher, routing_key) (rate(caramelo_publisher_messages_total{namespace=\"$namespace\"}[$__rate_interval])))",
+              "legendFormat": "{{publisher}}: {{routing_key}}"
+            }
+          ],
+          "options": {
+            "legend": {"displayMode": "table", "placement": "bottom", "calcs": ["lastNotNull", "max"]},
+            "tooltip": {"mode": "multi", "sort": "desc"}
+          }
+        },
+        {
+          "id": 3,
+          "gridPos": {"x": 0, "y": 8, "w": 12, "h": 8},
+          "type": "timeseries",
+          "title": "Refusals in 15 min",
+          "description": "Commands and queries that a service refused. Messages that the broker refused are not included.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "fieldConfig": {"defaults": {"unit": "short", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "sum by (publisher, reason) (caramelo_publisher_refusals_total{namespace=\"$namespace\"} unless caramelo_publisher_refusals_total{namespace=\"$namespace\"} offset 15m or increase(caramelo_publisher_refusals_total{namespace=\"$namespace\"}[15m])) > 0",
+              "legendFormat": "{{publisher}}: {{reason}}"
+            }
+          ],
+          "options": {
+            "legend": {"displayMode": "table", "placement": "bottom", "calcs": ["lastNotNull", "max"]},
+            "tooltip": {"mode": "multi", "sort": "desc"}
+          }
+        },
+        {
+          "id": 4,
+          "gridPos": {"x": 12, "y": 8, "w": 12, "h": 8},
+          "type": "timeseries",
+          "title": "Rejected bookings in 15 min",
+          "description": "Requests whose outcome is a rejection.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "fieldConfig": {"defaults": {"unit": "short", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "sum by (publisher, reason) (caramelo_publisher_rejections_total{namespace=\"$namespace\"} unless caramelo_publisher_rejections_total{namespace=\"$namespace\"} offset 15m or increase(caramelo_publisher_rejections_total{namespace=\"$namespace\"}[15m])) > 0",
+              "legendFormat": "{{publisher}}: {{reason}}"
+            }
+          ],
+          "options": {
+            "legend": {"displayMode": "table", "placement": "bottom", "calcs": ["lastNotNull", "max"]},
+            "tooltip": {"mode": "multi", "sort": "desc"}
+          }
+        },
+        {
+          "id": 5,
+          "gridPos": {"x": 0, "y": 16, "w": 8, "h": 8},
+          "type": "timeseries",
+          "title": "Unread outcomes",
+          "description": "Ready and unacknowledged messages. Each message is dropped after 7 days.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "fieldConfig": {"defaults": {"unit": "short", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "max by (queue) (rabbitmq_detailed_queue_messages{namespace=\"$broker\",vhost=\"$vhost\",queue=~\"[^.]+\\\\.outcomes\"})",
+              "legendFormat": "{{queue}}"
+            }
+          ],
+          "options": {
+            "legend": {"displayMode": "table", "placement": "bottom", "calcs": ["lastNotNull", "max"]},
+            "tooltip": {"mode": "multi", "sort": "desc"}
+          }
+        },
+        {
+          "id": 6,
+          "gridPos": {"x": 8, "y": 16, "w": 8, "h": 8},
+          "type": "timeseries",
+          "title": "Size of unread outcomes",
+          "description": "Ready messages. Above 64 MiB, the oldest messages are dropped.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "fieldConfig": {"defaults": {"unit": "bytes", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "max by (queue) (rabbitmq_detailed_queue_messages_ready_bytes{namespace=\"$broker\",vhost=\"$vhost\",queue=~\"[^.]+\\\\.outcomes\"})",
+              "legendFormat": "{{queue}}"
+            }
+          ],
+          "options": {
+            "legend": {"displayMode": "table", "placement": "bottom", "calcs": ["lastNotNull", "max"]},
+            "tooltip": {"mode": "multi", "sort": "desc"}
+          }
+        },
+        {
+          "id": 7,
+          "gridPos": {"x": 16, "y": 16, "w": 8, "h": 8},
+          "type": "timeseries",
+          "title": "Consumers of outcomes",
+          "description": "0 means that the publisher is not listening.",
+          "datasource": {"type": "prometheus", "uid": "${datasource}"},
+          "fieldConfig": {"defaults": {"unit": "short", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {"type": "prometheus", "uid": "${datasource}"},
+              "expr": "max by (queue) (rabbitmq_detailed_queue_consumers{namespace=\"$broker\",vhost=\"$vhost\",queue=~\"[^.]+\\\\.outcomes\"})",
+              "legendFormat": "{{queue}}"
             }
           ],
           "options": {

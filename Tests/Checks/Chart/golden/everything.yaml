@@ -133,6 +133,35 @@ spec:
         queueName: booking-intake.mails
         mode: QueueLength
         value: '500'
+    - type: metrics-api
+      metadata:
+        url: http://caramelo-booking-intake.caramelo.svc:8080/metrics
+        format: prometheus
+        valueLocation: caramelo_inbox_ready_subjects
+        targetValue: '500'
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: caramelo-booking-intake
+  namespace: caramelo
+  labels:
+    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/part-of: caramelo
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/component: booking-intake
+spec:
+  selector:
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/component: booking-intake
+  ports:
+    - name: ops
+      port: 8080
+      targetPort: ops
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -1082,6 +1111,15 @@ spec:
             summary: A command has waited for {{ $value | humanizeDuration }}
             description: Its booking is pending, or its request may still be in a queue. Later commands about it wait, too.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelocommandswait
+        - alert: CarameloInboxFull
+          expr: max by (namespace) (max_over_time(caramelo_inbox_full[2m])) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The inbox of booking-intake is full
+            description: Further changes, cancellations, fares and flight commands wait in the broker, in their order of arrival.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#carameloinboxfull
         - alert: CarameloFiguresDiffer
           expr: max by (namespace) (caramelo_missing_parts) > 0
           for: 30m
@@ -1149,6 +1187,26 @@ spec:
             summary: '{{ $value }} messages do not come back from {{ $labels.queue }}'
             description: Their queue is missing or full. The broker tries again every three minutes.
             runbook_url: https://git.example.com/caramelo/helm/README.md#carameloretryqueuestuck
+    - name: caramelo.publishers
+      rules:
+        - alert: CarameloOutcomeQueueFills
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue=~"[^.]+\\.outcomes"}) > 20000 or max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready{queue=~"[^.]+\\.outcomes"}) and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready_bytes) > 16 * 1024 * 1024
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $value }} unread outcomes are filling {{ $labels.queue }}'
+            description: The publisher reads too slowly or not at all. At 64 MiB, the queue drops its oldest outcomes.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#caramelooutcomequeuefills
+        - record: caramelo:unread_outcomes
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages{queue=~"[^.]+\\.outcomes"})
+        - alert: CarameloOutcomesUnread
+          expr: caramelo:unread_outcomes and min_over_time(caramelo:unread_outcomes[2d]) > 0 and count_over_time(caramelo:unread_outcomes[1d] offset 2d)
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $labels.queue }} has not been empty for 2 days, and has {{ $value }} unread outcomes'
+            description: The publisher has probably stopped reading. The queue drops each outcome after 7 days.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#caramelooutcomesunread
     - name: caramelo.failures
       rules:
         - alert: CarameloDeadLetters
@@ -1268,7 +1326,7 @@ spec:
       params:
         family:
           - queue_coarse_metrics
-          - queue_consumer_count
+          - queue_metrics
         vhost:
           - /
       interval: 15s
@@ -1352,6 +1410,12 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: monitoring
+      ports:
+        - port: ops
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: keda
       ports:
         - port: ops
   egress:
