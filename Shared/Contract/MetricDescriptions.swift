@@ -17,6 +17,9 @@ package enum MetricDescriptions {
         "caramelo.oldest_message_age_seconds":
             "Age of the oldest message that waits or is in hand, by its publisher's clock where that is possible; 0 where none "
             + "does, missing while the queue is not consumed.",
+        "caramelo.publisher.messages": "Commands and queries received, by the sender's verified login.",
+        "caramelo.publisher.refusals": "Commands and queries refused, by the sender's verified login.",
+        "caramelo.publisher.rejections": "Bookings rejected, by the verified login that requested them.",
         "caramelo.publishes.refused": "Messages that the broker refused, usually because a listener's queue is full.",
         "caramelo.put_off.messages":
             "Failures after the usual delays of messages that are tried for days, such as mails to full mailboxes.",

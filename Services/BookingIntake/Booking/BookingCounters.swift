@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloRuntime
 import Metrics
 import Synchronization
 
@@ -59,9 +60,10 @@ final class BookingCounters: Sendable {
     }
 
     /// Counts a request that was stored just now, if it was rejected.
-    func stored(_ booking: StoredBooking) {
+    func stored(_ booking: StoredBooking, by request: Delivery) {
         guard booking.status == .rejected, let reason = booking.reason else { return }
         rejections[reason]?.increment()
+        PublisherTelemetry.shared.recordRejection(of: request, reason: reason)
     }
 
     private static func sums(of bookings: [StoredBooking]) -> [String: (count: Int, cents: Int)] {

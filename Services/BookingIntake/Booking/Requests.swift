@@ -35,7 +35,7 @@ struct Requests: Sendable {
         }
         let isNew = acceptances.creators.contains(delivery.id)
         if isNew {
-            counters.stored(booking)
+            counters.stored(booking, by: delivery)
             logger.debug(
                 "request stored",
                 metadata: ["request_id": "\(booking.requestID)", "booking_number": "\(booking.number)"])

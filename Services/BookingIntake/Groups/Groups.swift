@@ -29,7 +29,7 @@ struct Groups: Sendable {
             bookings = stored
             isNew = areNew
         }
-        if isNew { bookings.forEach(counters.stored) }
+        if isNew { for booking in bookings { counters.stored(booking, by: delivery) } }
         // As for single requests: a duplicate publishes nothing, because the original does.
         let mustPublish = isNew || delivery.isRepeat
         let messages = bookings.flatMap { booking in

@@ -8,6 +8,7 @@ extension ServiceContext {
     func consequences(
         of verdict: Verdict, for delivery: Delivery, _ replier: Replier, isQuery: Bool = false
     ) -> [OutgoingMessage] {
+        PublisherTelemetry.shared.record(verdict, on: delivery)
         switch verdict {
         case .done(let publishing, let replies):
             replier.send(replies)

@@ -13,6 +13,8 @@ public struct Reply: Sendable {
     public let body: [UInt8]
     /// The answer's type.
     public let type: String
+    /// The code of a reply that refuses the message, for the metrics.
+    private(set) var refusal: String?
 
     /// The reply to a message; none if it has no `reply_to`.
     /// - Parameter asked: the query's original routing key, if it was forwarded under another.
@@ -20,11 +22,11 @@ public struct Reply: Sendable {
         guard let address = query.message.replyTo, !address.isEmpty else { return [] }
         // Publishers ask by keys with their name.
         let type = asked ?? RouteTable.find(query.routingKey)?.route.key ?? query.routingKey
-        return [
-            Reply(
-                to: address, correlationID: query.message.correlationID, traceparent: query.traceparent,
-                type: type + ".answer", body: JSON.encode(answer))
-        ]
+        var reply = Reply(
+            to: address, correlationID: query.message.correlationID, traceparent: query.traceparent,
+            type: type + ".answer", body: JSON.encode(answer))
+        reply.refusal = (answer as? CommandReply)?.rawCode
+        return [reply]
     }
 
     /// A reply to a stored reply address.
