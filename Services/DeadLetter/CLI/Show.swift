@@ -1,7 +1,6 @@
 import ArgumentParser
 import CarameloCommandLine
 import CarameloContract
-import CarameloRuntime
 
 /// `dead-letter show`
 struct Show: AsyncParsableCommand {
@@ -56,7 +55,8 @@ extension LetterDetail {
             ("service", letter.service ?? "-"), ("reason", letter.reason), ("error", letter.detail),
             ("first error", letter.firstError ?? "-"), ("attempts", "\(letter.attempts)"),
             ("first failed", letter.firstFailedAt.description), ("given up", letter.at.description),
-            ("published to", letter.origin), ("message id", letter.messageID ?? "-"), ("group", letter.group),
+            ("published to", letter.origin), ("login", letter.loginText), ("message id", letter.messageID ?? "-"),
+            ("group", letter.group),
         ]
         if let booking { facts.append(("booking", "\(booking)  (bookings status \(booking))")) }
         for (name, value) in facts {
@@ -67,9 +67,7 @@ extension LetterDetail {
 
     /// The headers and properties that the sender gave the message, sorted by name.
     var sendersHeaders: [(String, String)] {
-        // A dead letter keeps the sender's `user_id` in a header.
-        let shown = [Letter.copiesHeader, FailureHeader.userID]
-        return headers.filter { !$0.key.hasPrefix("caramelo-") || shown.contains($0.key) }.sorted { $0.key < $1.key }
+        headers.filter { !$0.key.hasPrefix("caramelo-") || $0.key == Letter.copiesHeader }.sorted { $0.key < $1.key }
             .map { ($0.key, $0.value) }
     }
 }
@@ -77,6 +75,8 @@ extension LetterDetail {
 extension LetterLine {
     /// Where the message was published to.
     var origin: String { "\(exchange.isEmpty ? "(default)" : exchange) as \(routingKey)" }
+    /// The verified login, or the reason why there is none.
+    var loginText: String { login ?? "unknown (the message has no user_id)" }
 }
 
 extension ReadableBody {

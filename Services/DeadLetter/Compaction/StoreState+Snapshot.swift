@@ -15,6 +15,7 @@ extension StoreState {
             let position: Int
             /// `nil` if it is too large to be kept in memory.
             let body: [UInt8]?
+            let login: String?
         }
         /// Maps the snapshot's indices of activities and replays to this state's.
         struct Numbers: Sendable {
@@ -153,7 +154,8 @@ extension StoreState {
     mutating func restorePart(_ record: LogRecord, _ position: Int) -> Outcome {
         let body = record.message.body
         let part = Copies.Part(
-            copy: record.id, position: position, body: body.count <= Slab.maxSize ? body : nil)
+            copy: record.id, position: position, body: body.count <= Slab.maxSize ? body : nil,
+            login: Letter.login(of: record.message))
         copies.parts.append(part)
         return Outcome()
     }
@@ -172,7 +174,10 @@ extension StoreState {
             bodyRecord: current.position, body: current.body.flatMap { bodies.keep($0) },
             bodySize: Int32(clamping: snapshot.line.size),
             originalSize: snapshot.originalSize, replay: snapshot.replay, history: snapshot.history)
-        _ = add(entry, snapshot.line)
+        var line = snapshot.line
+        // Snapshots of 0.4 and earlier have the login only in the message.
+        line.login = current.login
+        _ = add(entry, line)
         let number = letters.count - 1
         groups[Int(letters[number].group)].openedBy = LetterID(snapshot.opener) ?? id
         set(snapshot.line.status, of: number, at: snapshot.resolvedAt)

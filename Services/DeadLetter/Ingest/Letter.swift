@@ -44,6 +44,7 @@ struct Letter: Sendable {
         line.service = name(FailureHeader.service)
         line.firstError = text(FailureHeader.firstError)
         line.messageID = message.messageID
+        line.login = Self.login(of: message)
         line.exchange = name(FailureHeader.exchange) ?? death?["exchange"]?.text ?? exchange
         line.routingKey = name(FailureHeader.routingKey) ?? death?["routing-keys"]?.first?.text ?? routingKey
         line.size = Self.length(of: message)
@@ -71,6 +72,12 @@ struct Letter: Sendable {
         var letter = self
         letter.line.detail += "; the body \(packaging)"
         return letter
+    }
+
+    /// The sender's `user_id`, which a dead letter keeps in a header.
+    static func login(of message: AMQPMessage) -> String? {
+        guard let login = message.headers[FailureHeader.userID]?.text, !login.isEmpty else { return nil }
+        return String(login.prefix(255))
     }
 
     static func length(of message: AMQPMessage) -> Int {

@@ -18,6 +18,7 @@ extension StoreState {
         var queue: Int32 = 0
         var reason: Int32 = 0
         var service: Int32 = 0
+        var login: Int32 = 0
         var exchange: Int32 = 0
         var routingKey: Int32 = 0
         var group: Int32 = 0
@@ -42,6 +43,7 @@ extension StoreState {
         index[entry.id] = number
         letters[number].messageID = line.messageID.flatMap { keep($0) }
         letters[number].firstAt = line.firstFailedAt
+        letters[number].login = names.number(line.login ?? "")
         letters[number].exchange = names.number(line.exchange)
         letters[number].routingKey = names.number(line.routingKey)
         letters[number].queue = names.number(line.queue)
@@ -110,6 +112,7 @@ extension StoreState {
         line.group = groups[Int(entry.group)].id.description
         line.service = names[entry.service].isEmpty ? nil : names[entry.service]
         line.messageID = entry.messageID.map(text)
+        line.login = names[entry.login].isEmpty ? nil : names[entry.login]
         line.exchange = names[entry.exchange]
         line.routingKey = names[entry.routingKey]
         line.firstError = entry.firstError.map(text)

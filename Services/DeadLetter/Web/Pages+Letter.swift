@@ -75,6 +75,7 @@ extension Pages {
             fact("Attempts") { NumberFormat.count(letter.attempts) }
             if let first = letter.firstError, first != letter.detail { fact("First error") { first } }
             fact("Published to") { letter.origin }
+            fact("Login") { letter.loginText }
             fact("Message id") { tag("code") { letter.messageID ?? "none" } }
             fact("Same error") {
                 link("other letters of this kind", (["group": letter.group] as Form).link("/letters"))

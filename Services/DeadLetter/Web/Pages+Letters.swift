@@ -118,6 +118,7 @@ extension Pages {
                 tag("p", ["class": "quiet"]) {
                     tag("span", ["class": "reason"]) { letter.reason }
                     tag("code") { letter.id }
+                    if let login = letter.login { tag("span") { " from \(login)" } }
                 }
             }
             tag("td", ["data-label": "Queue"]) { letter.queue }

@@ -20,6 +20,8 @@ public struct LetterLine: Codable, Sendable, Equatable {
     public var service: String?
     /// The id that its sender gave it.
     public var messageID: String?
+    /// The sender's login, as verified by the broker; `nil` if the message had no `user_id`.
+    public var login: String?
     /// The exchange that it was first published to.
     public var exchange = ""
     /// The routing key that it was first published with.
@@ -47,7 +49,7 @@ public struct LetterLine: Codable, Sendable, Equatable {
     private enum CodingKeys: String, CodingKey {
         case id, queue, reason, detail, at, attempts, status, group, service
         case messageID = "message_id"
-        case exchange
+        case login, exchange
         case routingKey = "routing_key"
         case firstError = "first_error"
         case firstFailedAt = "first_failed_at"

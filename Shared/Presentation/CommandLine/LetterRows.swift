@@ -14,7 +14,7 @@ public struct LetterRows {
         if count == 0, !letters.isEmpty {
             text =
                 output.styled(
-                    "ID                AT (UTC)             STATUS     TRIES  QUEUE                     REASON                DETAIL",
+                    "ID                AT (UTC)             STATUS     TRIES  QUEUE                     REASON                LOGIN             DETAIL",
                     .dim) + "\n"
         }
         for letter in letters {
@@ -24,7 +24,7 @@ public struct LetterRows {
             text += output.styled(letter.id, .bold) + "  \(time)  "
             text += letter.status.rawValue.padded(to: 9) + " " + "\(letter.attempts)".padded(to: 6, onLeft: true) + "  "
             text += letter.queue.cell(24) + "  " + output.styled(letter.reason.cell(20), .red) + "  "
-            text += letter.detail.printable.cut(to: 70) + "\n"
+            text += (letter.login ?? "-").cell(16) + "  " + letter.detail.printable.cut(to: 70) + "\n"
         }
         output.write(text)
     }

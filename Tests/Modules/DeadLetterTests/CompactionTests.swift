@@ -137,6 +137,17 @@ import Testing
             letter(.random(in: 0..<60, using: &random), at: step, body: body), isRedelivered: false)
     }
 
+    @Test("a letter has its login after a compaction by 0.4, whose snapshots lack the login")
+    func login() throws {
+        var message = letter(1, at: 0, body: []).message
+        message.userID = "shop-7"
+        var stream = Stream()
+        stream.write(.letter(Letter(message, exchange: Exchange.deadLetters, routingKey: "q"), isRedelivered: false))
+        #expect(stream.state.line(0).login == "shop-7")
+        stream.state.letters[0].login = stream.state.names.number("")
+        #expect(try stream.moved(resolvedBefore: .earliest).state.line(0).login == "shop-7")
+    }
+
     @Test(
         "a compacted state is the same, and later records have the same effect", arguments: 1...60)
     func same(seed: UInt64) throws {
