@@ -281,7 +281,7 @@ if Context.environment["CARAMELO_BROKEN_CONSUMERS"] != nil {
     let runtime: [Target.Dependency] = ["CarameloRuntime", "CarameloContract", "CarameloTime", log, metrics, arguments]
     let intake = tool(
         "broken-intake", in: "Fakes/Broken/Intake",
-        runtime + ["CarameloAMQP", "CarameloConnections", "CarameloPostgres"],
+        runtime + ["CarameloAMQP", "CarameloConnections", "CarameloPostgres", lifecycle],
         except: ["Service/Booking/LockedFlights.swift"])
     intake.plugins = ["CarameloEmbedFiles"]
     package.targets += [intake, tool("broken-stats", in: "Fakes/Broken/Stats", runtime + ["CarameloRedis"])]

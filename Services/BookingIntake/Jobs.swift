@@ -7,7 +7,9 @@ extension Handlers {
         let checkpoints = CheckpointPublisher(store: store, interval: .seconds(settings.fastRetry ? 1 : 10))
         let watch = InboxWatch(inbox: inbox)
         // While one executor waits for the broker, the other uses the database.
-        let executors = (1...2).map { _ in
+        var second = executor
+        second.takesSuspects = false
+        let executors = [executor, second].map { executor in
             BackgroundJob("inbox", retryDelay: .seconds(60), wokenBy: inbox.claims.due) {
                 try await executor.executeDueCommands(broker)
                 return .after(.seconds(60))

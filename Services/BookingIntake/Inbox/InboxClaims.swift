@@ -74,9 +74,12 @@ final class InboxClaims: Sendable {
     }
 
     /// Claims a batch for `work`, and counts the start of its commands before that happens.
-    /// - Parameter work: gets the commands in the order of their numbers, and returns the turns that it has caused.
+    /// - Parameters:
+    ///   - takesSuspects: whether to claim commands that may have crashed a process. Only one executor of a replica
+    ///     does, so that a crash counts against one suspect only.
+    ///   - work: gets the commands in the order of their numbers, and returns the turns that it has caused.
     /// - Returns: false if it was no publisher's turn.
-    func withBatch(_ work: ([InboxEntry]) async throws -> [Turn]) async throws -> Bool {
+    func withBatch(takesSuspects: Bool, _ work: ([InboxEntry]) async throws -> [Turn]) async throws -> Bool {
         try await releaseInterrupted()
         let (turns, held) = state.withLock { state in
             let publishers = state.order.prefix(Self.batch.publishers)
@@ -84,13 +87,15 @@ final class InboxClaims: Sendable {
             return (publishers.map { ($0, state.firsts.removeValue(forKey: $0) ?? 0) }, Array(state.held))
         }
         if turns.isEmpty { return false }
-        let entries = try await claim(turns, except: held)
+        let entries = try await claim(turns, except: held, takesSuspects: takesSuspects)
         let numbers = entries.map(\.number)
         state.withLock { $0.held.formUnion(numbers) }
         do {
             let next = entries.isEmpty ? [] : try await work(entries)
             state.withLock { $0.held.subtract(numbers) }
-            add(next)
+            // The other executor has passed over any further suspects.
+            let suspects = entries.filter { $0.starts > Self.startsTogether }
+            add(next + suspects.map { Turn(publisher: $0.publisher, first: $0.number + 1) })
             return true
         } catch {
             state.withLock { state in
@@ -110,7 +115,7 @@ final class InboxClaims: Sendable {
     }
 
     /// Each publisher gets an equal share of the batch. A publisher with further commands gets another turn.
-    private func claim(_ turns: [(publisher: String, first: Int)], except held: [Int]) async throws -> [InboxEntry] {
+    private func claim(_ turns: [(publisher: String, first: Int)], except held: [Int], takesSuspects: Bool) async throws -> [InboxEntry] {
         let share = PostgresBinding(.int(Self.batch.commands / turns.count))
         let rows = try await store.inStatements { connection throws(PostgresError) in
             connection.commitAsynchronously()
@@ -124,6 +129,7 @@ final class InboxClaims: Sendable {
                         SELECT number, publisher, starts, octet_length(body) AS bytes FROM inbox
                         WHERE (publisher, number) >= (t.name, t.first) AND publisher <= t.name
                             AND \(Self.isClaimable) AND number <> ALL(\(held)::bigint[])
+                            AND (\(takesSuspects)::boolean OR starts < \(constant: Self.startsTogether))
                             AND (publisher = '' OR (number > \(InboxLabel.firstMissing)) IS NOT TRUE)
                         ORDER BY publisher, number LIMIT \(share)::bigint + 1 FOR NO KEY UPDATE SKIP LOCKED) i
                 ), ranked AS (

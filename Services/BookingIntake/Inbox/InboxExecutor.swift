@@ -8,6 +8,8 @@ struct InboxExecutor: Sendable {
     let inbox: CommandInbox
     let counters: BookingCounters
     let limits: WaitLimits
+    /// See ``InboxClaims/withBatch(takesSuspects:_:)``.
+    var takesSuspects = true
 
     private var store: BookingStore { inbox.store }
 
@@ -26,7 +28,7 @@ struct InboxExecutor: Sendable {
 
     /// - Returns: whether commands may be left.
     func executeBatch(_ broker: any StoreBroker) async throws -> Bool {
-        try await inbox.claims.withBatch { entries in
+        try await inbox.claims.withBatch(takesSuspects: takesSuspects) { entries in
             var turns: [Turn] = []
             try await CrashPoints.within(CommandInbox.name, entries.map(\.delivery)) {
                 let steps: [Step] = entries.map { ($0, $0.command(logins: inbox.logins)) }

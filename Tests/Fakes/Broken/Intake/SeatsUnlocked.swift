@@ -7,7 +7,7 @@ import CarameloPostgres
 /// - It ignores holds, so held seats are sold to other customers, and a request doesn't get its held fare.
 struct LockedFlights {
     private var flights: [StoredKey: SeatedFlight] = [:]
-    private var changed: Set<StoredKey> = []
+    private var changed: [StoredKey: Int] = [:]
 
     init(_ ids: [String], on connection: isolated PostgresConnection) throws(PostgresError) {
         if ids.isEmpty { return }
@@ -23,17 +23,18 @@ struct LockedFlights {
 
     mutating func freeSeat(on id: String?, isHeld: Bool = false) { count(-1, on: id) }
 
-    mutating func store(on connection: isolated PostgresConnection) throws(PostgresError) {
-        for (id, flight) in flights where changed.contains(id) {
-            let taken = max(0, flight.taken)
-            try connection.run("UPDATE flights SET seats_taken = least(seats, \(taken)) WHERE flight_id = \(id.text)")
+    mutating func store(on connection: isolated PostgresConnection) {
+        for (id, seats) in changed {
+            let taken: PostgresStatement = "coalesce(\(flights[id]?.taken)::int, seats_taken + \(seats))"
+            connection.enqueue(
+                "UPDATE flights SET seats_taken = least(seats, greatest(0, \(taken))) WHERE flight_id = \(id.text)")
         }
-        changed = []
+        changed = [:]
     }
 
     private mutating func count(_ seats: Int, on id: String?) {
         guard let id else { return }
         flights[StoredKey(id)]?.taken += seats
-        changed.insert(StoredKey(id))
+        changed[StoredKey(id), default: 0] += seats
     }
 }
