@@ -35,6 +35,7 @@ OWN_QUEUE = f"^({REPLY_QUEUES})$"
 DELIVERY_LIMIT = 1_000_000
 # RabbitMQ 4.3 refuses definitions that contain a longer regular expression.
 MAX_PATTERN_LENGTH = 1024
+QUARANTINE = ".quarantine"
 
 
 def load(name: str) -> dict:
@@ -43,7 +44,13 @@ def load(name: str) -> dict:
 
 def pattern(names) -> str:
     """Makes a regular expression that matches exactly these names. A * in them matches any text."""
-    alternatives = [re.escape(name).replace(r"\*", ".*").replace(r"\-", "-") for name in sorted(names)]
+    # A queue and its quarantine queue share an alternative, which keeps the expression within MAX_PATTERN_LENGTH.
+    names = set(names)
+    paired = {name for name in names if name + QUARANTINE in names}
+    alternatives = [
+        re.escape(name).replace(r"\*", ".*").replace(r"\-", "-") + (f"({re.escape(QUARANTINE)})?" if name in paired else "")
+        for name in sorted(names - {name + QUARANTINE for name in paired})
+    ]
     return f"^({'|'.join(alternatives)})$" if alternatives else NOTHING
 
 
