@@ -33,7 +33,7 @@ stats:
               query.health.notifier, query.health.stats, query.history, query.opinions, query.passengers, query.settled]
   exchanges: [amq.default, dead-letters, retry.*]
 notifier:
-  queues: [notifier.settled, notifier.changed, notifier.resends]
+  queues: [notifier.settled, notifier.changed, notifier.resends, notifier.welcomes]
   servers: [smtp]
   publishes: [mail.reported, query.booking]
   exchanges: [amq.default, dead-letters, retry.*]
