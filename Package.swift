@@ -221,7 +221,7 @@ let package = Package(
         tests("AMQP"),
         tests("Postgres", ["CarameloConnections", "CarameloSupport"]),
         tests("Redis", ["CarameloConnections", "CarameloSupport"]),
-        tests("SMTP", ["CarameloConnections", "CarameloMailServer"]),
+        tests("SMTP", ["CarameloConnections", "CarameloMailServer", "CarameloSupport"]),
         tests("CommandLine"),
         tests(
             "Runtime",

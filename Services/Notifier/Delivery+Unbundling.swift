@@ -13,13 +13,16 @@ extension Delivery {
     /// Whether it may share its message with other events.
     var mayBeBundled: Bool { !isFromOurselves && exchange == Exchange.eventBundles }
 
-    /// The event alone, for the end of its queue.
-    var unbundled: OutgoingMessage {
-        guard isRedelivered else { return forOwnQueue }
+    /// The event alone, for the end of a queue.
+    /// - Parameter target: nil for the queue that it came from.
+    func unbundled(to target: String? = nil) -> OutgoingMessage {
         var message = forOwnQueue.message
-        message.headers[Self.redeliveredHeader] = .bool(true)
-        return OutgoingMessage(to: "", routingKey: queue, message: message)
+        if isRedelivered { message.headers[Self.redeliveredHeader] = .bool(true) }
+        return OutgoingMessage(to: "", routingKey: target ?? queue, message: message)
     }
+
+    /// The verdict for a mail that has not had its turn. It uses no attempt, and keeps ``mayHaveBeenSent``.
+    var requeued: Verdict { isRedelivered ? .done([unbundled()]) : .putBack }
 
     /// Whether a replica had it before, and may have mailed it.
     var mayHaveBeenSent: Bool { isRedelivered || (isFromOurselves && message.headers[Self.redeliveredHeader] != nil) }

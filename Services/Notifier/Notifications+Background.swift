@@ -24,10 +24,11 @@ extension Notifications {
         do { try await connecting.value } catch { service.health.report(Mailer.serverName, "\(error)") }
     }
 
-    var jobs: [BackgroundJob] {
+    func jobs(_ broker: BrokerAccess) -> [BackgroundJob] {
         guard let mailer else { return [] }
         return [
             Self.job("mail reports", every: .milliseconds(250)) { await reports.publish() },
+            Self.job("mail backlog", every: .milliseconds(250)) { await backlog.measure(broker) },
             Self.job("follow-up mails", every: .seconds(1)) { await followUps.check() },
             Self.job("recipient probe", every: .seconds(1)) { await mailer.monitor.probeRecipients() },
         ]

@@ -13,6 +13,7 @@ struct Notifications: Sendable {
     let intake: any Intake
     let mailed = RecentIDs(limit: 20_000)
     let lastMails = LastMails()
+    let backlog = MailBacklog()
     private let logger: Logger
     private let skipped = SkippedDepartures()
 
@@ -53,8 +54,10 @@ struct Notifications: Sendable {
             return done(notification, mail: mailer == nil ? "off" : "no address")
         }
         if let omission = notification.omission { return done(notification, mail: "left out: " + omission) }
-        if delivery.mayBeBundled { return .done([delivery.unbundled]) }
-        if delivery.wait > Self.maxWait { return .putBack }
+        backlog.noteMail()
+        if delivery.mayBeBundled { return .done([delivery.unbundled(to: notification.queue)]) }
+        if delivery.wait > Self.maxWait { return delivery.requeued }
+        if delivery.priority == .low, await !backlog.waitUntilGone() { return delivery.requeued }
         if let verdict = try await confirmTrip(of: notification, delivery, by: mailer) { return verdict }
         await lastMails.turns.begin(notification)
         defer { lastMails.turns.end(notification) }
@@ -116,7 +119,9 @@ struct Notifications: Sendable {
             return done(notification, mail: "left out: the new departure is in the past")
         }
         let sequence = notification.parts.map(lastMails.calendarSequence).reduce(notification.calendarSequence, max)
-        switch try await mailer.send(notification, sequence: sequence, hasWaited: delivery.attempts > 0) {
+        let result = try await mailer.send(
+            notification, sequence: sequence, priority: delivery.priority, hasWaited: delivery.attempts > 0)
+        switch result {
         case .sent:
             if let eventID { mailed.insert(eventID) }
             for part in notification.parts {
@@ -126,6 +131,8 @@ struct Notifications: Sendable {
             return done(notification, mail: notification.isRenewed ? "sent as the booking is now" : "sent")
         case .dropped:
             return done(notification, mail: "dropped: too many wait for this address")
+        case .notSent:
+            return delivery.requeued
         case .inDoubt(let verdict):
             for part in notification.parts { lastMails.forget(part) }
             return verdict

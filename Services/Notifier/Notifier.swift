@@ -40,7 +40,7 @@ struct Notifier: AsyncParsableCommand {
                 mail: try MailSettings(service.settings), intake: RemoteIntake(service), logger: service.logger)
             // Workers that send mails mostly wait, so they share a thread.
             let thread: HandlerThread = notifications.mailer == nil ? .own : .executor(ConnectionThread(name: "work"))
-            let mails = [QueueName.notifications, QueueName.changedBookings, QueueName.resends].map { queue in
+            let mails = (QueueName.bookingMails + [QueueName.welcomes]).map { queue in
                 Subscription(
                     each: queue, batchLimit: notifications.batchLimit, workers: notifications.workers,
                     thread: thread, handle: notifications.handle)
@@ -50,7 +50,7 @@ struct Notifier: AsyncParsableCommand {
             }
             return ServicePlan(
                 mails + [health], prepare: { try await notifications.start(service) }, probe: notifications.probe,
-                jobs: { _ in notifications.jobs },
+                jobs: { notifications.jobs($0) },
                 finish: { _ in await notifications.finish() },
                 hangLimit: .seconds(notifications.mailer == nil ? 300 : 1_500))
         }

@@ -55,6 +55,7 @@ package enum MetricDescriptions {
 
         "caramelo.dropped.mails": "Mails not sent, because too many wait for their address.",
         "caramelo.delayed.mails": "Mails put off, because their address has had too many within an hour.",
+        "caramelo.throttled.mails": "Delivery attempts that the mail server refused because of a rate limit.",
 
         "caramelo.expected.bookings": "Bookings that are expected today, and the bounds of four of five cases.",
         "caramelo.missing_parts": "Parts of the report that are being replayed, because they differ from the bookings.",

@@ -55,11 +55,12 @@ extension Notification {
 
     /// What the airline causes has no limit. Only a booking's first mails are dropped, which leaves no untrue one last.
     var rank: Rank {
+        if isCausedByAirline { return .unlimited }
         // Publishers cause this rejection too, as often as they ask for a cancelled flight.
-        if booking.reason == .flightCancelled { return booking.status == .cancelled ? .unlimited : .neverDropped }
+        if booking.reason == .flightCancelled { return .neverDropped }
         return switch kind {
-        case .change(.flightRescheduled), .change(.flightCancelled), .resent: .unlimited
-        case .change(.requested), .followUp: .neverDropped
+        case .resent: .unlimited
+        case .change, .followUp: .neverDropped
         case .outcome, .welcome: booking.status == .cancelled ? .neverDropped : .droppable
         }
     }

@@ -1,5 +1,6 @@
 import CarameloRuntime
 import CarameloSMTP
+import Metrics
 import Synchronization
 
 /// Tracks whether the mail server is reachable and accepts mails. Only reachability affects readiness: a replica that
@@ -16,6 +17,7 @@ final class MailServerMonitor: Sendable {
     private let sender: MailAddress
     private let seen = Mutex(State())
     private let progress = Mutex(MailProgress())
+    private let throttled = Counter(label: "caramelo.throttled.mails")
 
     /// How long the server's state is taken for granted.
     private static let stateLifetime = Duration.seconds(10)
@@ -52,20 +54,23 @@ final class MailServerMonitor: Sendable {
 
     /// The server's state. It is probed unless it was seen a moment ago.
     func state(now: ContinuousClock.Instant = .now) async -> State {
-        if let problem = progress.withLock({ $0.problem(now: now) }) { return State(problem: problem) }
+        let throttling = await client.throttling.map { "it throttles mails: \($0.withMaskedAddresses)" }
+        if let problem = progress.withLock({ $0.problem(now: now) }) {
+            return State(problem: problem + (throttling.map { "; " + $0 } ?? ""))
+        }
         if seen.withLock({ .now - $0.seenAt > Self.stateLifetime }) { try? await connect() }
-        return seen.withLock { $0 }
+        return seen.withLock { State(problem: $0.problem, note: throttling ?? $0.note) }
     }
 
     /// Sends a mail and records the result.
     /// - Parameter retryAge: the time since the first attempt.
-    func send(_ mail: Mail, retryAge: Duration) async throws(SMTPUnavailable) -> SMTPResult {
+    func send(_ mail: Mail, priority: MailPriority, retryAge: Duration) async throws(SMTPUnavailable) -> SMTPResult {
         let start = ContinuousClock.now
         let address = mail.to.address.description
         progress.withLock { $0.beginAttempt(at: start) }
         defer { progress.withLock { $0.endAttempt(begunAt: start) } }
         do {
-            let result = try await client.send(mail)
+            let result = try await client.send(mail, priority: priority) { self.throttled.increment() }
             note(result, address: address, firstAttempt: start - retryAge)
             return result
         } catch {
@@ -93,13 +98,13 @@ final class MailServerMonitor: Sendable {
         case .sent:
             seen.withLock { $0 = State() }
             progress.withLock { $0.noteSuccess() }
-        case .putOff(let reply):
+        case .putOff(let reply), .throttled(let reply):
             seen.withLock { $0 = State(note: "it has put off the last mail: \(reply.withMaskedAddresses)") }
             fail(FailureScope(deferral: reply), reply)
         case .refused(.recipient(let reply)): fail(.mailbox, reply)
         case .refused(.content(let reply)): fail(.unknown, reply)
         case .unanswered(let reason): fail(.server, reason)
-        case .interrupted: break
+        case .interrupted, .notSent: break
         }
     }
 }

@@ -8,6 +8,8 @@ import ServiceLifecycle
 final class Mailer: Sendable {
     enum Result {
         case sent, dropped
+        /// The mail has waited too long for its turn, which is no failure.
+        case notSent
         /// The server may have taken the mail.
         case inDoubt(Verdict)
         /// The same, and the server has gone since.
@@ -36,9 +38,12 @@ final class Mailer: Sendable {
 
     /// - Parameters:
     ///   - sequence: the version of its calendar entry.
+    ///   - priority: its place among the mails that wait for a connection.
     ///   - hasWaited: whether the mail has been tried before.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
-    func send(_ notification: Notification, sequence: Int, hasWaited: Bool) async throws -> Result {
+    func send(_ notification: Notification, sequence: Int, priority: MailPriority, hasWaited: Bool) async throws
+        -> Result
+    {
         guard let email = notification.email, let address = MailAddress(email) else {
             return refused(
                 notification, "recipient_refused", "the e-mail address can't be used in SMTP without quoting")
@@ -59,7 +64,7 @@ final class Mailer: Sendable {
         do {
             let mail = settings.mail(notification, to: address, sequence: sequence)
             let age = max(0, Timestamp.now.milliseconds - notification.occurredAt.milliseconds)
-            let result = try await transmit(mail, retryAge: hasWaited ? .milliseconds(age) : .zero)
+            let result = try await transmit(mail, priority: priority, retryAge: hasWaited ? .milliseconds(age) : .zero)
             isSent = result == .sent
             return judge(result, of: notification)
         } catch let failure as SMTPUnavailable where failure.mayHaveArrived {
@@ -69,10 +74,10 @@ final class Mailer: Sendable {
         }
     }
 
-    private func transmit(_ mail: Mail, retryAge: Duration) async throws -> SMTPResult {
+    private func transmit(_ mail: Mail, priority: MailPriority, retryAge: Duration) async throws -> SMTPResult {
         let client = settings.server
         return try await withGracefulShutdownHandler {
-            try await monitor.send(mail, retryAge: retryAge)
+            try await monitor.send(mail, priority: priority, retryAge: retryAge)
         } onGracefulShutdown: {
             client.endWithin(Self.shutdownTimeout)
         }
@@ -84,7 +89,8 @@ final class Mailer: Sendable {
         case .sent:
             reports.add(notification, reason: nil)
             return .sent
-        case .putOff(let reply):
+        case .notSent: return .notSent
+        case .putOff(let reply), .throttled(let reply):
             return putOff(notification, "the mail server puts off: \(reply.withMaskedAddresses)")
         // Each retry may deliver a duplicate, so use the short retry schedule.
         case .unanswered(let why):

@@ -13,7 +13,7 @@ extension Delivery {
         let count = isFromOurselves ? message.headers[Self.postponementsHeader]?.int ?? 0 : 0
         guard attempts == 0, 0..<Self.maxPostponements ~= count else { return .tryForDays(reason) }
         try? await Task.sleep(for: Self.pauseStep * count)
-        var next = unbundled.message
+        var next = unbundled().message
         next.headers[Self.postponementsHeader] = .int(Int64(count + 1))
         return .done([OutgoingMessage(to: "", routingKey: queue, message: next)])
     }

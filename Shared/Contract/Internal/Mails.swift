@@ -13,6 +13,16 @@ package struct MailRequest: Codable, Sendable, Equatable, Bounded {
     var isInRange: Bool { Text.fits(id, 1...200) && booking.isInRange }
 }
 
+extension BookingOutcome {
+    /// Whether the airline has cancelled the booking, with its flight. The passenger's mail is urgent.
+    package var isCausedByAirline: Bool { status == .cancelled && reason == .flightCancelled }
+}
+
+extension BookingChanged.Reason {
+    /// Whether the airline has made the change. The passenger's mail is urgent.
+    package var isCausedByAirline: Bool { self != .requested }
+}
+
 /// From notifier to booking-intake: what has become of mails, for the history of their bookings.
 package struct MailReports: Codable, Sendable, Equatable, Bounded {
     /// The most reports in a message.

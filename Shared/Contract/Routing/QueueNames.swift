@@ -53,6 +53,10 @@ public enum QueueName {
     public static let changedBookings = "notifier.changed"
     /// `mail.requested`, for notifier.
     public static let resends = "notifier.resends"
+    /// The mails that notifier sends first. They share the queue of ``resends``, which notifier 0.4 also consumes.
+    package static let urgentMails = resends
+    /// The welcome mails, which notifier sends last.
+    package static let welcomes = "notifier.welcomes"
     /// `query.ask`, for assistant.
     public static let questions = "assistant.questions"
     /// Messages that could not be processed, for dead-letter.

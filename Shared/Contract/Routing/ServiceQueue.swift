@@ -60,7 +60,17 @@ package struct ServiceQueue: Sendable {
         ServiceQueue(QueueName.changedBookings, .guarded, "Booking changes that cause a mail to the customer."),
         ServiceQueue(
             QueueName.resends, .guarded,
-            "Mails to send again. notifier also publishes here directly, to follow up an outdated mail."),
+            """
+            The mails that are sent first. Besides the requests to send a mail again, the queue receives two kinds of \
+            message directly: the changes and cancellations that the airline causes, and notifier's follow-ups of \
+            outdated mails.
+            """),
+        ServiceQueue(
+            QueueName.welcomes, .guarded,
+            """
+            Welcome mails, which notifier moves here to send them last. The queue has no bindings. The broker moves \
+            expired messages back to `notifier.settled`, so that they are also sent after a rollback to 0.4.
+            """),
         ServiceQueue(QueueName.deadLetters, .unguarded, "Dead letters that are waiting to be stored."),
         ServiceQueue(
             QueueName.deadLetterStore, .stream,

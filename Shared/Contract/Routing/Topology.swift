@@ -65,7 +65,7 @@ public struct Topology: Sendable {
 
     private static let workQueues: [DeclaredQueue] =
         (guardedQueues + guardedQueues.map(QueueName.quarantine) + ServiceQueue.names(of: .unguarded))
-        .map { DeclaredQueue(name: $0, arguments: quorum) }
+        .map { DeclaredQueue(name: $0, arguments: $0 == QueueName.welcomes ? welcomeArguments : quorum) }
         + ServiceQueue.names(of: .stream).map { DeclaredQueue(name: $0, arguments: ["x-queue-type": .text("stream")]) }
 
     private static let queryQueues: [DeclaredQueue] =
@@ -73,17 +73,23 @@ public struct Topology: Sendable {
             DeclaredQueue(name: $0, arguments: quorum.merging(["x-message-ttl": .int(queryTimeToLive)]) { $1 })
         }
 
-    /// A retry queue holds a message for its delay, then the broker moves it to the queue named by its routing key. The
-    /// at-least-once strategy loses nothing on the way; it needs `reject-publish`.
+    /// notifier 0.4 does not consume the queue of welcome mails. After an hour they return to a queue that it consumes.
+    private static let welcomeArguments = forwarding(after: 3_600_000)
+        .merging(["x-dead-letter-routing-key": .text(QueueName.notifications)]) { $1 }
+
     private static func queue(of rung: RetryLadder.Rung) -> DeclaredQueue {
-        DeclaredQueue(
-            name: rung.name,
-            arguments: quorum.merging([
-                "x-message-ttl": .int(rung.milliseconds),
-                "x-dead-letter-exchange": .text(""),
-                "x-dead-letter-strategy": .text("at-least-once"),
-                "x-overflow": .text("reject-publish"),
-            ]) { $1 })
+        DeclaredQueue(name: rung.name, arguments: forwarding(after: rung.milliseconds))
+    }
+
+    /// The arguments of a queue from which the broker moves expired messages to the queue named by their routing key.
+    /// The at-least-once strategy loses nothing on the way; it needs `reject-publish`.
+    private static func forwarding(after milliseconds: Int) -> [String: QueueArgument] {
+        quorum.merging([
+            "x-message-ttl": .int(milliseconds),
+            "x-dead-letter-exchange": .text(""),
+            "x-dead-letter-strategy": .text("at-least-once"),
+            "x-overflow": .text("reject-publish"),
+        ]) { $1 }
     }
 
     /// The bindings of ``RouteTable``, and those that belong to no single message.

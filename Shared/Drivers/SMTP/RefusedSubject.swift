@@ -38,8 +38,7 @@ enum RefusedSubject {
     init(code: Int, text: String, atRecipient: Bool) {
         let standard = atRecipient ? Self.recipient : .content
         let status = Self.status(text)
-        // A quoted address may contain any word.
-        let words = text.lowercased().split(separator: " ").filter { !$0.contains("@") }.joined(separator: " ")
+        let words = Self.words(text)
         if let status, let subject = Self.subject(precise: status, standard) {
             self = subject
         } else if let subject = Self.subject(words: words) {
@@ -95,6 +94,11 @@ enum RefusedSubject {
         case 550, 551, 553, 556: .recipient
         default: .passing
         }
+    }
+
+    /// A reply in lower case and without quoted addresses, which may contain any word.
+    static func words(_ text: String) -> String {
+        text.lowercased().split(separator: " ").filter { !$0.contains("@") }.joined(separator: " ")
     }
 
     /// That of `550 5.1.1 …`.

@@ -1,6 +1,7 @@
 import CarameloConnections
 
-/// An SMTP client with a connection pool. It opens a further connection for each mail that has to wait.
+/// An SMTP client with a connection pool. It opens a further connection for each mail that has to wait. Waiting
+/// mails get their connections by priority, and more slowly while the server throttles: see ``SMTPPace``.
 ///
 /// Each step may take as long as RFC 5321 allows, and a mail 20 minutes at most, as long as the server shows that it is
 /// there: see ``SMTPSilence``.
@@ -9,14 +10,16 @@ public actor SMTPClient {
     public nonisolated let connections: Int
     let server: SMTPServer
     let timeouts: SMTPTimeouts
-    var pool: SMTPPool
+    var pool: SMTPPool { didSet { scheduleEndOfPause() } }
     var availability = Availability()
     /// Whether a short check is in progress.
     var isHedging = false
     private var isSupervised = false
+    private var isEndOfPauseScheduled = false
 
-    /// How long a mail waits for a connection when no new one may be opened.
-    private static let maxQueueWait = Duration.seconds(60)
+    /// A mail that is throttled so often within ``SMTPTimeouts/queueWait`` may itself be the cause. Mails take turns,
+    /// so a limit on all of them refuses each less often.
+    private static let maxThrottles = 20
     private static let tick = Duration.milliseconds(250)
 
     /// Does not connect yet.
@@ -32,22 +35,35 @@ public actor SMTPClient {
         pool = SMTPPool(size: connections)
     }
 
+    /// The reply because of which mails are slowed down; `nil` if the server has not throttled lately.
+    public var throttling: String? { pool.pace.cause() }
+
     /// Sends a mail.
+    /// - Parameters:
+    ///   - mail: the mail.
+    ///   - priority: its place among the mails that wait for a connection.
+    ///   - onThrottle: called for each attempt that the server throttles.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not about this mail.
-    public func send(_ mail: Mail) async throws(SMTPUnavailable) -> SMTPResult {
-        let start = ContinuousClock.now
-        while let connection = try await borrow() {
+    public func send(
+        _ mail: Mail, priority: MailPriority = .normal, onThrottle: @Sendable () -> Void = {}
+    ) async throws(SMTPUnavailable) -> SMTPResult {
+        let deadline = ContinuousClock.now + timeouts.queueWait
+        var throttles = 0
+        while let connection = try await borrow(priority) {
             do throws(SMTPUnavailable) {
                 let result = try await connection.sendOrBlameServer(mail)
                 if result != .interrupted { availability.noteSuccess() }
-                pool.endSending(connection, isUsable: true)
-                return result
+                pool.endSending(connection, with: result)
+                guard case .throttled = result else { return result }
+                onThrottle()
+                throttles += 1
+                if .now >= deadline { return throttles >= Self.maxThrottles ? result : .notSent }
             } catch {
                 pool.endSending(connection, isUsable: false)
                 // The silence is known already, and may be over by now.
                 if error.isAbandoned { throw error }
                 // A quick refusal may mean that the server limits the number of connections.
-                if pool.count > 0, !error.mayHaveArrived, .now - start < Self.maxQueueWait {
+                if pool.count > 0, !error.mayHaveArrived, .now < deadline {
                     pool.stopGrowing()
                     continue
                 }
@@ -56,12 +72,12 @@ public actor SMTPClient {
                 throw error
             }
         }
-        return .interrupted
+        return timeouts.isEnding ? .interrupted : .notSent
     }
 
     /// Whether the server accepts recipients that should exist; `nil` if that can't be determined. No mail is sent.
     public func acceptsRecipients(from sender: MailAddress) async -> Bool? {
-        guard let connection = try? await borrow() else { return nil }
+        guard let connection = try? await borrow(.high) else { return nil }
         let isAccepted = try? await connection.acceptsRecipients(from: sender)
         pool.endSending(connection, isUsable: isAccepted != nil)
         return isAccepted
@@ -77,7 +93,7 @@ public actor SMTPClient {
 
     /// Waits for a connection.
     /// - Returns: nil if none became free.
-    private func borrow() async throws(SMTPUnavailable) -> SMTPConnection? {
+    private func borrow(_ priority: MailPriority) async throws(SMTPUnavailable) -> SMTPConnection? {
         // Don't start a mail during shutdown: if it were interrupted, it could be sent twice.
         if timeouts.isEnding { return nil }
         if timeouts.silence.isSilent {
@@ -92,11 +108,23 @@ public actor SMTPClient {
         }
         if pool.count == 0 { startCheck() }
         _ = Task.after(timeouts.turn) { await self.grow() }
-        return try await withCheckedContinuation { pool.enqueue($0, since: since) }.get()
+        return try await withCheckedContinuation { pool.enqueue($0, priority: priority, since: since) }.get()
     }
 
     private func grow() {
         for _ in 0..<pool.shortage(after: timeouts.turn) { startCheck() }
+    }
+
+    private func scheduleEndOfPause() {
+        guard let end = pool.pauseEnd, !isEndOfPauseScheduled else { return }
+        isEndOfPauseScheduled = true
+        _ = Task.after(end - .now) { await self.endPause() }
+    }
+
+    private func endPause() {
+        isEndOfPauseScheduled = false
+        pool.dispatch()
+        grow()
     }
 
     /// Watches the server while there are mails.
@@ -107,7 +135,8 @@ public actor SMTPClient {
             try? await Task.sleep(for: Self.tick)
             // A process that was frozen has not listened, and must not blame the server.
             if .now - before > Self.tick * 4 { timeouts.silence.restart() }
-            pool.dismiss(after: Self.maxQueueWait, with: .success(nil))
+            pool.dismiss(after: timeouts.queueWait, with: .success(nil))
+            pool.dismissOvertaken(after: timeouts.overtakenWait)
             grow()
             guard pool.hasMails else { return }
             if timeouts.silence.length() > timeouts.checkInterval { checkIfDue() }

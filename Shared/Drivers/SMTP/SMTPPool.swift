@@ -4,17 +4,26 @@
 struct SMTPPool {
     typealias Turn = CheckedContinuation<Result<SMTPConnection?, SMTPUnavailable>, Never>
 
+    struct WaitingMail {
+        let priority: MailPriority
+        let since: ContinuousClock.Instant
+        let turn: Turn
+    }
+
     /// The most mails that are sent at a time.
     private let size: Int
     private var idle: [SMTPConnection] = []
-    /// Oldest first.
-    private var waiting: [(since: ContinuousClock.Instant, turn: Turn)] = []
+    /// By priority, and then oldest first.
+    private(set) var waiting: [WaitingMail] = []
     /// How many connections carry a mail.
     private(set) var sending = 0
     /// How many are being opened or checked.
     private(set) var checking = 0
     /// A lower number of connections, after the server has refused one.
     private var limit: (count: Int, until: ContinuousClock.Instant)?
+    private(set) var pace = SMTPPace()
+    /// Set while the pace holds mails back: the time at which ``dispatch()`` must be called.
+    private(set) var pauseEnd: ContinuousClock.Instant?
 
     /// How long the number stays lower.
     private static let rest = Duration.seconds(60)
@@ -26,24 +35,41 @@ struct SMTPPool {
     /// The number of connections.
     var count: Int { idle.count + sending + checking }
 
-    /// Queues a mail. It gets the next free connection.
-    mutating func enqueue(_ turn: Turn, since: ContinuousClock.Instant) {
-        waiting.append((since, turn))
+    /// Queues a mail behind those of the same or a higher priority.
+    mutating func enqueue(_ turn: Turn, priority: MailPriority, since: ContinuousClock.Instant) {
+        let index = waiting.firstIndex { $0.priority < priority } ?? waiting.endIndex
+        waiting.insert(WaitingMail(priority: priority, since: since, turn: turn), at: index)
         dispatch()
     }
 
     /// Ends the wait of the mails that have waited for at least so long.
     mutating func dismiss(after time: Duration = .zero, with result: Result<SMTPConnection?, SMTPUnavailable>) {
-        while let first = waiting.first, .now - first.since >= time {
-            waiting.removeFirst().turn.resume(returning: result)
-        }
+        let now = ContinuousClock.now
+        dismiss(with: result) { now - $0.since >= time }
+    }
+
+    /// Ends the wait of the mails that have waited for at least so long, and are behind a mail of a higher priority.
+    mutating func dismissOvertaken(after time: Duration) {
+        guard let highest = waiting.first?.priority else { return }
+        let now = ContinuousClock.now
+        dismiss(with: .success(nil)) { $0.priority < highest && now - $0.since >= time }
+    }
+
+    private mutating func dismiss(
+        with result: Result<SMTPConnection?, SMTPUnavailable>, if isDue: (WaitingMail) -> Bool
+    ) {
+        for mail in waiting where isDue(mail) { mail.turn.resume(returning: result) }
+        waiting.removeAll(where: isDue)
     }
 
     /// How many connections to open for the mails that have waited for at least so long.
     func shortage(after time: Duration) -> Int {
         let now = ContinuousClock.now
         let most = limit.flatMap { now < $0.until ? $0.count : nil } ?? size
-        return max(0, min(waiting.count { now - $0.since >= time } - checking, most - count))
+        var wanted = waiting.count { now - $0.since >= time }
+        // Paced mails begin one by one.
+        if pace.cause(now: now) != nil { wanted = min(wanted, pauseEnd == nil ? 1 : 0) }
+        return max(0, min(wanted - checking, most - count))
     }
 
     /// Counts a check.
@@ -61,6 +87,13 @@ struct SMTPPool {
     mutating func endSending(_ connection: SMTPConnection, isUsable: Bool) {
         sending -= 1
         takeBack(connection, isUsable: isUsable)
+    }
+
+    /// Ends a mail that has a result. A server that throttles may count open connections, so a spare one is closed.
+    mutating func endSending(_ connection: SMTPConnection, with result: SMTPResult) {
+        pace.note(result)
+        let isSpare = if case .throttled = result { !idle.isEmpty } else { false }
+        endSending(connection, isUsable: !isSpare)
     }
 
     /// Opens no further connection for a while.
@@ -84,8 +117,12 @@ struct SMTPPool {
         dispatch()
     }
 
-    private mutating func dispatch() {
-        while !waiting.isEmpty, sending < size, let connection = idle.popLast() {
+    /// Gives the idle connections to the waiting mails, as fast as the pace allows.
+    mutating func dispatch() {
+        while true {
+            pauseEnd = waiting.isEmpty ? nil : pace.pauseEnd()
+            guard !waiting.isEmpty, pauseEnd == nil, sending < size, let connection = idle.popLast() else { return }
+            pace.noteStart()
             sending += 1
             waiting.removeFirst().turn.resume(returning: .success(connection))
         }

@@ -17,6 +17,10 @@ final class SMTPTimeouts: Sendable {
     let preparation: Duration
     /// How long a mail waits for a busy connection before it gets a new one.
     let turn: Duration
+    /// How long a mail waits for a connection at most, and how long a throttled mail is tried again.
+    let queueWait: Duration
+    /// How long a mail waits while mails of a higher priority get the connections.
+    let overtakenWait: Duration
     /// How long the server may say nothing before it is checked, and the time from one check to the next.
     let checkInterval: Duration
     /// For a check that must not wait for a dead connection.
@@ -30,7 +34,11 @@ final class SMTPTimeouts: Sendable {
     ///   - second: the length of a second; shorter in tests.
     ///   - end: see the property of that name.
     ///   - patience: how long a server that has been quick may say nothing at all.
-    init(second: Duration = .seconds(1), end: Duration? = nil, patience: Duration = .seconds(5)) {
+    ///   - queueWait: see the property of that name.
+    init(
+        second: Duration = .seconds(1), end: Duration? = nil, patience: Duration = .seconds(5),
+        queueWait: Duration = .seconds(60)
+    ) {
         connection = second * 30
         reply = second * 300
         start = second * 120
@@ -38,6 +46,8 @@ final class SMTPTimeouts: Sendable {
         self.end = end ?? second * 600
         preparation = second * 600
         turn = second / 100
+        self.queueWait = queueWait
+        overtakenWait = second * 4
         checkInterval = patience * 0.3
         shortCheck = patience * 2
         silence = SMTPSilence(least: patience)

@@ -36,7 +36,8 @@ public final class MailServer: Sendable {
     ///   reply to every RCPT), `needs_domain` (in the client's name), `mails_per_connection`, `most_connections`,
     ///   `slow` (seconds, for recipients of that name), `delays` (seconds before `greeting`, `MAIL`, `RCPT`), `port`,
     ///   `greets` (how many connections; later ones are closed), `slow_from_connection` (the seconds of `slow` begin
-    ///   when so many have come).
+    ///   when so many have come), `allowed` (see ``allow(_:)``), `most_mails` (at a time; 432 beyond that),
+    ///   `mails_per_second` (454 beyond that), `throttles_first` (454 for so many attempts).
     public init(_ options: String = "{}") throws {
         guard let python = Self.python else { throw TestFailure(Self.hint) }
         let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "server.py").path
@@ -61,6 +62,9 @@ public final class MailServer: Sendable {
     /// What has happened so far.
     public func report() throws -> Report { try JSONDecoder().decode(Report.self, from: ask("report")) }
 
+    /// Lets the server accept so many mails in total. Later mails wait for their reply.
+    public func allow(_ total: Int) throws { _ = try ask("allow \(total)") }
+
     /// Closes all connections, saying 421 first if `politely`.
     public func hangUp(politely: Bool) throws { _ = try ask(politely ? "goodbye" : "hangup") }
 
@@ -71,10 +75,8 @@ public final class MailServer: Sendable {
 
     private static func line(_ handle: FileHandle) throws -> Data {
         var line = Data()
-        while let byte = try handle.read(upToCount: 1), byte.first != UInt8(ascii: "\n") {
-            guard !byte.isEmpty else { break }
-            line += byte
-        }
+        // The server prints one line for each command, so nothing follows the line's end.
+        while line.last != UInt8(ascii: "\n"), case let part = handle.availableData, !part.isEmpty { line += part }
         guard !line.isEmpty else { throw TestFailure("the mail server of the tests has ended") }
         return line
     }

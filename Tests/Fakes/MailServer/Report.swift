@@ -5,6 +5,10 @@ extension MailServer {
         public let connections: Int
         /// The mails it took, in their order.
         public let mails: [ReceivedMail]
+        /// How many mails it has received and not yet answered.
+        public let inProgress: Int
+        /// How many attempts it has throttled.
+        public let throttled: Int
     }
 }
 

@@ -2,8 +2,9 @@
 
 Its options are a JSON object, the only argument. It prints a line of JSON once it listens, and one for each command
 that it reads from standard input; it ends with that. What it does with a recipient is in the local part:
-refused… is 550, later… is 451, closing… is 421 and the end of the connection; unwanted… is 554 after the content.
-After the content slow… waits as long as the option says, silent… for ever, and lost… ends the connection.
+refused… is 550, later… is 451, closing… is 421 and the end of the connection; unwanted… is 554 after the content,
+and throttled… is 454. After the content slow… waits as long as the option says, silent… for ever, and lost… ends the
+connection.
 """
 
 import asyncio
@@ -20,6 +21,7 @@ import ssl
 import subprocess
 import sys
 import tempfile
+import time
 import warnings
 
 from aiosmtpd.controller import Controller
@@ -32,6 +34,10 @@ logging.getLogger("mail.log").setLevel(logging.CRITICAL)
 options = json.loads(sys.argv[1])
 mails = []
 connections = []
+# The mails that are received and not yet answered, when each mail was admitted, and how many were throttled.
+in_progress = []
+admitted = []
+throttled = []
 # It tries itself first, before the options count.
 is_ready = False
 
@@ -99,6 +105,19 @@ class Handler:
         return "250 OK"
 
     async def handle_DATA(self, server, session, envelope):
+        if reply := throttling(envelope):
+            throttled.append(reply)
+            return reply
+        admitted.append(time.monotonic())
+        in_progress.append(envelope)
+        try:
+            while len(mails) >= options.get("allowed", len(mails) + 1):
+                await asyncio.sleep(0.01)
+            return await self.take(server, session, envelope)
+        finally:
+            in_progress.remove(envelope)
+
+    async def take(self, server, session, envelope):
         if envelope.rcpt_tos[0].startswith("unwanted"):
             return "554 5.7.1 unwanted content"
         if envelope.rcpt_tos[0].startswith("silent"):
@@ -113,6 +132,17 @@ class Handler:
         server.mails += 1
         mails.append(describe(session, envelope))
         return "250 OK"
+
+
+def throttling(envelope):
+    """The reply of Microsoft 365 or Amazon SES to a mail beyond its limit; None within the limits."""
+    if len(in_progress) >= options.get("most_mails", len(in_progress) + 1):
+        return "432 4.3.2 Concurrent connections limit exceeded"
+    recent = sum(at > time.monotonic() - 1 for at in admitted)
+    if (recent >= options.get("mails_per_second", recent + 1) or len(throttled) < options.get("throttles_first", 0)
+            or envelope.rcpt_tos[0].startswith("throttled")):
+        return "454 Throttling failure: Maximum sending rate exceeded"
+    return None
 
 
 def describe(session, envelope):
@@ -193,7 +223,10 @@ class Listener(Controller):
 
 def answer(listener, command):
     if command == "report":
-        return {"connections": len(connections), "mails": mails}
+        return {"connections": len(connections), "mails": mails, "inProgress": len(in_progress), "throttled": len(throttled)}
+    if command.startswith("allow "):
+        options["allowed"] = int(command.split()[1])
+        return {}
     for server in connections:
         if server.transport is None:
             continue

@@ -207,14 +207,16 @@ private struct HealthReportTests {
         #expect(steps[0].consumers == 2 && steps[0].messages == 9)
     }
 
-    @Test("counts holds as requests, and accepts services of 0.4, which have no queue for holds")
+    @Test("counts holds as requests, and accepts services of 0.4, which have no queues for holds and welcomes")
     func holds() {
         var situation = Situation()
         situation.set(QueueName.holds, consumers: 0)
         #expect(HealthReport(situation.replies, in: .english).steps[0].state == .stopped)
         for reporter in HealthReporter.allCases {
             let queues = situation.replies.answers[reporter]?.queues ?? []
-            situation.replies.answers[reporter]?.queues = queues.filter { !$0.queue.hasPrefix(QueueName.holds) }
+            situation.replies.answers[reporter]?.queues = queues.filter {
+                !$0.queue.hasPrefix(QueueName.holds) && !$0.queue.hasPrefix(QueueName.welcomes)
+            }
         }
         let report = HealthReport(situation.replies, in: .english)
         #expect(report.steps[0].state == .ok && report.findings.isEmpty)

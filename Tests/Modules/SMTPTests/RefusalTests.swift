@@ -55,6 +55,31 @@ struct RefusalTests {
         #expect(try verdict(reply, after: "RCPT TO:<a@b>") == .putOff(reply))
     }
 
+    @Test(
+        "that ask for fewer mails throttle the client",
+        arguments: [
+            "432 4.3.2 Concurrent connections limit exceeded", "432 4.3.2 STOREDRV.ClientSubmit; sender thread limit",
+            "454 Throttling failure: Maximum sending rate exceeded", "450 4.7.1 Error: too much mail from 192.0.2.1",
+            "421 4.4.2 Message submission rate for this client has exceeded the configured limit",
+            "452 4.3.2 Connection rate limit exceeded",
+        ], ["MAIL FROM:<x@y>", "RCPT TO:<a@b>", "DATA"])
+    func throttling(_ reply: String, command: String) throws {
+        #expect(try verdict(reply, after: command) == .throttled(reply))
+    }
+
+    @Test(
+        "that concern one recipient, or last for hours, do not throttle the client",
+        arguments: [
+            "450 4.2.1 The user you are trying to contact is receiving mail at a rate that prevents more messages",
+            "450 4.2.1 Rate limit exceeded", "451 4.7.1 Greylisted: new senders are throttled",
+            "452 4.2.2 Mailbox full",
+            "450 4.7.1 <a@b>: Recipient address rejected: rate limit", "451 <throttle@example.com> try later",
+            "454 Throttling failure: Daily message quota exceeded", "451 4.3.0 Temporary failure",
+        ])
+    func notThrottling(_ reply: String) throws {
+        #expect(try verdict(reply, after: "RCPT TO:<a@b>") == .putOff(reply))
+    }
+
     @Test("after the mail")
     func content() throws {
         for reply in ["554 5.7.1 Spam message rejected", "552 5.3.4 Message too big", "550 5.6.0 bad", "554 no"] {

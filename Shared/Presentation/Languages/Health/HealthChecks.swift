@@ -32,9 +32,9 @@ struct HealthChecks {
             step: step, service: step.service, state: state, consumers: consumers, messages: messages)
     }
 
-    /// Services of 0.4 do not report the queue of holds, and are healthy without that queue.
+    /// Services of 0.4 do not report the queues of holds and welcome mails, and are healthy without them.
     private func expectedQueues(of step: HealthStep) -> [String] {
-        step.queues.filter { $0 != QueueName.holds || queues[$0] != nil }
+        step.queues.filter { ![QueueName.holds, QueueName.welcomes].contains($0) || queues[$0] != nil }
     }
 
     /// The first dependency in a reply is the service's own server.

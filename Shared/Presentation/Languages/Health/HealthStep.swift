@@ -15,7 +15,7 @@ package enum HealthStep: String, Encodable, Sendable, CaseIterable {
         case .changes: [QueueName.aftersales, QueueName.changes]
         case .candies: [QueueName.candies]
         case .statistics: [QueueName.figures]
-        case .mails: [QueueName.notifications, QueueName.changedBookings, QueueName.resends]
+        case .mails: [QueueName.notifications, QueueName.changedBookings, QueueName.urgentMails, QueueName.welcomes]
         case .deadLetters: [QueueName.deadLetters]
         case .assistant: [QueueName.questions]
         }

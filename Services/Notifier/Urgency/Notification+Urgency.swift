@@ -1,0 +1,36 @@
+import CarameloContract
+import CarameloRuntime
+import CarameloSMTP
+
+// Quorum queues have no priorities before RabbitMQ 4, so each urgency has its own queues. Each queue has its own
+// workers, and a mail's queue determines its priority for a connection.
+
+extension QueueName {
+    /// The queues of all mails except welcome mails.
+    static let bookingMails = [urgentMails, notifications, changedBookings]
+}
+
+extension Notification {
+    /// Whether it announces a cancellation or a change that the airline has caused.
+    var isCausedByAirline: Bool {
+        if case .change(let reason) = kind { reason.isCausedByAirline } else { booking.isCausedByAirline }
+    }
+
+    /// The queue in which its mail waits; nil for the queue that is bound for its event.
+    ///
+    /// booking-intake addresses what the airline causes to the urgent queue itself, except in 0.4 and earlier.
+    var queue: String? {
+        if kind == .welcome { return QueueName.welcomes }
+        return isCausedByAirline ? QueueName.urgentMails : nil
+    }
+}
+
+extension Delivery {
+    var priority: MailPriority {
+        switch queue {
+        case QueueName.urgentMails: .high
+        case QueueName.welcomes: .low
+        default: .normal
+        }
+    }
+}

@@ -1,0 +1,91 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloMailServer
+import CarameloRuntime
+import CarameloSupport
+import Testing
+
+@testable import CarameloNotifier
+
+@Suite("Urgent mails", .enabled(if: MailServer.isThere, serverIsMissing))
+struct UrgencyTests {
+    private let server: MailServer
+    private let intake = IntakeInMemory()
+    private let booked = confirmed(at: Timestamp.now.advanced(bySeconds: -3_600)).on("AV1")
+
+    init() throws { server = try MailServer(#"{"throttles_first": 5}"#) }
+
+    /// The queues to which notifier moves an event that has come in a bundle.
+    private func targets(of event: some Event) async throws -> [String] {
+        let bundled = AMQPDelivery(
+            channel: 1, tag: 1, isRedelivered: false, exchange: Exchange.eventBundles, routingKey: event.event,
+            message: AMQPMessage(body: JSON.encode(event)))
+        let verdict = try await notifications(server).handle(Delivery(bundled, from: "own", epoch: 1))
+        guard case .done(let messages, _) = verdict else { return [] }
+        return messages.map(\.routingKey)
+    }
+
+    @Test("are moved to their queue if booking-intake 0.4 has bundled them, and welcome mails to theirs")
+    func sorting() async throws {
+        let moved = booked.on("AV2")
+        let urgent: [any Event] = [
+            booked.seatLost.forServices, booked.change(to: moved, .flightCancelled),
+            booked.change(to: booked.on("AV1", hours: 1), .flightRescheduled),
+        ]
+        for event in urgent { #expect(try await targets(of: event) == ["notifier.resends"]) }
+        let ordinary: [any Event] = [
+            booked, booked.cancelled(at: .now), booked.change(to: moved, .requested), rejected(.flightCancelled),
+        ]
+        for event in ordinary { #expect(try await targets(of: event) == ["own"]) }
+        let welcome = CustomerRegistered(
+            requestID: "request-1", bookingNumber: 1042, occurredAt: .now, email: "juan@example.com",
+            passengerName: "Juan Pérez")
+        #expect(try await targets(of: welcome) == ["notifier.welcomes"])
+    }
+
+    @Test("and other mails in the broker hold a welcome mail back, although connections are free")
+    func welcomeWaits() async throws {
+        let replica = try notifications(server)
+        let event = CustomerRegistered(
+            requestID: "request-1", bookingNumber: 1042, occurredAt: .now, email: "juan@example.com",
+            passengerName: "Juan Pérez")
+        let welcome = AMQPDelivery(
+            channel: 1, tag: 1, isRedelivered: false, exchange: Exchange.customerEvents, routingKey: event.event,
+            message: AMQPMessage(body: JSON.encode(event)))
+        replica.backlog.noteMail()
+        for ready in [1, 0] {
+            await replica.backlog.measure(RecordingBroker(backlogs: [QueueName.notifications: ready]))
+            let verdict = try await replica.handle(Delivery(welcome, from: QueueName.welcomes, epoch: 1))
+            #expect(word(verdict) == (ready > 0 ? "put back" : "done"))
+            #expect(try server.report().mails.count == 1 - ready)
+        }
+    }
+
+    @Test(
+        "leave a true confirmation last if they overtake it, in the same replica or another",
+        arguments: [BookingChanged.Reason.flightCancelled, .flightRescheduled], [true, false])
+    func overtakenConfirmation(reason: BookingChanged.Reason, isSameReplica: Bool) async throws {
+        let flight = reason == .flightCancelled ? "AV2" : "AV1"
+        let present = booked.on(flight, hours: 2)
+        intake.store(present)
+        let first = try notifications(server, intake: intake)
+        _ = try await first.verdict(on: delivery(booked.change(to: present, reason)))
+        _ = try await (isSameReplica ? first : notifications(server, intake: intake)).verdict(on: delivery(booked))
+        let mails = try server.report().mails
+        try #require(mails.count == 2)
+        #expect(mails[1].subject.hasSuffix("confirmada") && mails[1].parts[0].text.contains("Tarifa"))
+        for mail in mails {
+            #expect(mail.parts[0].text.contains("Vuelo: \(flight)\n"))
+            #expect(mail.calendar?.contains("DTSTART:20310315T040500Z") == true)
+        }
+    }
+
+    @Test("use no attempt when the server throttles, and the health report names its reply")
+    func throttled() async throws {
+        let replica = try notifications(server, intake: intake)
+        #expect(word(try await replica.verdict(on: delivery(booked.seatLost))) == "done")
+        await replica.reports.publish()
+        #expect(intake.seen.reports.flatMap(\.mails).map(\.reason) == [nil])
+        #expect(await replica.mailer?.monitor.state().note?.contains("454 Throttling failure") == true)
+    }
+}
