@@ -36,9 +36,12 @@ extension StoredBooking {
 
     /// One message for all listeners and our own services, and a copy for the booking's publisher.
     func events(of outcome: BookingOutcome, causedBy cause: Delivery?) -> [OutgoingMessage] {
+        let isUrgent = outcome.isCausedByAirline
         let event = OutgoingMessage.event(
-            outcome, to: Exchange.bookingNotifications, causedBy: cause, eventForUs: copyForServices(of: outcome))
+            outcome, to: Exchange.bookingNotifications, causedBy: cause, isForUs: !isUrgent,
+            eventForUs: copyForServices(of: outcome))
         return [event, event.copy(forPublisher: publisher ?? "unknown", outcome.status.rawValue)]
+            + (isUrgent ? event.urgentCopies(along: RouteTable.routes.bookingCancelled.route) : [])
     }
 
     /// The outcome for our own services; nil if they get the public event.

@@ -92,9 +92,12 @@ extension BookingStore {
     /// The messages for changes.
     func messages(for events: [BookingChanged], causedBy cause: Delivery?) -> [OutgoingMessage] {
         events.flatMap { event in
-            let message = OutgoingMessage.event(event, to: Exchange.bookingNotifications, causedBy: cause)
-            guard publishesChanges else { return [message.onlyForUs] }
-            return [message, message.copy(forPublisher: event.booking.publisher ?? "unknown", "changed")]
+            let isUrgent = event.reason.isCausedByAirline
+            let message = OutgoingMessage.event(
+                event, to: Exchange.bookingNotifications, causedBy: cause, isForUs: !isUrgent)
+            let urgent = isUrgent ? message.urgentCopies(along: RouteTable.routes.bookingChanged.route) : []
+            guard publishesChanges else { return isUrgent ? urgent : [message.onlyForUs] }
+            return [message, message.copy(forPublisher: event.booking.publisher ?? "unknown", "changed")] + urgent
         }
     }
 
