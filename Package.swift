@@ -47,14 +47,16 @@ func library(_ name: String, pkgConfig: String? = nil, from packages: String...)
 func service(_ name: String, _ dependencies: [Target.Dependency] = [], hasFiles: Bool = false) -> Target {
     .executableTarget(
         name: "Caramelo" + name,
-        dependencies: ["CarameloRuntime", "CarameloContract", "CarameloTime", log, metrics, arguments] + dependencies,
+        dependencies: [
+            "CarameloRuntime", "CarameloContract", "CarameloLocking", "CarameloTime", log, metrics, arguments,
+        ] + dependencies,
         path: "Services/" + name, swiftSettings: strict, plugins: hasFiles ? ["CarameloEmbedFiles"] : [])
 }
 
 /// What tests share, in `Tests/<path>`.
 func testing(_ path: String, _ dependencies: [Target.Dependency] = [], except files: [String] = []) -> Target {
     .target(
-        name: module(path), dependencies: dependencies, path: "Tests/" + path, exclude: files,
+        name: module(path), dependencies: dependencies + ["CarameloLocking"], path: "Tests/" + path, exclude: files,
         swiftSettings: strict)
 }
 
@@ -63,7 +65,8 @@ func tool(
     _ name: String, in folder: String, _ dependencies: [Target.Dependency], except files: [String] = []
 ) -> Target {
     .executableTarget(
-        name: name, dependencies: dependencies, path: "Tests/" + folder, exclude: files, swiftSettings: strict)
+        name: name, dependencies: dependencies + ["CarameloLocking"], path: "Tests/" + folder, exclude: files,
+        swiftSettings: strict)
 }
 
 /// The tests of one module, in `Tests/Modules/<name>Tests`, or of several in another folder.
@@ -120,16 +123,20 @@ let package = Package(
         library("Glibc", from: "libc6-dev"),
 
         .plugin(name: "CarameloEmbedFiles", capability: .buildTool(), path: "Shared/EmbedFiles"),
-        shared("Drivers/Connections"),
+        shared("Locking"),
+        shared("Drivers/Connections", ["CarameloLocking"]),
         shared("Contract"),
         shared("Time", ["CarameloContract"]),
         shared("Drivers/AMQP", ["CarameloCRabbitMQ", "CarameloConnections"], isWrapper: true),
-        shared("Drivers/Postgres", ["CarameloCLibPQ", "CarameloConnections", metrics], isWrapper: true),
+        shared(
+            "Drivers/Postgres", ["CarameloCLibPQ", "CarameloConnections", "CarameloLocking", metrics], isWrapper: true),
         shared(
             "Drivers/Redis", ["CarameloCCrypto", "CarameloCHiredis", "CarameloConnections", metrics], isWrapper: true),
-        shared("Drivers/SMTP", ["CarameloCCurl", "CarameloConnections", "CarameloContract"], isWrapper: true),
+        shared(
+            "Drivers/SMTP", ["CarameloCCurl", "CarameloConnections", "CarameloContract", "CarameloLocking"],
+            isWrapper: true),
         shared("Drivers/Workbook", ["CarameloCWorkbook", "CarameloCZlib", "CarameloContract"], isWrapper: true),
-        shared("Client", ["CarameloAMQP", "CarameloConnections", "CarameloContract"]),
+        shared("Client", ["CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloLocking"]),
         shared(
             "Presentation/CommandLine",
             ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloContract", arguments]),
@@ -141,15 +148,16 @@ let package = Package(
             "Runtime",
             [
                 "CarameloAMQP", "CarameloCGlibc", "CarameloCZlib", "CarameloConnections", "CarameloContract",
-                "CarameloTime", log, metrics, coreMetrics, lifecycle, tracing, signals, nioCore, nioHTTP, subprocess,
+                "CarameloLocking", "CarameloTime", log, metrics, coreMetrics, lifecycle, tracing, signals, nioCore,
+                nioHTTP, subprocess,
                 system,
                 .product(name: "NIOPosix", package: "swift-nio"),
             ]),
         .target(
             name: "CarameloWebPages",
             dependencies: [
-                "CarameloCCrypto", "CarameloCommandLine", "CarameloContract", "CarameloLanguages", "CarameloRuntime",
-                log,
+                "CarameloCCrypto", "CarameloCommandLine", "CarameloContract", "CarameloLanguages", "CarameloLocking",
+                "CarameloRuntime", log,
             ],
             path: "Shared/Presentation/WebPages", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
 

@@ -2,10 +2,10 @@ import CarameloAMQP
 import CarameloClient
 import CarameloContract
 import CarameloLanguages
+import CarameloLocking
 import CarameloRuntime
 import CarameloTime
 import Metrics
-import Synchronization
 
 /// Answers `query.ask`. Every number in an answer comes from the replies of other services.
 final class Answerer: Sendable {
@@ -13,7 +13,7 @@ final class Answerer: Sendable {
     private let clock: LocalClock
     /// Nil if no model is configured.
     private let model: Model?
-    private let inFlight = Mutex(0)
+    private let inFlight = Locked(0)
 
     init(services: FactFinder, clock: LocalClock, model: Model?) {
         self.services = services

@@ -1,8 +1,8 @@
 import CarameloClient
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
 import Logging
-import Synchronization
 
 /// The result of querying booking-intake for a booking.
 enum Lookup: Sendable {
@@ -36,7 +36,7 @@ final class RemoteIntake: Intake {
     /// Reports have their own connection, because a broker with the permissions of 0.3 closes their channel.
     private let reports: BookingClient
     private let logger: Logger
-    private let reportsPausedUntil = Mutex(ContinuousClock.now)
+    private let reportsPausedUntil = Locked(ContinuousClock.now)
 
     private static let timeout = Duration.seconds(5)
     /// How long a kind of message is not sent after the broker has refused it.

@@ -1,7 +1,7 @@
 import CarameloContract
+import CarameloLocking
 import CarameloRedis
 import CarameloRuntime
-import Synchronization
 
 /// The statistics in Redis: a projection of the booking events, which can be rebuilt from PostgreSQL.
 final class Projection: Sendable {
@@ -19,13 +19,13 @@ final class Projection: Sendable {
     /// Another connection, so that reports don't wait for a backlog.
     let reading: RedisConnection
     /// The highest version that Redis has reported. If it reports a lower one, it has lost data.
-    private let latest = Mutex(Version())
+    private let latest = Locked(Version())
 
     /// The format of the keys, which `Scripts/control.lua` describes. Format 1 had no months, refunds and daily counts.
     private static let format = 2
     /// The time zone of the days and the key format, such as `America/Bogota 2`.
     private let zone: String
-    private let claim: Mutex<Claim>
+    private let claim: Locked<Claim>
 
     /// This process's claim to count in its time zone. If replicas have different zones, the last one started wins.
     private struct Claim {
@@ -42,7 +42,7 @@ final class Projection: Sendable {
     ///   - isChild: whether this is the quarantine's child process, whose parent may have an outdated zone.
     init(address: RedisAddress, timeZone: String, isChild: Bool) {
         zone = "\(timeZone) \(Self.format)"
-        claim = Mutex(Claim(startedAt: isChild ? 0 : Int(Timestamp.now.milliseconds)))
+        claim = Locked(Claim(startedAt: isChild ? 0 : Int(Timestamp.now.milliseconds)))
         counting = RedisConnection(address: address)
         reading = RedisConnection(address: address)
     }

@@ -1,6 +1,6 @@
 import CarameloAMQP
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 extension BookingClient {
     /// Publishes messages until they are confirmed or `ticket` has its result.
@@ -8,7 +8,7 @@ extension BookingClient {
         _ messages: [ClientMessage], replyTo: String? = nil, for ticket: Ticket<Value>
     ) async -> Result<Void, ClientError> {
         await connection.start()
-        let refusedKeys = Mutex<Set<String>>([])
+        let refusedKeys = Locked<Set<String>>([])
         do {
             if messages.contains(where: Sender.needsQueue) { try await lookForOwnQueue() }
             let publications = messages.map { sender.publication(of: $0, replyTo: replyTo) }

@@ -1,9 +1,9 @@
 import CarameloAMQP
-import Synchronization
+import CarameloLocking
 
 /// The current reason why nothing gets through.
 final class ConnectionProblem: Sendable {
-    private let latest = Mutex<ClientError?>(nil)
+    private let latest = Locked<ClientError?>(nil)
 
     var error: ClientError? { latest.withLock { $0 } }
 

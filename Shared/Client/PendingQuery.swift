@@ -1,5 +1,5 @@
 import CarameloAMQP
-import Synchronization
+import CarameloLocking
 
 /// A message that waits for its reply.
 final class PendingQuery: Sendable {
@@ -27,7 +27,7 @@ final class PendingQuery: Sendable {
 
 /// A client's queries that still wait for a reply, by correlation id.
 final class PendingQueries: Sendable {
-    private let open = Mutex<[String: PendingQuery]>([:])
+    private let open = Locked<[String: PendingQuery]>([:])
 
     func add(_ pending: PendingQuery) { open.withLock { $0[pending.message.correlationID ?? ""] = pending } }
     func remove(_ pending: PendingQuery) { open.withLock { $0[pending.message.correlationID ?? ""] = nil } }

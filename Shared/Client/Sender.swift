@@ -1,6 +1,6 @@
 import CarameloAMQP
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// The client's identity at the broker, which decides the `user_id` and the routing key of its messages.
 ///
@@ -18,7 +18,7 @@ final class Sender: Sendable {
 
     let login: String
     private let name: String
-    private let state: Mutex<State>
+    private let state: Locked<State>
 
     /// Logins that never belong to a publisher. Checking them would only put an error into the broker's log.
     private static let sharedLogins = ["guest", "upstream", "operator"]
@@ -32,7 +32,7 @@ final class Sender: Sendable {
     init(login: String, name: String, isService: Bool) {
         self.login = login
         self.name = name
-        state = Mutex(State(hasOwnQueue: isService || Self.sharedLogins.contains(login) ? false : nil))
+        state = Locked(State(hasOwnQueue: isService || Self.sharedLogins.contains(login) ? false : nil))
     }
 
     /// The queue that `helm/publishers` makes with the user.

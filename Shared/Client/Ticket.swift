@@ -1,5 +1,5 @@
 import CarameloConnections
-import Synchronization
+import CarameloLocking
 
 /// A result that one task waits for. The connection, a timer or the task's cancellation sets it, whichever is first.
 ///
@@ -9,7 +9,7 @@ final class Ticket<Value: Sendable>: Sendable {
         var result: Result<Value, ClientError>?
         var waiting: CheckedContinuation<Result<Value, ClientError>, Never>?
     }
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// Whether the result is set.
     var isFinished: Bool { state.withLock { $0.result != nil } }

@@ -1,5 +1,5 @@
+import CarameloLocking
 import Foundation
-import Synchronization
 
 /// A program that this process has started, in a process group of its own.
 ///
@@ -9,7 +9,7 @@ import Synchronization
 package final class ChildProgram: Sendable {
     package let id: pid_t
     private let end = DispatchGroup()
-    private let status = Mutex<Int32?>(nil)
+    private let status = Locked<Int32?>(nil)
 
     /// Writing to a program that was killed must not end this process. The signal is handled rather than ignored,
     /// because programs would inherit that it is ignored.

@@ -1,9 +1,9 @@
+import CarameloLocking
 import Foundation
-import Synchronization
 
 /// Ports on loopback for what single tests start.
 package enum FreePort {
-    private static let taken = Mutex<Set<Int>>([])
+    private static let taken = Locked<Set<Int>>([])
 
     /// Takes a port that nothing listens at. This process takes it only once, since its server may not listen yet.
     package static func take() throws -> Int {

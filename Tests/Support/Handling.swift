@@ -1,8 +1,8 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
 import Foundation
-import Synchronization
 
 /// A message for a handler that is called without a broker.
 package struct SampleMessage: Sendable {
@@ -75,7 +75,7 @@ extension [OutgoingMessage] {
 
 /// A broker in memory, for one round of background work.
 package final class RecordingBroker: BackgroundBroker {
-    private let published = Mutex<[OutgoingMessage]>([])
+    private let published = Locked<[OutgoingMessage]>([])
     private let backlogs: [String: Int?]
 
     /// - Parameter backlogs: the messages that wait in queues; nil where the broker can't tell. Other queues are idle.

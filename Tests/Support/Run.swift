@@ -1,5 +1,5 @@
+import CarameloLocking
 import Foundation
-import Synchronization
 
 /// A failure of the test's own tools, not of the system that it tests.
 package struct TestFailure: Error, CustomStringConvertible {
@@ -21,7 +21,7 @@ package func run(
     let process = try ChildProgram(
         [program] + arguments, environment: environment, output: output.fileHandleForWriting,
         errors: errors.fileHandleForWriting)
-    let isLate = Mutex(false)
+    let isLate = Locked(false)
     let limit = Task {
         try await Task.sleep(for: .seconds(seconds))
         isLate.withLock { $0 = true }

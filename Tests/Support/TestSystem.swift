@@ -1,9 +1,9 @@
 import CarameloAMQP
 import CarameloClient
 import CarameloContract
+import CarameloLocking
 import CarameloPostgres
 import Foundation
-import Synchronization
 
 /// A system of one test's own: a vhost, a database, a Redis database, and the services that the test starts.
 package final class TestSystem: Sendable {
@@ -21,7 +21,7 @@ package final class TestSystem: Sendable {
     let servers: Servers
     private let users: BrokerUsers?
     private let database: PostgresConnection
-    private let running = Mutex<[String: [ServiceProcess]]>([:])
+    private let running = Locked<[String: [ServiceProcess]]>([:])
 
     /// Starts no service.
     /// - Parameters:

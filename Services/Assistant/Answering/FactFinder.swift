@@ -1,12 +1,12 @@
 import CarameloClient
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// Collects the facts for an answer from the other services.
 final class FactFinder: Sendable {
     private let client: QueryClient
     /// The cached list of destinations, and when it was fetched.
-    private let cache = Mutex<(fact: Fact, at: ContinuousClock.Instant)?>(nil)
+    private let cache = Locked<(fact: Fact, at: ContinuousClock.Instant)?>(nil)
 
     init(_ client: QueryClient) { self.client = client }
 

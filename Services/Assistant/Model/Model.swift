@@ -1,16 +1,16 @@
 import CarameloConnections
 import CarameloContract
 import CarameloLanguages
+import CarameloLocking
 import CarameloRuntime
 import Logging
-import Synchronization
 
 /// A language model that chooses topics and words answers. Its output is checked; the rules are the fallback.
 final class Model: Sendable {
     private let server: ChatServer
     private let logger: Logger
     /// After a failure the model is skipped until this time, so that not every question waits for a timeout.
-    private let pausedUntil = Mutex(ContinuousClock.now)
+    private let pausedUntil = Locked(ContinuousClock.now)
 
     private static let pauseAfterFailure = Duration.seconds(5)
     /// A whole minute, since rejected requests count towards a rate limit, too.

@@ -1,7 +1,7 @@
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
 import Metrics
-import Synchronization
 
 /// The metrics of this replica's decisions. They may miss those made just before a kill; the report is exact.
 final class BookingCounters: Sendable {
@@ -20,7 +20,7 @@ final class BookingCounters: Sendable {
         }
     }
 
-    private let destinations = Mutex<[String: Destination]>([:])
+    private let destinations = Locked<[String: Destination]>([:])
     private let rejections: [String: Counter]
     private let duration = Timer(label: "caramelo.booking.duration")
 

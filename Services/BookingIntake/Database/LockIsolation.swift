@@ -1,5 +1,5 @@
+import CarameloLocking
 import Logging
-import Synchronization
 
 /// Thrown when a statement has waited for a lock for longer than its caller allows. Its transaction is rolled back.
 struct LockTimeout: Error {}
@@ -16,7 +16,7 @@ final class LockIsolation: Sendable {
     private static let maxRemembered = 10_000
 
     private let logger: Logger
-    private let lockedKeys = Mutex<Set<String>>([])
+    private let lockedKeys = Locked<Set<String>>([])
 
     init(logger: Logger) { self.logger = logger }
 

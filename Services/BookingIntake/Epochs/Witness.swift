@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 
 /// What this process has seen in the database. If the database lacks any of it, it has gone back in time.
 final class Witness: Sendable {
@@ -18,7 +18,7 @@ final class Witness: Sendable {
         var isFresh: Bool { age.map { $0 < .seconds(60) } ?? false }
     }
 
-    private let state = Mutex(Memory())
+    private let state = Locked(Memory())
 
     /// Read it before the database, or a booking that was stored in between would seem lost.
     var memory: Memory { state.withLock { $0 } }

@@ -1,7 +1,7 @@
 import CarameloContract
+import CarameloLocking
 import CarameloPostgres
 import CarameloRuntime
-import Synchronization
 
 /// Keeps the commands about one booking, flight or fare in order. It is the transactional inbox:
 ///
@@ -25,7 +25,7 @@ final class CommandInbox: MessageStore {
     let capacity = InboxCapacity()
     /// Rings when commands have begun to wait.
     let waiting = Signal()
-    private let lastAppend = Mutex<ContinuousClock.Instant?>(nil)
+    private let lastAppend = Locked<ContinuousClock.Instant?>(nil)
 
     var keys: Set<String> { InboxCommand.keys }
 

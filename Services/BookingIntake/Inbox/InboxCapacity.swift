@@ -1,6 +1,6 @@
+import CarameloLocking
 import CarameloRuntime
 import ServiceLifecycle
-import Synchronization
 
 /// The size limit of the inbox. Each queue has its own, so that a flood of changes does not hold up the fares.
 final class InboxCapacity: Sendable {
@@ -19,7 +19,7 @@ final class InboxCapacity: Sendable {
     private static let maxWait = Duration.seconds(120)
 
     /// By queue: what ``InboxWatch`` has counted last, and what this replica has appended since.
-    private let usages = Mutex<[String: Usage]>([:])
+    private let usages = Locked<[String: Usage]>([:])
 
     func record(_ counted: [String: Usage]) { usages.withLock { $0 = counted } }
 

@@ -1,6 +1,6 @@
+import CarameloLocking
 import CarameloPostgres
 import CarameloRuntime
-import Synchronization
 
 /// A publisher that has commands to claim, and the lowest number among them.
 ///
@@ -56,7 +56,7 @@ final class InboxClaims: Sendable {
     /// Rings when there are commands to claim.
     let due = Signal()
     private let store: BookingStore
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     init(store: BookingStore) { self.store = store }
 
@@ -115,7 +115,9 @@ final class InboxClaims: Sendable {
     }
 
     /// Each publisher gets an equal share of the batch. A publisher with further commands gets another turn.
-    private func claim(_ turns: [(publisher: String, first: Int)], except held: [Int], takesSuspects: Bool) async throws -> [InboxEntry] {
+    private func claim(_ turns: [(publisher: String, first: Int)], except held: [Int], takesSuspects: Bool) async throws
+        -> [InboxEntry]
+    {
         let share = PostgresBinding(.int(Self.batch.commands / turns.count))
         let rows = try await store.inStatements { connection throws(PostgresError) in
             connection.commitAsynchronously()

@@ -1,14 +1,14 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import CarameloPostgres
 import CarameloRuntime
-import Synchronization
 
 /// The broker users that have published. No program may claim such a name in its `app_id`: its bookings would be
 /// counted as that publisher's, and their outcomes would go to that publisher.
 final class Logins: KnownLogins {
     private let store: BookingStore
-    private let names = Mutex<Set<String>>([])
+    private let names = Locked<Set<String>>([])
 
     init(store: BookingStore) { self.store = store }
 

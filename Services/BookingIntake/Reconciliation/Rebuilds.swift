@@ -1,6 +1,6 @@
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
-import Synchronization
 
 /// `figures.replay`: backfills stats, so that it can rebuild its statistics.
 ///
@@ -8,7 +8,7 @@ import Synchronization
 /// acknowledged once the broker has confirmed the next, so the rebuild continues whichever process dies.
 final class Rebuilds: Sendable {
     private let store: BookingStore
-    private let broker = Mutex<(any BackgroundBroker)?>(nil)
+    private let broker = Locked<(any BackgroundBroker)?>(nil)
 
     /// The parts in one step. Reading their 1,024 bookings takes a few milliseconds.
     private static let step = 32

@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
-import Synchronization
 
 /// Completes `customer.forget`: replies with the letters that contain the address or are about an emptied booking.
 ///
@@ -10,7 +10,7 @@ import Synchronization
 final class ErasureSearch: Sendable {
     private let api: LetterAPI
     private let fetcher: RecordFetcher
-    private let waiting = Mutex<[Received<CustomerForgotten>]>([])
+    private let waiting = Locked<[Received<CustomerForgotten>]>([])
     private let arrivals = Signal()
 
     private static let maxWaiting = 1_000

@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
-import Synchronization
 
 /// Limits the bytes of letters that this process sends into the retry delay while the store is full.
 ///
@@ -20,7 +20,7 @@ final class DeferralBudget: Sendable {
 
     private let limit: Int
     private let delay: Duration
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// - Parameter delay: how long a deferred letter is away.
     init(limit: Int, delay: Duration) {

@@ -1,13 +1,13 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloLocking
 import Metrics
-import Synchronization
 
 /// Counts stored letters by queue and reason.
 final class LetterCounters: Sendable {
     /// Caps the metric's cardinality, because any sender can write any queue and reason into a letter.
     private static let maxPairs = 200
-    private let pairs = Mutex<Set<[String]>>([])
+    private let pairs = Locked<Set<[String]>>([])
 
     func count(queue: String, reason: String) {
         let isCounted = pairs.withLock { pairs in

@@ -1,5 +1,6 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
 
 /// Keeps a stream's latest messages in a quorum queue, so that they survive a power loss.

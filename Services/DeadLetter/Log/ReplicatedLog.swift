@@ -1,6 +1,7 @@
 import CarameloAMQP
 import CarameloConnections
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
 import Logging
 import Synchronization
@@ -14,7 +15,7 @@ actor ReplicatedLog {
     private let service: ServiceContext
     /// The most bytes of memory for letters. Beyond it, new letters wait at the broker.
     private let memoryLimit: Int
-    private let state = Mutex(StoreState())
+    private let state = Locked(StoreState())
     /// Whether the log has been read up to the end that it had at the start.
     private let isCurrent = Atomic(false)
     private var applier = LogApplier()

@@ -1,4 +1,5 @@
 import CarameloAMQP
+import CarameloLocking
 import CarameloRuntime
 
 /// A blocking AMQP connection to the store's streams and queues. It consumes one of them at a time. Discard it after an

@@ -1,5 +1,5 @@
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// Limits the mails per address and hour, so that bookings can't be used to flood somebody. The same number again may
 /// wait for a later hour. The rest are dropped: they would be retried for days and delay all other mails.
@@ -14,11 +14,11 @@ final class MailLimit: Sendable {
     }
 
     let maxPerHour: Int
-    private let hour: Mutex<Hour>
+    private let hour: Locked<Hour>
 
     init(_ maxPerHour: Int, since begin: ContinuousClock.Instant = .now) {
         self.maxPerHour = maxPerHour
-        hour = Mutex(Hour(begin: begin))
+        hour = Locked(Hour(begin: begin))
     }
 
     /// Counts a mail to an address, ignoring case.

@@ -1,5 +1,5 @@
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// Collects what has become of mails, for the histories of their bookings. No mail waits for its report: a report is
 /// lost if the buffer is full, or the process dies.
@@ -9,7 +9,7 @@ final class MailReporter: Sendable {
 
     private let intake: any Intake
     /// The reports of each mail. They stay in one message, so that no replica sees a trip as partly mailed.
-    private let waiting = Mutex<[[MailReport]]>([])
+    private let waiting = Locked<[[MailReport]]>([])
     private let putOffIDs = RecentIDs(limit: 20_000)
 
     private static let capacity = 20_000

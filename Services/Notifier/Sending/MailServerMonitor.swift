@@ -1,7 +1,7 @@
+import CarameloLocking
 import CarameloRuntime
 import CarameloSMTP
 import Metrics
-import Synchronization
 
 /// Tracks whether the mail server is reachable and accepts mails. Only reachability affects readiness: a replica that
 /// stopped consuming could not notice that mails are accepted again.
@@ -15,8 +15,8 @@ final class MailServerMonitor: Sendable {
 
     private let client: SMTPClient
     private let sender: MailAddress
-    private let seen = Mutex(State())
-    private let progress = Mutex(MailProgress())
+    private let seen = Locked(State())
+    private let progress = Locked(MailProgress())
     private let throttled = Counter(label: "caramelo.throttled.mails")
 
     /// How long the server's state is taken for granted.

@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 
 /// A bounded set of the most recent ids, to deduplicate redelivered events.
 final class RecentIDs: Sendable {
@@ -10,7 +10,7 @@ final class RecentIDs: Sendable {
     }
 
     private let limit: Int
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// - Parameter limit: at least 1.
     init(limit: Int) { self.limit = limit }

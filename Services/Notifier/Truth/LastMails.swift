@@ -1,5 +1,5 @@
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// What this replica has last mailed about each recent booking. Welcomes don't count.
 final class LastMails: Sendable {
@@ -34,7 +34,7 @@ final class LastMails: Sendable {
     }
 
     let turns = MailTurns()
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     private static let capacity = 10_000
 

@@ -1,5 +1,5 @@
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// Serializes the mails about each booking, oldest event first, so that they don't overtake each other.
 final class MailTurns: Sendable {
@@ -10,7 +10,7 @@ final class MailTurns: Sendable {
     }
 
     /// By request id, or by ``Notification/tripKey``.
-    private let lines = Mutex<[String: Line]>([:])
+    private let lines = Locked<[String: Line]>([:])
 
     /// How long a mail waits for others about the same booking.
     private static let timeout = Duration.seconds(5)

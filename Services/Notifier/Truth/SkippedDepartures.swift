@@ -1,5 +1,5 @@
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// Departures that no mail has announced, because they were already replaced or in the past.
 ///
@@ -17,7 +17,7 @@ final class SkippedDepartures: Sendable {
         let validUntil: Timestamp?
     }
 
-    private let entries = Mutex<[Key: Entry]>([:])
+    private let entries = Locked<[Key: Entry]>([:])
 
     private static let capacity = 10_000
 

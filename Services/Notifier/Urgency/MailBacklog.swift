@@ -1,7 +1,7 @@
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
 import ServiceLifecycle
-import Synchronization
 
 /// Holds welcome mails back while other mails wait in the broker.
 ///
@@ -13,7 +13,7 @@ final class MailBacklog: Sendable {
         var hasNewMails = false
     }
 
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// Shorter than the time after which the health report names a queue without progress.
     private static let maxWait = Duration.seconds(10)

@@ -1,10 +1,10 @@
 import CarameloClient
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// Whether the assistant is running. The result is cached, because open pages poll every few seconds.
 final class AssistantPresence: Sendable {
-    private let lastCheck = Mutex<(isRunning: Bool, at: ContinuousClock.Instant)?>(nil)
+    private let lastCheck = Locked<(isRunning: Bool, at: ContinuousClock.Instant)?>(nil)
 
     func isRunning(asking client: BookingClient) async -> Bool {
         if let lastCheck = lastCheck.withLock(\.self), lastCheck.at + .seconds(30) > .now { return lastCheck.isRunning }

@@ -1,7 +1,7 @@
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
 import CarameloTime
-import Synchronization
 
 /// Caches forecasts for a minute. Open pages poll every few seconds, and a forecast only uses days up to yesterday.
 final class ForecastCache: Sendable {
@@ -12,7 +12,7 @@ final class ForecastCache: Sendable {
 
     private static let maxEntries = 100
     private let forecasts: Forecasts
-    private let entries = Mutex<[String: Entry]>([:])
+    private let entries = Locked<[String: Entry]>([:])
 
     init(_ forecasts: Forecasts) { self.forecasts = forecasts }
 

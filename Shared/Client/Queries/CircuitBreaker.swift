@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 
 /// Fails queries at once for a while after a query got no reply, so that not every caller waits for its own timeout.
 package final class CircuitBreaker: Sendable {
@@ -14,7 +14,7 @@ package final class CircuitBreaker: Sendable {
     private let pause: Duration
     private let pauseAfterRefusal: Duration
     private let onOutage: @Sendable (ClientError) -> Void
-    private let outage = Mutex<Outage?>(nil)
+    private let outage = Locked<Outage?>(nil)
 
     /// - Parameters:
     ///   - pause: how long no query is sent after a failure.

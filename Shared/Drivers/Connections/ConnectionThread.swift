@@ -1,5 +1,5 @@
+import CarameloLocking
 import Glibc
-import Synchronization
 
 /// A thread for connections. It runs the jobs of their actors, and polls their sockets in between.
 ///
@@ -35,7 +35,7 @@ public final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Se
         var isWoken = false
     }
 
-    private let state = Mutex(State())
+    private let state = Locked(State())
     /// A pipe: other threads write to it to wake this one.
     private let wakeUp: (read: Int32, write: Int32)
 

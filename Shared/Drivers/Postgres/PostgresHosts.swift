@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 
 /// The hosts of a URL among which the primary is looked for.
 ///
@@ -9,7 +9,7 @@ struct PostgresHosts {
     typealias Host = [(String, String)]
 
     /// The position of the last primary, by URL. All connections of the process share it.
-    private static let lastPrimary = Mutex<[String: Int]>([:])
+    private static let lastPrimary = Locked<[String: Int]>([:])
 
     private let url: String
     private let hosts: [Host]

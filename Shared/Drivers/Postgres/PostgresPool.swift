@@ -1,6 +1,6 @@
 import CarameloConnections
+import CarameloLocking
 import Metrics
-import Synchronization
 
 /// Connections to one database, opened when they are needed.
 public final class PostgresPool: Sendable {
@@ -26,7 +26,7 @@ public final class PostgresPool: Sendable {
     private let size: Int
     private let waitLimit: Duration
     private let telemetry = PoolTelemetry()
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// Does not connect yet.
     /// - Parameters:

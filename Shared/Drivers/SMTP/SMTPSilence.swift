@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 
 /// Tells a silent mail server from a slow one. All connections to the server share it.
 ///
@@ -17,7 +17,7 @@ final class SMTPSilence: Sendable {
 
     /// The patience with a server that has been quick.
     private let least: Duration
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// How long a slow answer counts.
     private static let memory = Duration.seconds(600)

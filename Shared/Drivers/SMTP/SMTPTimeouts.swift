@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 
 /// The timeouts for a mail server, as in RFC 5321, section 4.5.3.2, shared by all connections to it. A client that
 /// gives up sooner sends duplicates, because the server may have accepted the mail.
@@ -28,7 +28,7 @@ final class SMTPTimeouts: Sendable {
     /// Ends the waits sooner where the server says nothing at all.
     let silence: SMTPSilence
 
-    private let deadline = Mutex<ContinuousClock.Instant?>(nil)
+    private let deadline = Locked<ContinuousClock.Instant?>(nil)
 
     /// - Parameters:
     ///   - second: the length of a second; shorter in tests.

@@ -1,5 +1,5 @@
+import CarameloLocking
 import CarameloRuntime
-import Synchronization
 
 /// Somebody who visits a page.
 package struct Visitor: Sendable {
@@ -126,7 +126,7 @@ private final class LoginThrottle: Sendable {
     private static let free = 3
     private static let maxDelaySeconds = 300
     private static let maxAddresses = 10_000
-    private let guessers = Mutex<[[UInt8]: Guesser]>([:])
+    private let guessers = Locked<[[UInt8]: Guesser]>([:])
 
     /// How many seconds an address has to wait; `nil` if it may try.
     func wait(of address: [UInt8]) -> Int? {

@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 
 /// A cheap check of the server that all subscriptions of a service need. It runs every second, also while the service
 /// is idle.
@@ -39,7 +39,7 @@ final class Prober: Sendable {
 
     private let check: @Sendable () async throws -> Void
     private let interval: Int
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// - Parameter interval: the rounds from the start of one check to the next.
     init(interval: Int, check: @escaping @Sendable () async throws -> Void) {

@@ -1,5 +1,5 @@
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// The batches that the workers of one subscription are handling, and whether this replica has withdrawn from the
 /// queue.
@@ -12,7 +12,7 @@ final class Workload: Sendable {
         /// The latest period in which messages were set aside again and again.
         var setAside: ClosedRange<ContinuousClock.Instant>?
     }
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// From this many failures of one message on, health reports them. The third comes 6 s after the first.
     private static let persistentFailures = 3

@@ -1,6 +1,6 @@
+import CarameloLocking
 import Logging
 import Metrics
-import Synchronization
 
 /// Periodic background work that retries by itself, such as reconciliation. A single failure is usually a server
 /// restart, so only the third in a row and later ones are reported to the operator.
@@ -8,7 +8,7 @@ public final class BackgroundWork: Sendable {
     private let name: String
     private let logger: Logger
     private let gauge: Gauge
-    private let failures = Mutex(0)
+    private let failures = Locked(0)
 
     /// - Parameter name: what it does, in a word or two.
     public init(_ name: String, logger: Logger) {

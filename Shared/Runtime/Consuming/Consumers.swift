@@ -1,10 +1,10 @@
 import CarameloAMQP
 import CarameloConnections
 import CarameloContract
+import CarameloLocking
 import Glibc
 import Logging
 import ServiceLifecycle
-import Synchronization
 
 /// The consumers of a service: their connections and workers, and how they start and stop.
 struct Consumers: Service, CustomStringConvertible {

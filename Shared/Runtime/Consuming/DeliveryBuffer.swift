@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 
 /// The messages of one subscription that wait for a worker, and those that wait for their acknowledgement.
 final class DeliveryBuffer: Sendable {
@@ -18,7 +18,7 @@ final class DeliveryBuffer: Sendable {
         var waitingThere: Int?
         var retriesReturn: ContinuousClock.Instant?
     }
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// Adds messages that have arrived together.
     func put(_ deliveries: [Delivery]) {

@@ -1,10 +1,10 @@
+import CarameloLocking
 import Glibc
 import Logging
-import Synchronization
 
 /// Ends the process when a handler hangs.
 final class Watchdog: Sendable {
-    private let starts = Mutex<[ObjectIdentifier: ContinuousClock.Instant]>([:])
+    private let starts = Locked<[ObjectIdentifier: ContinuousClock.Instant]>([:])
 
     private final class Run {}
 

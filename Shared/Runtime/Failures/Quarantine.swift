@@ -1,8 +1,8 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import Logging
 import Metrics
-import Synchronization
 
 /// Keeps messages that may crash their consumer away from all others: they wait in a queue of their own, and a child
 /// process handles them, so that the service goes on working.
@@ -17,7 +17,7 @@ final class Quarantine: Sendable {
     private let alarm: AsyncStream<Void>
     private let bell: AsyncStream<Void>.Continuation
     /// How often it was woken, and how many of these a finished child process has served.
-    private let wakes = Mutex((all: 0, served: 0))
+    private let wakes = Locked((all: 0, served: 0))
 
     /// Whether the child process runs, or is about to.
     var isActive: Bool { wakes.withLock { $0.served < $0.all } }

@@ -1,9 +1,9 @@
-import Synchronization
+import CarameloLocking
 
 /// Runs operations one at a time, in the order of the calls.
 final class Turns: Sendable {
     /// Finishes when the latest operation has ended.
-    private let latest = Mutex<AsyncStream<Never>?>(nil)
+    private let latest = Locked<AsyncStream<Never>?>(nil)
 
     nonisolated(nonsending) func take<Value>(_ operation: () async throws -> Value) async rethrows -> Value {
         let (turn, end) = AsyncStream<Never>.makeStream()

@@ -1,9 +1,9 @@
+import CarameloLocking
 import Glibc
 import NIOCore
 import NIOHTTP1
 import NIOPosix
 import ServiceLifecycle
-import Synchronization
 
 /// Serves one request on each connection. Requests are rare here, and many HTTP/1.0 clients read until the connection
 /// closes.
@@ -25,7 +25,7 @@ final class HTTPServer: Service {
     private let answer: @Sendable (Request) async -> Response
     private let connections: OpenConnections
     /// How many requests are being answered. Shutdown waits for them.
-    private let answered = Mutex(0)
+    private let answered = Locked(0)
 
     /// These are always answered, or visitors could make Kubernetes restart the service or stop an update.
     private static let probes = ["/livez", "/readyz"]

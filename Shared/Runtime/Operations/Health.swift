@@ -1,8 +1,8 @@
-import Synchronization
+import CarameloLocking
 
 /// What keeps the service from being ready, by part; `/readyz` shows it.
 public final class Health: Sendable {
-    private let problems = Mutex<[String: String]>(["service": "starting"])
+    private let problems = Locked<[String: String]>(["service": "starting"])
 
     /// Stores the problem of a part; `nil` clears it.
     public func report(_ part: String, _ problem: String?) {

@@ -1,6 +1,6 @@
 import CarameloConnections
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// Replies to `query.health.SERVICE` with what this replica sees of its dependencies and of all services' queues.
 private struct HealthResponder: Sendable {
@@ -56,8 +56,8 @@ private struct HealthResponder: Sendable {
 
 /// The broker and the workloads of a service, once its consumers exist.
 final class BrokerSlot: Sendable {
-    let access = Mutex<BrokerAccess?>(nil)
-    let workloads = Mutex<[(subscription: Subscription, workload: Workload)]>([])
+    let access = Locked<BrokerAccess?>(nil)
+    let workloads = Locked<[(subscription: Subscription, workload: Workload)]>([])
 }
 
 extension Subscription {

@@ -1,5 +1,5 @@
+import CarameloLocking
 import NIOCore
-import Synchronization
 
 /// The connections of the HTTP server. An idle one waits for its client: for a head, for a body, or to be closed. A busy
 /// one has a request that is being handled.
@@ -18,7 +18,7 @@ final class OpenConnections: Sendable {
     }
 
     private let limit: Int
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// - Parameter limit: the maximum number of idle connections.
     init(limit: Int) { self.limit = limit }

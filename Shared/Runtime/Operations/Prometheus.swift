@@ -1,6 +1,6 @@
 import CarameloContract
+import CarameloLocking
 import CoreMetrics
-import Synchronization
 
 /// Collects metrics and writes them as Prometheus text (exposition format 0.0.4).
 ///
@@ -15,7 +15,7 @@ public final class PrometheusRegistry: MetricsFactory, Sendable {
         /// The original names of the metrics, by their Prometheus names.
         var labels: [String: String] = [:]
     }
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     /// An empty registry.
     public init() {}

@@ -1,5 +1,5 @@
+import CarameloLocking
 import CoreMetrics
-import Synchronization
 
 /// A counter, gauge or histogram.
 protocol PrometheusSeries: AnyObject, Sendable {
@@ -10,7 +10,7 @@ protocol PrometheusSeries: AnyObject, Sendable {
 
 final class PrometheusCounter: PrometheusSeries, CounterHandler {
     static var type: String { "counter" }
-    private let value = Mutex<Int64>(0)
+    private let value = Locked<Int64>(0)
 
     func increment(by amount: Int64) { value.withLock { $0 += amount } }
     func reset() { value.withLock { $0 = 0 } }
@@ -21,7 +21,7 @@ final class PrometheusCounter: PrometheusSeries, CounterHandler {
 
 final class PrometheusGauge: PrometheusSeries, RecorderHandler, MeterHandler {
     static var type: String { "gauge" }
-    private let value = Mutex(0.0)
+    private let value = Locked(0.0)
 
     func record(_ amount: Int64) { set(Double(amount)) }
     func record(_ amount: Double) { set(amount) }
@@ -59,11 +59,11 @@ final class PrometheusHistogram: PrometheusSeries, TimerHandler {
         var sum = 0.0
     }
     private let bounds: [Double]
-    private let state: Mutex<State>
+    private let state: Locked<State>
 
     init(_ label: String) {
         bounds = label.hasPrefix("db.") ? Self.databases : Self.messaging
-        state = Mutex(State(counts: Array(repeating: 0, count: bounds.count + 1)))
+        state = Locked(State(counts: Array(repeating: 0, count: bounds.count + 1)))
     }
 
     func recordNanoseconds(_ duration: Int64) {

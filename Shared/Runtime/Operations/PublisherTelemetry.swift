@@ -1,6 +1,6 @@
 import CarameloContract
+import CarameloLocking
 import Metrics
-import Synchronization
 
 /// Counts commands and queries by the login that sent them. RabbitMQ counts published messages by channel and by
 /// exchange, but not by user, and does not know which messages a service refuses.
@@ -10,9 +10,9 @@ package final class PublisherTelemetry: Sendable {
     /// The maximum number of logins with their own label value. Further logins are counted as `other`.
     static let maxLogins = 100
 
-    private let logins = Mutex<Set<String>>([])
+    private let logins = Locked<Set<String>>([])
     /// The counters of received messages, by their label values. Finding a counter in the registry is slow.
-    private let received = Mutex<[[String]: Counter]>([:])
+    private let received = Locked<[[String]: Counter]>([:])
 
     /// Counts a message when it arrives from its sender, and again as a refusal if the verdict refuses it.
     func record(_ verdict: Verdict, on delivery: Delivery) {

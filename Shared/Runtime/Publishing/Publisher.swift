@@ -1,8 +1,8 @@
 import CarameloAMQP
 import CarameloConnections
 import CarameloContract
+import CarameloLocking
 import Logging
-import Synchronization
 
 /// Publishes with confirms: when it returns, the broker has stored the messages.
 public struct Publisher: Sendable {
@@ -30,7 +30,7 @@ public struct Publisher: Sendable {
         let start = ContinuousClock.now
         let plan = subscribers.plan(messages, by: service.name)
         let bundles = OutgoingMessage.bundles(of: messages).map { $0.publication(by: service.name) }
-        let quiet = Mutex<Set<SubscriberTracker.Kind>>([])
+        let quiet = Locked<Set<SubscriberTracker.Kind>>([])
         for round in Self.rounds(events: plan.first, bundles: bundles) {
             try await publish(round) { message in
                 guard let kind = plan.kind(ofProbe: message) else { return false }
@@ -63,7 +63,7 @@ public struct Publisher: Sendable {
     private func publish(
         _ publications: [Publication], isExpected: @Sendable (Publication) -> Bool = { _ in false }
     ) async throws(CancellationError) {
-        let detours = Mutex<[Publication]>([])
+        let detours = Locked<[Publication]>([])
         do {
             try await connection.publishUntilConfirmed(service.refusals.rerouted(publications)) {
                 CrashPoints.pass(.published)

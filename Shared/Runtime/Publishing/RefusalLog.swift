@@ -1,7 +1,7 @@
 import CarameloAMQP
+import CarameloLocking
 import Logging
 import Metrics
-import Synchronization
 
 /// Logs and counts the messages that the broker refuses, and remembers their exchanges and routing keys.
 final class RefusalLog: Sendable {
@@ -12,7 +12,7 @@ final class RefusalLog: Sendable {
     /// The maximum number of label pairs. Publishers choose their names, which are part of routing keys.
     private static let maxKinds = 200
 
-    private let loggedAt = Mutex<[Kind: ContinuousClock.Instant]>([:])
+    private let loggedAt = Locked<[Kind: ContinuousClock.Instant]>([:])
 
     func record(_ message: Publication, logger: Logger) {
         let exchange = message.listenersExchange

@@ -1,13 +1,13 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import Logging
-import Synchronization
 
 /// Sends replies on a connection of their own, so that an invalid `reply_to` affects nothing else.
 public final class Replier: Sendable {
     private let publisher: Publisher
     private let service: ServiceContext
-    private let waiting = Mutex(WaitingReplies())
+    private let waiting = Locked(WaitingReplies())
     private let arrived = Signal()
 
     init(service: ServiceContext) {

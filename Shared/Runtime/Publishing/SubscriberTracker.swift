@@ -1,5 +1,5 @@
 import CarameloAMQP
-import Synchronization
+import CarameloLocking
 
 /// Tracks which kinds of event have no external subscriber, to avoid publishing them one by one.
 ///
@@ -37,7 +37,7 @@ final class SubscriberTracker: Sendable {
     private static let maxUnboundKinds = 1_000
 
     /// The kinds whose last probe was returned.
-    private let unbound = Mutex<Set<Kind>>([])
+    private let unbound = Locked<Set<Kind>>([])
 
     /// Plans how to publish messages.
     /// - Parameter appID: their `app_id`, unless they have one.

@@ -1,12 +1,12 @@
 import CarameloAMQP
+import CarameloLocking
 import Glibc
-import Synchronization
 
 /// Lets one of the connections that open together declare the topology for all. Connections open together at the start
 /// and after an outage, when the broker is busiest.
 final class SharedDeclaration: Sendable {
     /// When the broker last replied to the running declaration, and when a declaration last finished.
-    private let times = Mutex<(answered: ContinuousClock.Instant?, ended: ContinuousClock.Instant?)>((nil, nil))
+    private let times = Locked<(answered: ContinuousClock.Instant?, ended: ContinuousClock.Instant?)>((nil, nil))
 
     /// How long a declaration also counts for connections that open after it.
     private static let validity = Duration.seconds(1)

@@ -1,6 +1,6 @@
 import CarameloAMQP
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// Declares the ``Topology`` at the broker, or checks that an operator has.
 public struct TopologyDeclaration: Sendable {
@@ -11,7 +11,7 @@ public struct TopologyDeclaration: Sendable {
     /// The exchanges and queues that this user may not inspect, as found by the latest connection.
     private let hidden = HiddenNames()
 
-    private final class HiddenNames: Sendable { let names = Mutex<Set<String>>([]) }
+    private final class HiddenNames: Sendable { let names = Locked<Set<String>>([]) }
 
     private let shared = SharedDeclaration()
 

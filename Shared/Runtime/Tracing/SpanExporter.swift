@@ -1,8 +1,8 @@
 import CarameloAMQP
+import CarameloLocking
 import Logging
 import Metrics
 import ServiceLifecycle
-import Synchronization
 
 /// Sends finished spans to a collector, in the background. Spans that come faster than the collector accepts them are
 /// dropped and counted.
@@ -13,11 +13,11 @@ final class SpanExporter: Service {
     private let exported = Counter(label: "caramelo.exported.spans")
     private let overflowed = Counter(label: "caramelo.dropped.spans", dimensions: [("why", "full")])
     private let refused = Counter(label: "caramelo.dropped.spans", dimensions: [("why", "refused")])
-    private let waiting = Mutex<[SpanRecord]>([])
+    private let waiting = Locked<[SpanRecord]>([])
     /// When the collector accepts requests again.
-    private let nextTime = Mutex(ContinuousClock.now)
+    private let nextTime = Locked(ContinuousClock.now)
     /// How many consecutive exports have failed.
-    private let failures = Mutex(0)
+    private let failures = Locked(0)
 
     /// The most waiting spans, about 10 MB.
     private static let capacity = 16_384

@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 import Tracing
 
 /// A finished span.
@@ -30,12 +30,12 @@ final class TracedSpan: Tracing.Span {
     /// `nil` if it is not recorded.
     private let exporter: SpanExporter?
     /// `nil` once it has ended.
-    private let record: Mutex<SpanRecord?>
+    private let record: Locked<SpanRecord?>
 
     init(_ record: SpanRecord, _ context: InstrumentationContext, exporter: SpanExporter?) {
         self.context = context
         self.exporter = exporter
-        self.record = Mutex(record)
+        self.record = Locked(record)
     }
 
     var isRecording: Bool { exporter != nil && record.withLock { $0 != nil } }

@@ -1,13 +1,13 @@
 import CarameloClient
 import CarameloContract
+import CarameloLocking
 import CarameloSupport
-import Synchronization
 
 /// The destinations and flights of a run. They are its own, so the system's figures about them are those of the run.
 final class Catalog: Sendable {
     private let client: BookingClient
     private let destinations: [String]
-    private let flights = Mutex<[String]>([])
+    private let flights = Locked<[String]>([])
 
     private static let timeout = Duration.seconds(60)
 

@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloContract
+import CarameloLocking
 import CarameloSupport
-import Synchronization
 
 /// What operators and the services do with a large database, each while bookings go on.
 struct Chores {
@@ -102,7 +102,7 @@ struct Chores {
 
     private func measure(_ name: String, _ work: () async throws -> Void) async throws -> Result {
         session.log.line("Under load: \(name)")
-        let isOver = Mutex(false)
+        let isOver = Locked(false)
         let hasEnded: @Sendable () -> Bool = { isOver.withLock { $0 } }
         async let bookings = book(until: hasEnded)
         async let lock = maxLockTime(until: hasEnded)

@@ -1,5 +1,6 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import CarameloSupport
 import Synchronization
 
@@ -27,7 +28,7 @@ final class RawHops: Sendable {
         Hop(queue: "raw.notifications", source: Exchange.bookingNotifications, key: "", target: nil),
     ]
 
-    private let failed = Mutex<(any Error)?>(nil)
+    private let failed = Locked<(any Error)?>(nil)
     private let isOver = Atomic(false)
 
     /// Declares the queues in an empty vhost, and starts a thread for each hop.

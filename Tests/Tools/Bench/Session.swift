@@ -1,8 +1,8 @@
 import CarameloAMQP
 import CarameloClient
 import CarameloCommandLine
+import CarameloLocking
 import CarameloSupport
-import Synchronization
 
 /// A connection to one measured system: it sends commands and records their outcomes.
 final class Session: Sendable {
@@ -17,9 +17,9 @@ final class Session: Sendable {
     let subject: String
     private let address: AMQPAddress
     private let shop: Listener.Source
-    private let currentListener: Mutex<Listener>
+    private let currentListener: Locked<Listener>
     private let parts: Parts
-    private let batches = Mutex<[RequestBatch]>([])
+    private let batches = Locked<[RequestBatch]>([])
 
     /// How long to wait without any outcome before the missing ones are given up.
     static let stallTimeout = Duration.seconds(60)
@@ -36,7 +36,7 @@ final class Session: Sendable {
         catalog = Catalog(client, destinations: requests.destinations)
         address = addresses[0]
         shop = .publisher(requests.prefix, isDurable: hasDurableQueue)
-        currentListener = Mutex(listener)
+        currentListener = Locked(listener)
         self.subject = subject
         self.log = log
         self.parts = parts

@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 
 /// Measures the time from when a request is due until its outcome is seen.
 final class Latencies: Sendable {
@@ -9,7 +9,7 @@ final class Latencies: Sendable {
     }
 
     private let start = ContinuousClock.now
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     private var now: Double { (ContinuousClock.now - start) / .seconds(1) }
 

@@ -1,10 +1,10 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
+import CarameloLocking
 import CarameloModel
 import CarameloSupport
 import Foundation
-import Synchronization
 
 /// Sends the commands at a steady rate, and records what came back.
 final class Load: Sendable {
@@ -39,8 +39,8 @@ final class Load: Sendable {
     private let translator: Translator
     private let timeline: TimelineRecorder
     private let latencies: Latencies
-    private let state = Mutex(State())
-    private let isOver = Mutex(false)
+    private let state = Locked(State())
+    private let isOver = Locked(false)
 
     init(
         _ clients: [BookingClient], _ chains: ChainSender, _ probe: Probe, _ translator: Translator,

@@ -1,9 +1,9 @@
 import CarameloChecking
 import CarameloContract
+import CarameloLocking
 import CarameloModel
 import CarameloSupport
 import Foundation
-import Synchronization
 
 /// A run with faults, on its own servers and services.
 struct PrivateRun {
@@ -53,7 +53,7 @@ struct PrivateRun {
         let watch = Task { await session.watch(log) { await stage.backlog().map(Session.backlog) } }
         defer { watch.cancel() }
         let letters = LetterWork(session.client)
-        let tally = Mutex(NemesisTally())
+        let tally = Locked(NemesisTally())
         let holdings = Task { setup.soak ? await stage.recordHoldings() : [] }
         defer { holdings.cancel() }
         let health = Task {

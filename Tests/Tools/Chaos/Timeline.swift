@@ -1,4 +1,4 @@
-import Synchronization
+import CarameloLocking
 
 /// The course of a run, second by second, for the report's plot. Times are in seconds since the start.
 struct Timeline: Codable, Sendable {
@@ -37,7 +37,7 @@ struct Timeline: Codable, Sendable {
 /// Records a timeline from several tasks.
 final class TimelineRecorder: Sendable {
     private let start = ContinuousClock.now
-    private let recorded = Mutex(Timeline())
+    private let recorded = Locked(Timeline())
 
     var timeline: Timeline { recorded.withLock { $0 } }
 

@@ -1,9 +1,9 @@
 import CarameloAMQP
 import CarameloClient
 import CarameloContract
+import CarameloLocking
 import CarameloModel
 import Foundation
-import Synchronization
 
 /// Publishes chains on one channel, and collects their confirms and answers.
 ///
@@ -15,8 +15,8 @@ import Synchronization
 package final class ChainSender: Sendable {
     private let addresses: [AMQPAddress]
     private let translator: Translator
-    private let chains = Mutex<[SentChain]>([])
-    private let isOver = Mutex(false)
+    private let chains = Locked<[SentChain]>([])
+    private let isOver = Locked(false)
 
     private static let replyTo = "amq.rabbitmq.reply-to"
     private static var now: Int { Int(Timestamp.now.milliseconds) }

@@ -1,9 +1,9 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import CarameloModel
 import CarameloSupport
 import Foundation
-import Synchronization
 
 /// Collects the events that the system publishes. Its queues are durable and it reconnects by itself, so it misses none
 /// while the broker is down.
@@ -24,9 +24,9 @@ package final class Probe: Sendable {
     private let url: String
     private let sources: [Source]
     private let onOutcome: @Sendable (String) -> Void
-    private let seenEvents: Mutex<SeenEvents>
-    private let isOver = Mutex(false)
-    private let state = Mutex<Result<Void, any Error>?>(nil)
+    private let seenEvents: Locked<SeenEvents>
+    private let isOver = Locked(false)
+    private let state = Locked<Result<Void, any Error>?>(nil)
 
     /// Binds the queues and starts to listen. The services must have declared the exchanges.
     /// - Parameters:
@@ -40,7 +40,7 @@ package final class Probe: Sendable {
         self.url = url
         self.sources = sources
         self.onOutcome = onOutcome
-        self.seenEvents = Mutex(seenEvents)
+        self.seenEvents = Locked(seenEvents)
         // Reading the connection blocks, which a task must not do.
         Thread.detachNewThread { self.listen() }
         try await eventually("the probe is listening") { state.withLock { $0 } != nil }

@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloClient
 import CarameloContract
-import Synchronization
+import CarameloLocking
 
 /// The outcomes of one run, as they are published.
 final class Outcomes: Sendable {
@@ -10,7 +10,7 @@ final class Outcomes: Sendable {
         var outcomes: [String: BookingOutcome] = [:]
         var differences: [String] = []
     }
-    private let state = Mutex(State())
+    private let state = Locked(State())
     private let requests: [String: Fate]
 
     init(of requests: [String: Fate]) { self.requests = requests }

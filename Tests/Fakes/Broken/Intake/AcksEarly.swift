@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
-import Synchronization
 
 /// Replaces the runtime's `Subscription` in booking-intake. Requests are acknowledged at once and stored up to 250 ms
 /// later, so a kill in between loses them. The chaos command must notice.
@@ -63,7 +63,7 @@ extension ServicePlan {
     }
 }
 
-private let unstored = Mutex<[@Sendable () async throws -> [CarameloRuntime.Verdict]]>([])
+private let unstored = Locked<[@Sendable () async throws -> [CarameloRuntime.Verdict]]>([])
 
 private func storeLate(_ broker: BrokerAccess) async {
     let work = unstored.withLock { unstored in

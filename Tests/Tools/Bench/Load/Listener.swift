@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloLocking
 import Foundation
-import Synchronization
 
 /// Receives outcomes and answers on its own connection and thread.
 final class Listener: Sendable {
@@ -22,7 +22,7 @@ final class Listener: Sendable {
     }
 
     let source: Source
-    private let state = Mutex(State())
+    private let state = Locked(State())
 
     private static let outcomeChannel: UInt16 = 1
     private static let answerChannel: UInt16 = 2

@@ -1,3 +1,4 @@
+import CarameloLocking
 import Synchronization
 
 /// The times at which the requests of a batch are due.
@@ -52,14 +53,14 @@ final class RequestBatch: Sendable {
     }
 
     let script: Script
-    private let state: Mutex<Journal>
+    private let state: Locked<Journal>
     private let stopped = Atomic(false)
     private let scheduled = Atomic(true)
 
     init(_ script: Script, rate: Double?) {
         self.script = script
         let none = [UInt64](repeating: 0, count: script.count)
-        state = Mutex(
+        state = Locked(
             Journal(
                 script: script, schedule: Schedule(start: steadyNow, rate: rate), confirmed: none, arrived: none,
                 isAnswered: Array(repeating: false, count: script.count),

@@ -1,6 +1,6 @@
+import CarameloLocking
 import CarameloSupport
 import Foundation
-import Synchronization
 
 /// An SMTP server on loopback that takes every mail after a delay. It reads only the `Message-ID`: the mail server of
 /// the tests parses each mail, and its CPU time would be measured, too.
@@ -16,7 +16,7 @@ final class SlowMailServer: Sendable {
 
     let port: Int
     private let listener: Int32
-    private let taken = Mutex<[Mail]>([])
+    private let taken = Locked<[Mail]>([])
 
     init() throws {
         let port = try FreePort.take()

@@ -1,9 +1,9 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
+import CarameloLocking
 import CarameloModel
 import CarameloSupport
-import Synchronization
 
 /// Sends checkouts beside the main load. Like a web shop, it repeats each step until the step has a reply.
 final class CheckoutLoad: Sendable {
@@ -12,8 +12,8 @@ final class CheckoutLoad: Sendable {
     private let clients: [BookingClient]
     private let load: Load
     private let start = ContinuousClock.now
-    private let sent = Mutex<[History.Entry]>([])
-    private let finished = Mutex<[Checkout]>([])
+    private let sent = Locked<[History.Entry]>([])
+    private let finished = Locked<[Checkout]>([])
 
     init(_ maker: RushMaker, _ clients: [BookingClient], beside load: Load) {
         self.maker = maker

@@ -1,7 +1,7 @@
+import CarameloLocking
 import CarameloSupport
 import Foundation
 import Glibc
-import Synchronization
 
 /// A TCP proxy between one service and one server, which can simulate network faults.
 ///
@@ -49,7 +49,7 @@ final class Proxy: @unchecked Sendable {
     private let listener: Int32
     private let wakeUp: (read: Int32, write: Int32)
     /// The requested states that the thread hasn't applied yet; nil ends it.
-    private let orders = Mutex<[Network?]>([])
+    private let orders = Locked<[Network?]>([])
     private var network = Network.fine
     private var connections: [ProxiedConnection] = []
 

@@ -1,0 +1,38 @@
+import CarameloLocking
+import CarameloSupport
+import Foundation
+import Testing
+
+@Suite("Locks")
+struct LockedTests {
+    @Test("concurrent tasks lose no update")
+    func exclusion() async {
+        let count = Locked(0)
+        await withDiscardingTaskGroup { group in
+            for _ in 1...8 {
+                group.addTask {
+                    for _ in 1...1_000 {
+                        await Task.yield()
+                        count.withLock { $0 += 1 }
+                    }
+                }
+            }
+        }
+        #expect(count.withLock { $0 } == 8_000)
+    }
+
+    @Test(
+        "code that is optimized uses Locked, because the compiler can break Mutex there",
+        arguments: ["Services", "Shared", "Tests/Tools"])
+    func noMutex(in folder: String) throws {
+        let root = projectFile(folder)
+        let files = try FileManager.default.subpathsOfDirectory(atPath: root.path).filter {
+            $0.hasSuffix(".swift") && $0 != "Locking/Locked.swift" && !$0.contains(".build/")
+        }
+        #expect(!files.isEmpty)
+        for file in files {
+            let source = try String(contentsOf: root.appending(path: file), encoding: .utf8)
+            #expect(source.range(of: "Mutex") == nil, "\(file)")
+        }
+    }
+}
