@@ -8,7 +8,12 @@ public protocol FieldTable: Encodable, Sendable, Equatable {
 
 extension FieldTable {
     /// The names of its fields.
-    static var fieldNames: [String] { fields.flatMap(\.names) }
+    static var fieldNames: [String] {
+        // Each message needs them. In this generic context, a key path or `flatMap` would look types up at each call.
+        var names: [String] = []
+        for field in fields { names.append(contentsOf: field.names) }
+        return names
+    }
 
     /// Reads the valid fields. `fields` records the problems of the others.
     init(_ fields: inout Fields) {
