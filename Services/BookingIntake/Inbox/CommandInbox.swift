@@ -26,11 +26,16 @@ final class CommandInbox: MessageStore {
     /// Rings when commands have begun to wait.
     let waiting = Signal()
     private let lastAppend = Locked<ContinuousClock.Instant?>(nil)
+    /// Until when this replica counts as moving a backlog from the broker into the inbox.
+    private let backlogEnd = Locked(ContinuousClock.now)
 
     var keys: Set<String> { InboxCommand.keys }
 
     /// Whether this replica has appended commands within the last half second.
     var isInUse: Bool { lastAppend.withLock { $0.map { .now - $0 < .milliseconds(500) } ?? false } }
+
+    /// Whether this replica's consumer limits the rate of all executors: it has a backlog, and they keep up with it.
+    var isBottleneck: Bool { backlogEnd.withLock { .now < $0 } && capacity.commands < 2_048 }
 
     init(store: BookingStore, logins: Logins) {
         self.store = store
@@ -49,6 +54,9 @@ final class CommandInbox: MessageStore {
         }
         let admitted = zip(batch, refusals).compactMap { $1 == nil ? $0 : nil }
         try await capacity.reserve(for: admitted)
+        let start = ContinuousClock.now
+        let isBacklog = batch.count >= Subscription.leaseWindow / 2
+        if isBacklog { backlogEnd.withLock { $0 = start + .seconds(1) } }
         // A redelivered command may have crashed the previous consumer. Only the executor counts such crashes.
         let labels = admitted.map { delivery in
             delivery.isRedelivered
@@ -56,6 +64,8 @@ final class CommandInbox: MessageStore {
         }
         claims.add(try await store.appendToInbox(admitted, labels: labels))
         lastAppend.withLock { $0 = .now }
+        // The broker needs about as long to deliver the next batch.
+        if isBacklog { backlogEnd.withLock { $0 = .now + min(.now - start, .seconds(1)) } }
         return refusals.map { $0 ?? .stored }
     }
 }

@@ -40,12 +40,22 @@ extension BookingStore {
     /// Labels claimed commands, and ends their claims.
     /// - Returns: where the commands of each publisher begin.
     func label(_ steps: [Step]) async throws -> [Turn] {
+        do {
+            return try await store(steps.map { InboxLabel($0.command, $0.entry.delivery) }, of: steps)
+        } catch is PostgresError where steps.count > 1 {
+            return try await label([steps[0]]) + label(Array(steps.dropFirst()))
+        } catch is PostgresError {
+            // The database refuses the subject, for example in its encoding. Then it will refuse the command, too.
+            return try await store([InboxLabel(.poison, steps[0].entry.delivery)], of: steps)
+        }
+    }
+
+    private func store(_ labels: [InboxLabel], of steps: [Step]) async throws -> [Turn] {
         let numbers = steps.map(\.entry.number)
-        let labels = InboxLabel.input(steps.map { InboxLabel($0.command, $0.entry.delivery) })
         let update: PostgresStatement = """
             UPDATE inbox i SET publisher = r.publisher, subject = coalesce(r.subject, i.subject),
                 affects = \(InboxLabel.affects), \(InboxClaims.release)
-            FROM \((labels + [InputColumn("number", "bigint", .ints(numbers))]).allRows)
+            FROM \((InboxLabel.input(labels) + [InputColumn("number", "bigint", .ints(numbers))]).allRows)
             WHERE i.number = r.number AND i.number = ANY(\(numbers)::bigint[])
             """
         return try await run(Turn.of(update, table: "i")).map(Turn.init)

@@ -15,8 +15,8 @@ actor InboxWatch {
     private var lastNumber = 0
     private var nextFullRound = ContinuousClock.now
 
-    /// The time between two rounds: short during a backlog, and while a command has just begun to wait.
-    private static let shortInterval = Duration.milliseconds(20)
+    /// The times between two rounds. Most waits are short, so a command that has just begun to wait is checked often.
+    private static let intervals = (newWait: Duration.milliseconds(20), backlog: Duration.milliseconds(100))
     static let longInterval = Duration.milliseconds(500)
     private static let fullInterval = Duration.seconds(10)
 
@@ -30,10 +30,8 @@ actor InboxWatch {
     /// - Returns: the time until the next round.
     @discardableResult
     func round(_ broker: any StoreBroker) async throws -> Duration {
-        let start = ContinuousClock.now
-        let isFull = start >= nextFullRound
+        let isFull = .now >= nextFullRound
         let status = try await isFull ? fullStatus() : store.inboxStatus(from: floor)
-        var busy = ContinuousClock.now - start
         inbox.claims.add(status.turns)
         inbox.capacity.record(status.usages)
         Gauge(label: "caramelo.inbox.commands").record(status.commands)
@@ -43,10 +41,11 @@ actor InboxWatch {
         if status.awaitsSchedules { try await drain.check([QueueName.changes], broker) }
         let waking = ContinuousClock.now
         if status.hasWaiting || isFull && status.commands > 0 { inbox.claims.add(try await wake()) }
-        busy += .now - waking
         // A round reads all commands. With very many, it must leave most of the time to others.
-        if status.commands > 100 { try await Task.sleep(for: min(busy * 10, .seconds(2))) }
-        return status.hasNewWaiting || !status.turns.isEmpty ? Self.shortInterval : Self.longInterval
+        let rest = .microseconds(20) * status.commands + (.now - waking) * 4
+        try await Task.sleep(for: min(rest, .seconds(2)))
+        if status.hasNewWaiting { return Self.intervals.newWait }
+        return status.turns.isEmpty ? Self.longInterval : Self.intervals.backlog
     }
 
     private func fullStatus() async throws -> InboxStatus {

@@ -168,6 +168,21 @@ struct ParallelInboxTests {
         }
     }
 
+    @Test("a command whose subject the database refuses does not hold up the later commands")
+    func refusedLabel() async throws {
+        try await Intake.with { intake in
+            let request = SampleRequest()
+            try await intake.book(request)
+            try await intake.execute("ALTER TABLE inbox ADD CHECK (subject <> 'booking refused')")
+            var commands = [
+                SampleMessage("booking.cancel.tests", #"{"request_id": "refused"}"#), request.renaming("Ana"),
+            ]
+            for index in commands.indices { commands[index].isRedelivered = true }
+            try await intake.deliver(commands)
+            #expect(try await intake.inboxReplies() == [.done])
+        }
+    }
+
     @Test("a full inbox takes no more commands from that queue until it has room")
     func capacity() async throws {
         try await Intake.with { intake in
