@@ -234,7 +234,8 @@ let package = Package(
         tests(
             "Runtime",
             [
-                "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloSupport", log, coreMetrics,
+                "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloLocking", "CarameloSupport", log,
+                coreMetrics,
                 lifecycle, nioCore, nioHTTP,
             ]),
         tests(

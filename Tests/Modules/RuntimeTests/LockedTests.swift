@@ -5,20 +5,21 @@ import Testing
 
 @Suite("Locks")
 struct LockedTests {
+    private static let count = Locked(0)
+
     @Test("concurrent tasks lose no update")
     func exclusion() async {
-        let count = Locked(0)
         await withDiscardingTaskGroup { group in
             for _ in 1...8 {
                 group.addTask {
                     for _ in 1...1_000 {
                         await Task.yield()
-                        count.withLock { $0 += 1 }
+                        Self.count.withLock { $0 += 1 }
                     }
                 }
             }
         }
-        #expect(count.withLock { $0 } == 8_000)
+        #expect(Self.count.withLock { $0 } == 8_000)
     }
 
     @Test(
