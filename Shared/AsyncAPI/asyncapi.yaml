@@ -190,6 +190,7 @@ channels:
   notifierOutcomesQueue: {$ref: queues.yaml#/notifierOutcomesQueue}
   notifierChangesQueue: {$ref: queues.yaml#/notifierChangesQueue}
   notifierResendsQueue: {$ref: queues.yaml#/notifierResendsQueue}
+  notifierWelcomesQueue: {$ref: queues.yaml#/notifierWelcomesQueue}
   deadLettersQueue: {$ref: queues.yaml#/deadLettersQueue}
   deadLetterStoreQueue: {$ref: queues.yaml#/deadLetterStoreQueue}
   deadLetterOperationsQueue: {$ref: queues.yaml#/deadLetterOperationsQueue}

@@ -470,7 +470,8 @@ notifierChangesQueue:
     bookingChanged: {$ref: events.yaml#/bookingChanged}
 notifierResendsQueue:
   address: notifier.resends
-  description: Mails to send again. notifier also publishes here directly, to follow up an outdated mail.
+  description: 'The mails that are sent first. Besides the requests to send a mail again, the queue receives two kinds of
+    message directly: the changes and cancellations that the airline causes, and notifier''s follow-ups of outdated mails.'
   bindings:
     amqp:
       is: queue
@@ -485,6 +486,21 @@ notifierResendsQueue:
       routingKeys: [mail.requested]
   messages:
     mailRequested: {$ref: events.yaml#/mailRequested}
+notifierWelcomesQueue:
+  address: notifier.welcomes
+  description: Welcome mails, which notifier moves here to send them last. The queue has no bindings. The broker moves expired
+    messages back to `notifier.settled`, so that they are also sent after a rollback to 0.4. Messages expire after 3600 s.
+  bindings:
+    amqp:
+      is: queue
+      queue: {name: notifier.welcomes, durable: true, exclusive: false, autoDelete: false, vhost: /}
+      bindingVersion: 0.3.0
+  x-internal: true
+  x-queue:
+    consumer: notifier
+    arguments: {x-queue-type: quorum, x-message-ttl: 3600000, x-dead-letter-exchange: '', x-dead-letter-routing-key: notifier.settled,
+      x-dead-letter-strategy: at-least-once, x-overflow: reject-publish}
+    bindings: []
 deadLettersQueue:
   address: dead-letters
   description: Dead letters that are waiting to be stored.
@@ -649,7 +665,7 @@ quarantines:
       enum: [booking-intake.requests, booking-intake.groups, booking-intake.holds, booking-intake.priced, booking-intake.records,
         booking-intake.changes, booking-intake.aftersales, booking-intake.mails, booking-intake.refused, booking-intake.replays,
         pricing.accepted, candy-accounting.confirmed, candy-accounting.checkpoints, stats.settled, stats.checkpoints, notifier.settled,
-        notifier.changed, notifier.resends]
+        notifier.changed, notifier.resends, notifier.welcomes]
 retries:
   address: retry.{delay}
   description: Failed messages that are waiting for a retry. `x-delays` has the retry schedule in milliseconds for each value

@@ -227,6 +227,15 @@ spec:
         queueName: notifier.resends
         mode: QueueLength
         value: '2000'
+    - type: rabbitmq
+      authenticationRef:
+        name: caramelo-management
+      metadata:
+        protocol: http
+        excludeUnacknowledged: 'false'
+        queueName: notifier.welcomes
+        mode: QueueLength
+        value: '2000'
 ---
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
@@ -486,7 +495,7 @@ spec:
     - name: caramelo.queues
       rules:
         - alert: CarameloNoConsumer
-          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"booking-intake\\.requests|booking-intake\\.groups|booking-intake\\.holds|booking-intake\\.lists|booking-intake\\.priced|booking-intake\\.records|booking-intake\\.changes|booking-intake\\.queries|booking-intake\\.aftersales|booking-intake\\.aftersales-queries|booking-intake\\.searches|booking-intake\\.mails|booking-intake\\.refused|booking-intake\\.replays|pricing\\.accepted|pricing\\.quotes|candy-accounting\\.confirmed|candy-accounting\\.checkpoints|stats\\.settled|stats\\.checkpoints|stats\\.queries|stats\\.forecasts|notifier\\.settled|notifier\\.changed|notifier\\.resends|dead-letters|dead-letter\\.operations|dead-letter\\.replays"}) == 0 or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 and on (namespace) up{service="assistant"}) or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 unless on (namespace) up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"} and on () count(group by (namespace) (up{service="assistant"})) > sum(max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) > bool 0))
+          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"booking-intake\\.requests|booking-intake\\.groups|booking-intake\\.holds|booking-intake\\.lists|booking-intake\\.priced|booking-intake\\.records|booking-intake\\.changes|booking-intake\\.queries|booking-intake\\.aftersales|booking-intake\\.aftersales-queries|booking-intake\\.searches|booking-intake\\.mails|booking-intake\\.refused|booking-intake\\.replays|pricing\\.accepted|pricing\\.quotes|candy-accounting\\.confirmed|candy-accounting\\.checkpoints|stats\\.settled|stats\\.checkpoints|stats\\.queries|stats\\.forecasts|notifier\\.settled|notifier\\.changed|notifier\\.resends|notifier\\.welcomes|dead-letters|dead-letter\\.operations|dead-letter\\.replays"}) == 0 or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 and on (namespace) up{service="assistant"}) or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 unless on (namespace) up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"} and on () count(group by (namespace) (up{service="assistant"})) > sum(max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) > bool 0))
           for: 2m
           labels:
             severity: critical
