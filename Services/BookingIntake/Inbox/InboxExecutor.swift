@@ -65,7 +65,10 @@ struct InboxExecutor: Sendable {
             case .done(let new):
                 result = new
                 count(new, of: entry.delivery)
-            case .waits(let wait): report(wait, of: entry, broker)
+            case .waits(let wait):
+                report(wait, of: entry, broker)
+                // The command may be woken before this batch ends, when this replica can't claim it yet.
+                fallthrough
             case .continues: turns.append(Turn(publisher: entry.publisher, first: entry.number))
             case nil: break
             }
