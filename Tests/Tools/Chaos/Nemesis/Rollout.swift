@@ -103,8 +103,11 @@ struct Rollout: ParsableArguments, Sendable {
         return tally
     }
 
-    /// Publishes the commands of the inbox to their queues, because earlier releases don't look there.
+    /// Publishes the commands of the inbox to their queues, unless the other version has an inbox and continues there.
     private func returnCommands(on stage: Stage) async throws {
+        guard let other = binaries[Self.intake],
+            try await !CarameloSupport.run(other, ["--help"]).output.contains("--return-commands")
+        else { return }
         let program = "\(TestEnvironment.binaries)/\(Self.intake)"
         let environment = stage.environment.merging(["HTTP_PORT": "0"]) { $1 }
         let done = try await CarameloSupport.run(program, ["--return-commands"], environment: environment)
