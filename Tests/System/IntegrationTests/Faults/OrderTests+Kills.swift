@@ -58,10 +58,11 @@ extension OrderTests {
             try await shop.expectDone(ids.map { try shop.schedule("full-\($0)", seats: 1) })
             for id in ids {
                 try shop.request(id)
-                try shop.request("other-\(id)", on: "full-\(id)")
+                try shop.request("other-\(id)")
+                try shop.request("seated-\(id)", on: "full-\(id)")
             }
             try await shop.wait("all are confirmed") {
-                try await system.bookings("status = 'confirmed'") == 2 * ids.count
+                try await system.bookings("status = 'confirmed'") == 3 * ids.count
             }
             for (id, gaps) in zip(ids, rounds) {
                 // So that the whole chain is delivered before the kill.
@@ -73,6 +74,7 @@ extension OrderTests {
                     killer.victim.signal(SIGCONT)
                     try await shop.wait("it is killed at \(gap)") { !killer.victim.isRunning }
                 }
+                try await addSeat(ifRefused: id, system)
                 try system.start("booking-intake")
                 // Whatever is delivered again comes before this command.
                 try await shop.expectDone([shop.command("change", id, ["passenger_name": "End"], .asking)])
@@ -81,12 +83,24 @@ extension OrderTests {
                 #expect(try await system.bookings("request_id = '\(id)' AND flight_id IS NULL") == 1, "\(gaps)")
             }
             #expect(try await system.bookings("status = 'cancelled'") == ids.count)
-            #expect(try await system.stored("SELECT sum(seats_taken) FROM flights") == 0)
+            #expect(try await system.stored("SELECT sum(seats_taken) FROM flights") == ids.count)
             try await expectLetters(about: ids, manner, shop, system)
         }
     }
 
-    /// Names that return, a refused change that would succeed if it ran again, and an unreadable command.
+    /// If a chain's change of the flight has been refused, it would succeed from now on if it ran again.
+    private func addSeat(ifRefused id: String, _ system: TestSystem) async throws {
+        _ = try await system.stored(
+            """
+            WITH added AS (
+                UPDATE flights SET seats = 2 WHERE flight_id = 'full-\(id)'
+                    AND EXISTS (SELECT FROM repeatable_commands WHERE request_id = '\(id)' AND field = 'flight_id')
+                RETURNING 1)
+            SELECT count(*) FROM added
+            """)
+    }
+
+    /// Names that return, a refused change, a cancellation of another booking, and an unreadable command.
     private func sendChain(about id: String, _ shop: Shop) throws {
         try shop.rename(id, to: ["A", "B", "A", "B"])
         try shop.command("change", id, ["flight_id": "full-\(id)"])
