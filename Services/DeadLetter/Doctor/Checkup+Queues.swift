@@ -210,7 +210,7 @@ extension Topology {
 
     func use(of name: String) -> Use {
         let arguments = queues.first { $0.name == name }?.arguments ?? [:]
-        if arguments["x-dead-letter-exchange"] != nil { return .timer }
+        if name.hasPrefix("retry.") { return .timer }
         // The assistant is optional.
         let isVisited =
             arguments["x-queue-type"] == .text("stream") || name.hasSuffix(QueueName.quarantine(of: ""))
