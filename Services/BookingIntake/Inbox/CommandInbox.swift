@@ -55,7 +55,7 @@ final class CommandInbox: MessageStore {
         let admitted = zip(batch, refusals).compactMap { $1 == nil ? $0 : nil }
         try await capacity.reserve(for: admitted)
         let start = ContinuousClock.now
-        let isBacklog = batch.count >= Subscription.leaseWindow / 2
+        let isBacklog = batch.first?.term != nil && batch.count >= Subscription.leaseWindow / 2
         if isBacklog { backlogEnd.withLock { $0 = start + .seconds(1) } }
         // A redelivered command may have crashed the previous consumer. Only the executor counts such crashes.
         let labels = admitted.map { delivery in

@@ -37,6 +37,8 @@ struct CommandOrder: Sendable {
             subjects(relatedTo: step.command, locked).map { (step.entry.number, $0.key) }
         }
         if pairs.isEmpty { return nil }
+        // Without statistics PostgreSQL expects every row to have `affects`, and would start parallel workers.
+        connection.enqueue("SELECT set_config('max_parallel_workers_per_gather', '0', true)")
         return connection.enqueue(
             """
             WITH c AS (SELECT * FROM unnest(\(pairs.map(\.0))::bigint[], \(pairs.map(\.1))::text[]) AS c(number, subject))

@@ -121,6 +121,7 @@ final class InboxClaims: Sendable {
         let share = PostgresBinding(.int(Self.batch.commands / turns.count))
         let rows = try await store.inStatements { connection throws(PostgresError) in
             connection.commitAsynchronously()
+            connection.avoidBitmapScans()
             return try connection.run(
                 """
                 WITH candidates AS (

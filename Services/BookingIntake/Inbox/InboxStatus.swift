@@ -25,8 +25,7 @@ extension BookingStore {
         let waits: PostgresStatement = "state NOT IN ('due', 'done', 'predecessor')"
         // A cancellation may wait for a request that is behind it in the same queue. That queue must stay open.
         let takesRoom: PostgresStatement = "queue = ANY(\(CommandInbox.queues)::text[]) OR state IN ('due', 'done')"
-        let rows = try await run(
-            """
+        let statement: PostgresStatement = """
             SELECT queue, publisher, count(*) AS commands, min(number) AS lowest,
                 extract(epoch FROM now() - min(stored_at))::bigint AS oldest,
                 min(number) FILTER (WHERE \(InboxClaims.isClaimable)) AS first,
@@ -36,7 +35,11 @@ extension BookingStore {
                 bool_or(state = 'request' AND not_before <= now()) AS awaits_requests,
                 bool_or(state = 'schedules' AND behind IS NULL) AS awaits_schedules
             FROM inbox WHERE number >= \(floor) GROUP BY queue, publisher ORDER BY first
-            """)
+            """
+        let rows = try await inStatements { connection throws(PostgresError) in
+            connection.avoidBitmapScans()
+            return try connection.run(statement)
+        }
         var status = InboxStatus()
         for row in rows {
             status.commands += try row.int("commands")
@@ -66,4 +69,11 @@ extension BookingStore {
             """
         ).first.map { ServiceHealth.Waiting(count: nil, since: try $0.time("since_ms"), oldest: try $0.string("id")) }
     }
+}
+
+extension PostgresConnection {
+    /// Applies to the current transaction. The statistics of the inbox are always outdated, so PostgreSQL expects few
+    /// rows and prefers a bitmap scan. That would sort a whole backlog for each claim. It would also visit the deleted
+    /// rows until the next vacuum, whereas an index scan marks their entries.
+    func avoidBitmapScans() { enqueue("SELECT set_config('enable_bitmapscan', 'off', true)") }
 }

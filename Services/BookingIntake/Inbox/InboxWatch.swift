@@ -101,6 +101,7 @@ extension PostgresConnection {
     /// - Parameter condition: about `inbox i`.
     func wake(where condition: PostgresStatement) throws(PostgresError) -> [Turn] {
         commitAsynchronously()
+        avoidBitmapScans()
         let update: PostgresStatement = """
             UPDATE inbox SET state = 'due'
             WHERE number = ANY(ARRAY(SELECT number FROM inbox i WHERE \(condition) FOR NO KEY UPDATE SKIP LOCKED))
