@@ -34,9 +34,6 @@ final class CommandInbox: MessageStore {
     /// Whether this replica has appended commands within the last half second.
     var isInUse: Bool { lastAppend.withLock { $0.map { .now - $0 < .milliseconds(500) } ?? false } }
 
-    /// Whether this replica's consumer limits the rate of all executors: it has a backlog, and they keep up with it.
-    var isBottleneck: Bool { backlogEnd.withLock { .now < $0 } && capacity.commands < 2_048 }
-
     init(store: BookingStore, logins: Logins) {
         self.store = store
         self.logins = logins
@@ -67,5 +64,12 @@ final class CommandInbox: MessageStore {
         // The broker needs about as long to deliver the next batch.
         if isBacklog { backlogEnd.withLock { $0 = .now + min(.now - start, .seconds(1)) } }
         return refusals.map { $0 ?? .stored }
+    }
+
+    /// Waits for up to a second while this replica appends a backlog. Any replica can execute commands, but only this
+    /// one can append them, and a command gets its publisher's turn only in the inbox.
+    func yieldToConsumer() async throws {
+        let deadline = ContinuousClock.now + .seconds(1)
+        while .now < min(deadline, backlogEnd.withLock { $0 }) { try await Task.sleep(for: .milliseconds(20)) }
     }
 }

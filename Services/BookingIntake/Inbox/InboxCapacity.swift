@@ -21,9 +21,6 @@ final class InboxCapacity: Sendable {
     /// By queue: what ``InboxWatch`` has counted last, and what this replica has appended since.
     private let usages = Locked<[String: Usage]>([:])
 
-    /// The number of commands that take room.
-    var commands: Int { usages.withLock { $0.values.reduce(0) { $0 + $1.commands } } }
-
     func record(_ counted: [String: Usage]) { usages.withLock { $0 = counted } }
 
     /// Waits until the inbox has room for messages of one queue. Meanwhile the later messages stay in the broker.

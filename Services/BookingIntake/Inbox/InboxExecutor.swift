@@ -15,11 +15,7 @@ struct InboxExecutor: Sendable {
 
     /// Executes batches until no command is due.
     func executeDueCommands(_ broker: any StoreBroker) async throws {
-        while !Task.isCancelled {
-            // Any replica can execute commands, but only this one can append them.
-            while inbox.isBottleneck { try await Task.sleep(for: .milliseconds(20)) }
-            guard try await executeBatch(broker) else { return }
-        }
+        while !Task.isCancelled, try await executeBatch(broker) { try await inbox.yieldToConsumer() }
     }
 
     /// Gives the commands that this replica has appended up to 3 s before a shutdown. The rest stays in the inbox.
