@@ -29,6 +29,8 @@ caSecret: caramelo-ca
 networkPolicy:
   metricsFrom:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
+  kedaFrom:
+    - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: keda}}
 
 monitoring:
   enabled: true

@@ -149,8 +149,8 @@ networkPolicy:
   enabled: true
   # Who may read metrics (NetworkPolicyPeers). Empty: anybody in the cluster.
   metricsFrom: []
-  # Where KEDA runs (NetworkPolicyPeers), if a service is scaled by it. KEDA reads booking-intake's metrics and the
-  # bundled RabbitMQ's management API. Empty: the namespace keda.
+  # Where KEDA runs (NetworkPolicyPeers). KEDA reads booking-intake's metrics and the bundled RabbitMQ's management API.
+  # Empty: the namespace keda may read that API. If metricsFrom is set, booking-intake is then not scaled by its inbox.
   kedaFrom: []
   # Who may publish to the bundled RabbitMQ (NetworkPolicyPeers), besides pods of this namespace with the label
   # caramelo/upstream: "true".

@@ -80,9 +80,14 @@ def _check_inbox(report) -> None:
     elsewhere = {"networkPolicy": {"kedaFrom": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "system"}}}]}}
     report.equal(readers(_production(elsewhere)), {"monitoring", "system"}, "the same with KEDA in another namespace")
     for values in ({"defaults": {"autoscaling": {"inbox": False}}}, {"services": {"booking-intake": {"autoscaling": {"inbox": False}}}},
-                   {"defaults": {"autoscaling": {"type": "hpa"}}}):
+                   {"defaults": {"autoscaling": {"type": "hpa"}}}, {"networkPolicy": {"kedaFrom": []}}):
         objects = _production(values)
         report.equal((triggers(objects), ("Service", name) in objects, readers(objects)), ([], False, {"monitoring"}), str(values))
+    keda = {"defaults": {"autoscaling": {"type": "keda"}}, "services": {"dead-letter": {"autoscaling": {"type": "none"}}}}
+    restricted = {"metricsFrom": [{"podSelector": {}}]}
+    for policy, hinted in ({}, False), (restricted, True), (restricted | {"enabled": False}, False):
+        notes = chart.notes(keda | {"networkPolicy": policy})
+        report.equal("set networkPolicy.kedaFrom" in notes, hinted, f"the notes ask where KEDA runs, with {policy}")
 
 
 def _production(values: dict) -> dict:

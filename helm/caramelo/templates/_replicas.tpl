@@ -45,8 +45,17 @@ none either. With server-side apply, which Helm 3 lacks, it also does once it ha
 {{- else if .autoscaling.max }}{{ max .autoscaling.min .autoscaling.max }}{{ end }}
 {{- end }}
 
-{{/* Not empty if KEDA scales a service by the inbox: (dict "root" $ "name" …). */}}
-{{- define "caramelo.scalesByInbox" -}}
+{{/* Not empty if the values ask KEDA to scale a service by the inbox: (dict "root" $ "name" …). */}}
+{{- define "caramelo.wantsInboxScaling" -}}
 {{- $autoscaling := (include "caramelo.service" . | fromYaml).autoscaling }}
 {{- if and (eq .name "booking-intake") (eq $autoscaling.type "keda") $autoscaling.inbox }}true{{ end }}
+{{- end }}
+
+{{/*
+Not empty if KEDA scales a service by the inbox. That also requires a network policy that is known to admit KEDA,
+because KEDA never scales a service down while one of its triggers is unreadable.
+*/}}
+{{- define "caramelo.scalesByInbox" -}}
+{{- $policy := .root.Values.networkPolicy }}
+{{- if or (not $policy.enabled) (not $policy.metricsFrom) $policy.kedaFrom }}{{ include "caramelo.wantsInboxScaling" . }}{{ end }}
 {{- end }}
