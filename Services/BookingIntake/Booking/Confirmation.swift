@@ -5,20 +5,26 @@ import CarameloPostgres
 /// bookings to the outbox. It returns the confirmed bookings.
 ///
 /// A new customer gets a bonus. `xmax = 0` is true for a row that the statement inserted, and false for one it updated.
+///
+/// A flight's schedule is read after its bookings are locked, and a change of the schedule takes the same locks. So
+/// either the confirmation has the new schedule, or that change sees the booking confirmed and publishes
+/// `booking.changed`.
 extension PostgresStatement {
     /// Confirms a batch. A new customer's bonus goes to their first booking in it.
     ///
-    /// Two things make it fast:
+    /// Three things make it fast:
     /// - Each UPDATE or lock has one source. PostgreSQL copies every row of each further joined source, which costs a
     ///   fifth of the statement's time.
     /// - First bookings are looked up with IN, not joined. PostgreSQL expects one row there and would choose a nested
     ///   loop, which takes half of the time for 256 bookings.
+    /// - Each flight's schedule is read once, not once per booking. The full join acts as a left join here, but
+    ///   PostgreSQL cannot execute it as a nested loop.
     static func confirm(_ prices: [BookingPriced]) -> PostgresStatement {
         let numbers = PostgresBinding(.ints(prices.map(\.bookingNumber)))
         let points = prices.map { Loyalty.points(forTotal: $0.totalPrice) }
         return """
             WITH locked AS (
-                SELECT number, request_id, coalesce(customer, email) AS customer FROM bookings
+                SELECT number, request_id, flight_id, coalesce(customer, email) AS customer FROM bookings
                 WHERE number = ANY(\(numbers)::bigint[]) AND status = 'pending' ORDER BY number FOR UPDATE
             ), open AS (
                 SELECT * FROM locked JOIN
@@ -39,16 +45,20 @@ extension PostgresStatement {
             ), outbox AS (
                 INSERT INTO announcements (first_number, numbers)
                 SELECT min(number), array_agg(number) FROM open HAVING count(*) > 0 ON CONFLICT DO NOTHING
+            ), schedules AS MATERIALIZED (
+                SELECT flight_id, departure_of(flight_id) AS departure, schedule_of(flight_id) AS schedule
+                FROM open WHERE flight_id IS NOT NULL GROUP BY flight_id
             ), priced AS MATERIALIZED (
-                SELECT number, discount, total_price, points, number IN (SELECT first FROM earned)
+                SELECT number, discount, total_price, points, departure, schedule, number IN (SELECT first FROM earned)
                     AND customer IN (SELECT email FROM served WHERE is_new) AS is_first
-                FROM open
+                FROM open FULL JOIN schedules USING (flight_id)
             )
             UPDATE bookings b SET status = 'confirmed', settled_at = now(), discount = p.discount,
-                total_price = p.total_price, first_booking = p.is_first, \(keepDeparture),
+                total_price = p.total_price, first_booking = p.is_first,
+                confirmed_departure = p.departure, confirmed_schedule = p.schedule,
                 loyalty_points = p.points + CASE WHEN p.is_first THEN \(bonus) ELSE 0 END, settled_epoch = \(epoch)
             FROM priced p WHERE b.number = p.number
-            RETURNING \(StoredBooking.columns)
+            RETURNING \(confirmedColumns)
             """
     }
 
@@ -72,11 +82,12 @@ extension PostgresStatement {
                 SELECT number, ARRAY[number] FROM open ON CONFLICT DO NOTHING
             )
             UPDATE bookings b SET status = 'confirmed', settled_at = now(), discount = \(price?.discount)::bigint,
-                total_price = \(price?.totalPrice)::bigint, first_booking = s.is_new, \(keepDeparture),
+                total_price = \(price?.totalPrice)::bigint, first_booking = s.is_new,
+                confirmed_departure = departure_of(b.flight_id), confirmed_schedule = schedule_of(b.flight_id),
                 loyalty_points = \(points)::bigint + CASE WHEN s.is_new THEN \(bonus) ELSE 0 END,
                 settled_epoch = \(epoch)
             FROM served s WHERE b.number = \(number)::bigint
-            RETURNING \(StoredBooking.columns)
+            RETURNING \(confirmedColumns)
             """
     }
 
@@ -85,10 +96,8 @@ extension PostgresStatement {
         latest = (c.latest || excluded.latest)[greatest(1, cardinality(c.latest) + cardinality(excluded.latest) - 19):]
         """
 
-    /// Whoever changes a departure locks the flight's bookings first. So either the function sees the new departure, or
-    /// that transaction sees the booking confirmed and publishes `booking.changed`.
-    private static let keepDeparture: PostgresStatement =
-        "confirmed_departure = departure_of(b.flight_id), confirmed_schedule = schedule_of(b.flight_id)"
+    /// The statements have just read the schedule, so they return it without another lookup.
+    private static let confirmedColumns = StoredBooking.columns(schedule: "b.confirmed_schedule")
 
     private static let bonus: PostgresStatement = "\(constant: Loyalty.firstBookingBonus)"
 }

@@ -77,9 +77,13 @@ final class StoredBooking: Sendable {
     let settledEpoch: Int?
     let cancelledEpoch: Int?
 
-    /// What ``init(_:)`` reads, from the table `bookings` with the alias `b`. The double of `date_part` is exact
-    /// enough for milliseconds, and cheaper than the numeric of `extract`.
-    static let columns: PostgresStatement = """
+    /// What ``init(_:)`` reads, from the table `bookings` with the alias `b`.
+    static let columns = columns(schedule: "schedule_of(b.flight_id)")
+
+    /// The double of `date_part` is exact enough for milliseconds, and cheaper than the numeric of `extract`.
+    /// - Parameter schedule: the expression for the current schedule of the booking's flight.
+    static func columns(schedule: PostgresStatement) -> PostgresStatement {
+        """
         b.number, b.request_id, b.content_hash, b.expires_ms, b.status,
         (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,
         (date_part('epoch', b.settled_at) * 1000)::bigint AS settled_ms,
@@ -89,11 +93,12 @@ final class StoredBooking: Sendable {
         b.total_price, b.loyalty_points, b.first_booking, b.problems, b.is_record, b.publisher, b.group_id,
         b.confirmed_as, b.reads_spellings, b.accepted_epoch, b.settled_epoch, b.cancelled_epoch,
         b.phone, b.language, b.current_total, b.is_unmailed, b.moved_from, \(latestChange) AS latest_change,
-        schedule_of(b.flight_id) AS schedule, b.confirmed_schedule, b.cancelled_schedule,
+        \(schedule) AS schedule, b.confirmed_schedule, b.cancelled_schedule,
         (date_part('epoch', b.confirmed_departure) * 1000)::bigint AS confirmed_departure_ms,
         (date_part('epoch', b.cancelled_departure) * 1000)::bigint AS cancelled_departure_ms,
         (date_part('epoch', b.erased_at) * 1000)::bigint AS erased_ms
         """
+    }
 
     /// A booking without a flight has `confirmed_as` from its first change on, so most plain bookings need no lookup.
     static let latestChange: PostgresStatement = """

@@ -74,6 +74,23 @@ struct DepartureTests {
         }
     }
 
+    @Test("each booking of a batch is confirmed with the schedule of its own flight")
+    func batch() async throws {
+        try await Intake.with { intake in
+            try await intake.offer("A", day: 10, #""origin": "Cali""#)
+            try await intake.offer("B", day: 11, #""arrives_at": "2100-01-11T12:00:00Z""#)
+            let requests = [SampleRequest(flight: "A"), SampleRequest(), .init(flight: "B"), .init(flight: "A")]
+            let accepted = try await intake.handle(requests.map(\.message))
+            let priced = try await intake.price(.done(accepted.flatMap(\.messages)))
+            let confirmed = try priced.flatMap(\.messages).bodies("booking.confirmed")
+            let (tenth, eleventh) = (Timestamp("2100-01-10T10:00:00Z"), Timestamp("2100-01-11T10:00:00Z"))
+            #expect(confirmed.map(\.requestID) == requests.map(\.id))
+            #expect(confirmed.map(\.departsAt) == [tenth, nil, eleventh, tenth])
+            #expect(confirmed.map(\.origin) == ["Cali", nil, nil, "Cali"])
+            #expect(confirmed.map(\.arrivesAt) == [nil, nil, Timestamp("2100-01-11T12:00:00Z"), nil])
+        }
+    }
+
     @Test("a cancelled flight lists who has lost a seat")
     func lostSeats() async throws {
         try await Intake.with { intake in
