@@ -21,6 +21,12 @@ publish() {
         --content-type=application/json "$@"
 }
 
+# hold ID FLIGHT SEATS: holds seats for the publisher shop-7.
+hold() {
+    amqp-publish --url="$AMQP_URL" --exchange=bookings --routing-key=seats.hold.shop-7 --persistent \
+        --content-type=application/json --body="{\"hold_id\": \"$1\", \"flights\": [{\"flight_id\": \"$2\", \"seats\": $3}]}"
+}
+
 # Prints the same sales for each of the last 70 days, so that forecasts and advice are alike on any day.
 recent_history() {
     local days
