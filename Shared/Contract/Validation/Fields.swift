@@ -1,7 +1,7 @@
 /// Limits that belong to no single message.
 public enum Contract {
     /// The release, which every program, the chart and the package have.
-    public static let version = "0.4.0"
+    public static let version = "0.5.0"
     /// The largest body of a message, in bytes.
     public static let maximumBodySize = 65_536
     /// The currency of every amount, ISO 4217. Amounts are in its minor unit: 100 is one peso.

@@ -6,8 +6,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -26,8 +26,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -49,8 +49,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -64,8 +64,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -236,8 +236,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -265,8 +265,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -280,8 +280,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -467,8 +467,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -490,8 +490,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -505,8 +505,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -667,8 +667,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -747,8 +747,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -763,8 +763,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-0.4.0
-            app.kubernetes.io/version: 0.4.0
+            helm.sh/chart: caramelo-0.5.0
+            app.kubernetes.io/version: 0.5.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -785,7 +785,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: chaos
-              image: caramelo:0.4.0
+              image: caramelo:0.5.0
               imagePullPolicy: IfNotPresent
               command:
                 - sh
@@ -825,8 +825,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -875,8 +875,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -917,8 +917,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -959,8 +959,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1001,8 +1001,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1043,8 +1043,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1093,8 +1093,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1126,8 +1126,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1196,8 +1196,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1229,8 +1229,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1267,8 +1267,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1293,7 +1293,7 @@ spec:
       type: RuntimeDefault
   containers:
     - name: booking
-      image: caramelo:0.4.0
+      image: caramelo:0.5.0
       imagePullPolicy: IfNotPresent
       command:
         - sh
@@ -1335,8 +1335,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1359,7 +1359,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1380,7 +1380,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: booking-intake
-          image: caramelo:0.4.0
+          image: caramelo:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -1482,8 +1482,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1497,8 +1497,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1519,8 +1519,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1543,7 +1543,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1564,7 +1564,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: candy-accounting
-          image: caramelo:0.4.0
+          image: caramelo:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -1659,8 +1659,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1674,8 +1674,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1696,8 +1696,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1720,7 +1720,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1741,7 +1741,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: dead-letter
-          image: caramelo:0.4.0
+          image: caramelo:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -1836,8 +1836,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1851,8 +1851,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1873,8 +1873,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1897,7 +1897,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1918,7 +1918,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: notifier
-          image: caramelo:0.4.0
+          image: caramelo:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -2013,8 +2013,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2028,8 +2028,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2050,8 +2050,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2074,7 +2074,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2095,7 +2095,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: pricing
-          image: caramelo:0.4.0
+          image: caramelo:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -2190,8 +2190,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2205,8 +2205,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2227,8 +2227,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2251,7 +2251,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2272,7 +2272,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: stats
-          image: caramelo:0.4.0
+          image: caramelo:0.5.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -2374,8 +2374,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2389,8 +2389,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo

@@ -6,8 +6,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -47,8 +47,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -133,35 +133,6 @@ spec:
         queueName: booking-intake.mails
         mode: QueueLength
         value: '500'
-    - type: metrics-api
-      metadata:
-        url: http://caramelo-booking-intake.caramelo.svc:8080/metrics
-        format: prometheus
-        valueLocation: caramelo_inbox_ready_subjects
-        targetValue: '500'
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: caramelo-booking-intake
-  namespace: caramelo
-  labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/name: caramelo
-    app.kubernetes.io/instance: caramelo
-    app.kubernetes.io/component: booking-intake
-spec:
-  selector:
-    app.kubernetes.io/name: caramelo
-    app.kubernetes.io/instance: caramelo
-    app.kubernetes.io/component: booking-intake
-  ports:
-    - name: ops
-      port: 8080
-      targetPort: ops
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -169,8 +140,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -210,8 +181,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -251,8 +222,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -292,8 +263,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -333,8 +304,8 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -351,8 +322,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -371,8 +342,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -394,8 +365,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -409,8 +380,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -584,8 +555,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -613,8 +584,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -628,8 +599,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -817,8 +788,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -897,8 +868,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -913,8 +884,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-0.4.0
-            app.kubernetes.io/version: 0.4.0
+            helm.sh/chart: caramelo-0.5.0
+            app.kubernetes.io/version: 0.5.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1005,8 +976,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.5.0
     release: prometheus
 spec:
   selector:
@@ -1043,8 +1014,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.5.0
     release: prometheus
 spec:
   groups:
@@ -1308,8 +1279,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.4.0
-    helm.sh/chart: caramelo-0.4.0
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.5.0
     release: prometheus
 spec:
   selector:
@@ -1337,8 +1308,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1389,8 +1360,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1410,12 +1381,6 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: monitoring
-      ports:
-        - port: ops
-    - from:
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: keda
       ports:
         - port: ops
   egress:
@@ -1453,8 +1418,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1503,8 +1468,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1559,8 +1524,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1614,8 +1579,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1664,8 +1629,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1721,8 +1686,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1754,8 +1719,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1840,8 +1805,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1878,8 +1843,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1901,8 +1866,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1934,8 +1899,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1957,8 +1922,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1987,8 +1952,8 @@ metadata:
   name: caramelo-stunnel
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2015,8 +1980,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2109,8 +2074,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2134,7 +2099,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2299,8 +2264,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2314,8 +2279,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2336,8 +2301,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2361,7 +2326,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2512,8 +2477,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2527,8 +2492,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2549,8 +2514,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2574,7 +2539,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2732,8 +2697,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2747,8 +2712,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2769,8 +2734,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2793,7 +2758,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2958,8 +2923,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2973,8 +2938,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2995,8 +2960,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3020,7 +2985,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3183,8 +3148,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3198,8 +3163,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3220,8 +3185,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3245,7 +3210,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3401,8 +3366,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3416,8 +3381,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3438,8 +3403,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3463,7 +3428,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3670,8 +3635,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3685,8 +3650,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.4.0
-    app.kubernetes.io/version: 0.4.0
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
