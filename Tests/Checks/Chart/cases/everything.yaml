@@ -29,6 +29,7 @@ caSecret: authorities
 clientSecret: certificate
 networkPolicy:
   metricsFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
+  kedaFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: keda}}}]
   upstreamFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: sales}}}]
   egress:
     smtp: {to: [{ipBlock: {cidr: 192.0.2.25/32}}], ports: [587]}

@@ -133,6 +133,35 @@ spec:
         queueName: booking-intake.mails
         mode: QueueLength
         value: '500'
+    - type: metrics-api
+      metadata:
+        url: http://caramelo-booking-intake.caramelo.svc:8080/metrics
+        format: prometheus
+        valueLocation: caramelo_inbox_ready_subjects
+        targetValue: '500'
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: caramelo-booking-intake
+  namespace: caramelo
+  labels:
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/part-of: caramelo
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/component: booking-intake
+spec:
+  selector:
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/component: booking-intake
+  ports:
+    - name: ops
+      port: 8080
+      targetPort: ops
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -1381,6 +1410,12 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: monitoring
+      ports:
+        - port: ops
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: keda
       ports:
         - port: ops
   egress:
