@@ -4,15 +4,10 @@ import CarameloAMQP
 struct LogApplier {
     /// The offset of the next message.
     private(set) var next = 0
-    private var latestFingerprint = 0
+    private(set) var tail = LogTail(start: 0)
     private var entries = RecordAssembler()
     /// The nonces of at least the latest 100,000 records. Recovery may append a record again that was still in flight.
     private var nonces: (new: Set<Int>, old: Set<Int>) = ([], [])
-
-    /// Whether a message is the last one that was read.
-    func ends(with message: AMQPMessage, at offset: Int) -> Bool {
-        offset == next - 1 && message.fingerprint == latestFingerprint
-    }
 
     /// - Returns: the id and outcome of the record that this message completes. A record behind a seal has no outcome.
     @discardableResult
@@ -22,9 +17,11 @@ struct LogApplier {
         guard offset >= next else { return nil }
         next = offset + 1
         state.stored += message.body.count
-        latestFingerprint = message.fingerprint
         let position = state.generation.base + offset
-        guard let (record, start) = entries.take(message, at: position) else { return nil }
+        let completed = entries.take(message, at: position)
+        if completed?.record.kind == .marker { tail = LogTail(start: offset) }
+        tail.add(message)
+        guard let (record, start) = completed else { return nil }
         if nonces.new.count == 100_000 { nonces = ([], nonces.new) }
         if let nonce = record.nonce, nonces.old.contains(nonce) || !nonces.new.insert(nonce).inserted { return nil }
         return (record.id, state.apply(record, offset: position, start: start))

@@ -142,9 +142,12 @@ actor ReplicatedLog {
         let end = try connection.end(of: generation.stream)
         // After a power loss the stream may have other records at offsets that were already read.
         var isKnown = state.withLock { $0.generation == generation } && (1...end + 1).contains(applier.next)
-        let last = applier.next - 1
         if isKnown {
-            try connection.read(generation.stream, from: last, to: last) { isKnown = applier.ends(with: $0, at: $1) }
+            var tail = LogTail(start: applier.tail.start)
+            try connection.read(generation.stream, from: tail.start, to: applier.next - 1) { message, _ in
+                tail.add(message)
+            }
+            isKnown = tail == applier.tail
         }
         if !isKnown { reset(to: StoreState(generation)) }
         try connection.subscribe(generation.stream, from: .int(Int64(applier.next)))
