@@ -28,10 +28,13 @@ END
     remove_publisher
 }
 
+# The check of the releases sets `version`.
+is_before_0_5() { [[ ${version:-} == 0.[1-4] ]]; }
+
 run_shop() {
     local sent=20 before=$failed
     # Up to 0.4 the shell used `bookings import`, which doesn't send the order with an impossible age.
-    if [[ $1 == shell && -z ${is_current:-} ]]; then sent=19; fi
+    if [[ $1 == shell ]] && is_before_0_5; then sent=19; fi
     expect "publishes its orders" 0 "published: $sent" "$@" publish
     expect "publishes each once" 0 "published: 0" "$@" publish
     # Else there is nothing to wait for.
@@ -47,7 +50,8 @@ run_shop() {
     # shop_async.py only publishes and listens; shop.py does the rest.
     expect "books a family" 0 confirmed "$1" shop family
     DESTINATION=Atlantis expect "books a whole family or none" 1 unknown_destination "$1" shop family
-    if [[ -n ${is_current:-} ]] && ((failed == before)); then
+    # Since 0.5 `check` also reports bookings that the table lacks, so the listener must store the families first.
+    if ! is_before_0_5 && ((failed == before)); then
         expect_lines "$1, $2: stores both families" 6 '^(confirmed|rejected) [0-9a-f-]{32,}\.[0-9]'
     fi
     stop_background
