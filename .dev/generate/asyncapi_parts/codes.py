@@ -5,7 +5,7 @@ from .sources import BASE, REQUESTS, load
 
 def _codes_of(key: str) -> list[str]:
     schema = load(f"schemas/{key}.answer.json")
-    codes = []
+    codes: list[str] = []
     for form in schema.get("oneOf", schema.get("anyOf", [])):
         for part in form.get("allOf", []):
             field = part.get("properties", {}).get("code", {})
