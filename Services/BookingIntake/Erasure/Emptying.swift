@@ -8,8 +8,6 @@ extension PostgresConnection {
         try empty(traces.unfinished, by: nil)
         try remove(traces.spellings, from: traces.former)
         try detachFromCustomers(traces.own)
-        let numbers = (traces.own + traces.former).map(\.number)
-        try run("DELETE FROM refused_events WHERE booking_number = ANY(\(numbers)::bigint[])")
     }
 
     /// Removes all names, addresses and phone numbers of bookings, the former ones too.
@@ -24,14 +22,12 @@ extension PostgresConnection {
                 erased_at = CASE WHEN \(author != nil)::boolean THEN now() END, erased_by = \(author)
             WHERE number = ANY(\(numbers)::bigint[])
             """)
-        // An unpublished change is still published: listeners need its flight and its number.
+        try removePerson(fromEventsOf: bookings.map(\.number))
         try run(
             """
             UPDATE booking_changes SET
                 details = details #- '{before,passenger_name}' #- '{before,email}' #- '{before,phone}'
-                    #- '{after,passenger_name}' #- '{after,email}' #- '{after,phone}',
-                event = (event::jsonb #- '{passenger_name}' #- '{email}'
-                    #- '{before,passenger_name}' #- '{before,email}')::text
+                    #- '{after,passenger_name}' #- '{after,email}' #- '{after,phone}'
             WHERE booking_number = ANY(\(numbers)::bigint[])
             """)
         try run("DELETE FROM comments WHERE booking_number = ANY(\(numbers)::bigint[])")
@@ -45,8 +41,7 @@ extension PostgresConnection {
         try eraseHashes(of: bookings)
     }
 
-    /// Removes a former address from bookings, and nothing else. Where an event needs an address, it gets the present
-    /// one.
+    /// Removes a former address from bookings, and nothing else.
     private func remove(_ spellings: [String], from bookings: [StoredBooking]) throws(PostgresError) {
         if bookings.isEmpty { return }
         let numbers = PostgresBinding(.ints(bookings.map(\.number)))
@@ -70,17 +65,7 @@ extension PostgresConnection {
                 UPDATE booking_changes SET details = details #- \(path) WHERE \(changes) AND details #>> \(path) = \(erased)
                 """)
         }
-        try run(
-            """
-            UPDATE booking_changes SET event = (event::jsonb #- '{before,email}')::text
-            WHERE \(changes) AND event::jsonb #>> '{before,email}' = \(erased)
-            """)
-        try run(
-            """
-            UPDATE booking_changes SET event = (event::jsonb
-                || (SELECT jsonb_build_object('email', email) FROM bookings WHERE number = booking_number))::text
-            WHERE \(changes) AND event::jsonb ->> 'email' = \(erased)
-            """)
+        try remove(spellings, fromEventsOf: bookings.map(\.number))
     }
 
     private func eraseHashes(of bookings: [StoredBooking]) throws(PostgresError) {

@@ -17,16 +17,17 @@ extension BookingStore {
     /// As long as a publisher's own queue keeps its outcomes.
     private static let refusalRetention = Duration.seconds(7 * 86_400)
 
-    /// Leaves out duplicates, and the events of persons who were erased while these were on their way.
+    /// Leaves out duplicates, and the data of persons who were erased while their events were on the way.
     func addRefusedEvents(_ events: [RefusedEvent]) async throws {
         if events.isEmpty { return }
+        let numbers = events.map(\.bookingOfPerson)
         let input = [
             InputColumn("exchange", "text", .texts(events.map(\.exchange))),
             InputColumn("routing_key", "text", .texts(events.map(\.routingKey))),
             InputColumn("event_id", "text", .texts(events.map(\.eventID))),
             InputColumn("properties", "text", .texts(events.map(\.properties))),
             InputColumn("body", "text", .texts(events.map(\.body))),
-            InputColumn("booking_number", "bigint", .ints(events.map(\.bookingOfPerson))),
+            InputColumn("booking_number", "bigint", .ints(numbers)),
         ]
         try await inTransaction { connection throws(PostgresError) in
             // The update changes nothing. Its row lock keeps the key from being deleted as unused.
@@ -40,9 +41,10 @@ extension BookingStore {
                 """
                 INSERT INTO refused_events (exchange, routing_key, event_id, properties, body, booking_number)
                 SELECT r.exchange, r.routing_key, r.event_id, r.properties, r.body, r.booking_number
-                FROM \(input.allRows)
-                WHERE (SELECT erased_at FROM bookings WHERE number = r.booking_number) IS NULL ON CONFLICT DO NOTHING
+                FROM \(input.allRows) ON CONFLICT DO NOTHING
                 """)
+            let erased = try connection.bookings(where: "number = ANY(\(numbers)::bigint[]) AND erased_at IS NOT NULL")
+            try connection.removePerson(fromEventsOf: erased.map(\.number))
         }
     }
 

@@ -46,14 +46,28 @@ struct RefusedEventTests {
         }
     }
 
-    @Test("are deleted by an erasure, and after a week")
+    @Test("survive an erasure without the erased address", arguments: [true, false])
+    func erasure(isFormerAddress: Bool) async throws {
+        try await Intake.with { intake in
+            let request = SampleRequest()
+            var events = try await intake.price(intake.handle(request.message)).flatMap(\.messages)
+            let change = isFormerAddress ? #""email": "right@example.com""# : #""passenger_name": "Eva""#
+            events += try await intake.handle(request.command("booking.change", change)).messages
+            events += try await intake.handle(request.cancellation).messages
+            for event in events { try await intake.handle(refusal(event.message.type ?? "", of: event.message.body)) }
+            try await intake.handle(SampleMessage(RoutingKey.customerForget, #"{"email": "\#(request.email)"}"#))
+            try await intake.handle(refusal("late", of: try #require(events.last).message.body))
+            #expect(try await intake.stored("SELECT count(*) FROM refused_events WHERE body ~ '\(request.email)'") == 0)
+            #expect(
+                try await attempt(intake, isAccepted: true).sorted() == [
+                    "booking.cancelled", "booking.changed", "booking.confirmed", "late",
+                ])
+        }
+    }
+
+    @Test("are deleted after a week")
     func deletion() async throws {
         try await Intake.with { intake in
-            let outcome = try await intake.book()
-            try await intake.handle(refusal("before", of: JSON.encode(outcome)))
-            let email = try #require(outcome.email)
-            try await intake.handle(SampleMessage(RoutingKey.customerForget, #"{"email": "\#(email)"}"#))
-            try await intake.handle(refusal("after", of: JSON.encode(outcome)))
             for id in ["old", "new"] { try await intake.handle(refusal(id)) }
             try await intake.execute(
                 "UPDATE refused_events SET stored_at = now() - interval '8 days' WHERE event_id = 'old'")

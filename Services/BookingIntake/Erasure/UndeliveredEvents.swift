@@ -1,0 +1,47 @@
+import CarameloPostgres
+
+/// Erasure in the events that still have to be published. Listeners need every outcome, change and cancellation, so
+/// these events are edited. Only events about the customer are deleted: `customer.registered` and `loyalty.awarded`.
+extension PostgresConnection {
+    private static let eventColumns: [(table: PostgresStatement, column: PostgresStatement)] = [
+        ("booking_changes", "event"), ("refused_events", "body"),
+    ]
+    private static let isAboutCustomer: PostgresStatement = "body::jsonb -> 'status' IS NULL"
+
+    /// Removes all names and addresses.
+    func removePerson(fromEventsOf numbers: [Int]) throws(PostgresError) {
+        if numbers.isEmpty { return }
+        let own: PostgresStatement = "booking_number = ANY(\(numbers)::bigint[])"
+        try run("DELETE FROM refused_events WHERE \(own) AND \(Self.isAboutCustomer)")
+        for (table, event) in Self.eventColumns {
+            try run(
+                """
+                UPDATE \(table) SET \(event) = (\(event)::jsonb #- '{passenger_name}' #- '{email}'
+                    #- '{before,passenger_name}' #- '{before,email}')::text
+                WHERE \(own) AND \(event) IS NOT NULL
+                """)
+        }
+    }
+
+    /// Removes a former address. Where an event needs an address, the event gets the booking's present address.
+    func remove(_ spellings: [String], fromEventsOf numbers: [Int]) throws(PostgresError) {
+        let own: PostgresStatement = "booking_number = ANY(\(numbers)::bigint[])"
+        let erased: PostgresStatement = "ANY(\(spellings)::text[])"
+        try run(
+            "DELETE FROM refused_events WHERE \(own) AND \(Self.isAboutCustomer) AND body::jsonb ->> 'email' = \(erased)"
+        )
+        for (table, event) in Self.eventColumns {
+            try run(
+                """
+                UPDATE \(table) SET \(event) = (\(event)::jsonb #- '{before,email}')::text
+                WHERE \(own) AND \(event)::jsonb #>> '{before,email}' = \(erased)
+                """)
+            try run(
+                """
+                UPDATE \(table) SET \(event) = (\(event)::jsonb
+                    || (SELECT jsonb_build_object('email', email) FROM bookings WHERE number = booking_number))::text
+                WHERE \(own) AND \(event)::jsonb ->> 'email' = \(erased)
+                """)
+        }
+    }
+}
