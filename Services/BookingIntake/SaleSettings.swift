@@ -18,10 +18,10 @@ extension SaleSettings {
         maxHeldSeats = try settings.integer("HOLD_MAX_SEATS", default: maxHeldSeats, in: 0...1_000_000)
     }
 
-    /// A request with the problems that these settings add.
+    /// A request with the problem of a missing flight, if these settings or the request's hold need a flight.
     func validated(_ request: ReceivedRequest) -> ReceivedRequest {
         var request = request
-        if requiresFlight { request.requireFlight() }
+        if requiresFlight || request.contents.holdID != nil { request.requireFlight() }
         return request
     }
 }

@@ -53,7 +53,7 @@ extension BookingStore {
             // Seats go by arrival. The booking numbers of a batch follow the request ids instead.
             let arrivals = entries.filter { $0.message.needsSale && acceptances.creators.contains($0.delivery.id) }
             let parties = arrivals.compactMap { acceptances.bookings[$0.message.requestID] }.map { [$0] }
-            for booking in try connection.seat(parties) {
+            for booking in try connection.seat(parties, logger: logger) {
                 acceptances.bookings[booking.requestID] = booking
             }
             try connection.storeReplyAddresses(Self.waiting(entries, acceptances))

@@ -1,32 +1,39 @@
 import CarameloContract
 import CarameloPostgres
+import Logging
 
 extension PostgresConnection {
     /// Gives new bookings their seats and fares, in their order, and rejects those that can't be booked.
     /// - Parameter parties: the members of a group, or a single booking. A party is booked whole or not at all.
     /// - Returns: the bookings that were rejected or got another fare than their destination's, as they are stored now.
-    func seat(_ parties: [[StoredBooking]]) throws(PostgresError) -> [StoredBooking] {
+    func seat(_ parties: [[StoredBooking]], logger: Logger) throws(PostgresError) -> [StoredBooking] {
         let pending = parties.joined().filter { $0.status == .pending }
         let flights = try LockedFlights(pending.compactMap(\.flightID), on: self)
         var sale = Sale(flights: flights, holds: try HeldSeats(for: pending, flights, on: self))
+        try sale.holds.reportUnknown(among: pending, to: logger, on: self)
         for party in parties { sale.decide(party) }
         sale.flights.store(on: self)
         try sale.holds.store(on: self)
-        return try reject(sale.rejections) + reprice(sale.prices)
+        return try reject(sale.rejections) + reprice(sale.prices, heldFor: sale.heldDepartures)
     }
 
     /// - Parameter prices: by booking number.
-    private func reprice(_ prices: [Int: Price]) throws(PostgresError) -> [StoredBooking] {
+    private func reprice(_ prices: [Int: Price], heldFor departures: [Int: Timestamp]) throws(PostgresError)
+        -> [StoredBooking]
+    {
         if prices.isEmpty { return [] }
         let input = [
             InputColumn("number", "bigint", .ints(prices.map(\.key))),
             InputColumn("base_fare", "bigint", .ints(prices.map(\.value.baseFare))),
             InputColumn("tax", "bigint", .ints(prices.map(\.value.tax))),
             InputColumn("pet_tax", "bigint", .ints(prices.map(\.value.petTax))),
+            InputColumn("held_departure_ms", "bigint", .times(prices.map { departures[$0.key] })),
         ]
         return try bookings(
             returnedBy: """
-                UPDATE bookings b SET base_fare = r.base_fare, tax = r.tax, pet_tax = r.pet_tax FROM \(input.allRows)
+                UPDATE bookings b SET base_fare = r.base_fare, tax = r.tax, pet_tax = r.pet_tax,
+                    held_departure_ms = r.held_departure_ms
+                FROM \(input.allRows)
                 WHERE b.number = r.number AND b.number = ANY(\(prices.map(\.key))::bigint[])
                 RETURNING \(StoredBooking.columns)
                 """)
@@ -39,8 +46,9 @@ private struct Sale {
     var holds: HeldSeats
     /// By booking number.
     var rejections: [Int: Rejection] = [:]
-    /// The prices that differ from the destination's price, by booking number.
+    /// The prices that are held or differ from the destination's price, by booking number.
     var prices: [Int: Price] = [:]
+    var heldDepartures: [Int: Timestamp] = [:]
 
     mutating func decide(_ party: [StoredBooking]) {
         var seated: [(booking: StoredBooking, isHeld: Bool)] = []
@@ -75,8 +83,11 @@ private struct Sale {
             return Rejection(reason: SaleRefusal.priceChanged.rawValue, currentTotal: price.total)
         }
         flights.takeSeat(on: booking.flightID, isHeld: demand.isHeld)
-        if demand.isHeld { holds.useSeat(for: booking) }
-        if price != booking.price(at: booking.fare) { prices[booking.number] = price }
+        if demand.isHeld {
+            holds.useSeat(for: booking)
+            heldDepartures[booking.number] = holds.departure(for: booking)
+        }
+        if demand.isHeld || price != booking.price(at: booking.fare) { prices[booking.number] = price }
         return nil
     }
 }

@@ -59,6 +59,7 @@ extension StoredBooking {
         if publisher != nil { outcome.departsAt = confirmedDeparture }
         outcome.setRoute(confirmedSchedule)
         outcome.movedFrom = movedFrom
+        if heldDeparture != confirmedDeparture { outcome.heldDepartsAt = heldDeparture }
         if let confirmedAs {
             outcome.language = confirmedAs.language
             outcome.passengerName = confirmedAs.passengerName

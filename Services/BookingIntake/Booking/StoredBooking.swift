@@ -56,6 +56,8 @@ final class StoredBooking: Sendable {
     let isUnmailed: Bool
     /// The requested flight, if that was cancelled while the booking was pending.
     let movedFrom: BookingChanged.Before?
+    /// The departure when its seat was held.
+    let heldDeparture: Timestamp?
     /// The number of its latest `booking.changed`.
     let latestChange: Int?
     /// These two fields of the request are not stored. Only a booking that was just inserted has them.
@@ -93,7 +95,7 @@ final class StoredBooking: Sendable {
         b.total_price, b.loyalty_points, b.first_booking, b.problems, b.is_record, b.publisher, b.group_id,
         b.confirmed_as, b.reads_spellings, b.accepted_epoch, b.settled_epoch, b.cancelled_epoch,
         b.phone, b.language, b.current_total, b.is_unmailed, b.moved_from, \(latestChange) AS latest_change,
-        \(schedule) AS schedule, b.confirmed_schedule, b.cancelled_schedule,
+        \(schedule) AS schedule, b.confirmed_schedule, b.cancelled_schedule, b.held_departure_ms,
         (date_part('epoch', b.confirmed_departure) * 1000)::bigint AS confirmed_departure_ms,
         (date_part('epoch', b.cancelled_departure) * 1000)::bigint AS cancelled_departure_ms,
         (date_part('epoch', b.erased_at) * 1000)::bigint AS erased_ms
@@ -149,6 +151,7 @@ final class StoredBooking: Sendable {
         movedFrom = try row.optionalString("moved_from").flatMap {
             try? JSON.decode(BookingChanged.Before.self, from: Array($0.utf8))
         }
+        heldDeparture = try row.optionalTime("held_departure_ms")
         latestChange = try row.optionalInt("latest_change")
         holdID = nil
         expectedTotal = nil
@@ -219,6 +222,7 @@ final class StoredBooking: Sendable {
         currentTotal = nil
         isUnmailed = false
         movedFrom = nil
+        heldDeparture = nil
         latestChange = nil
         schedule = nil
         confirmedSchedule = nil

@@ -45,6 +45,11 @@ extension PostgresConnection {
             """)
         try audit(.flight(command.flightID), from: flight?.stored.terms, to: terms, by: received.author)
         var result = CommandResult(.done)
+        if let old = flight?.stored, old.departsAt != terms.departsAt || old.arrivesAt != terms.arrivesAt {
+            let new = TripLeg(flightID: old.flightID, departsAt: command.departsAt, arrivesAt: terms.arrivesAt)
+            let seated = try former == command.departsAt ? passengers(of: id) : affected
+            result.reply?.list(try brokenTrips(on: old, moving: seated, to: new, staying: []))
+        }
         result.changes = try reschedule(affected, from: former, to: terms, by: received.author)
         return .done(result)
     }
@@ -65,7 +70,7 @@ extension PostgresConnection {
         if taken > 0, flight.stored.destination != command.destination {
             return .failed(.seatsTaken, "seats to '\(flight.stored.destination)' are \(state): \(taken)")
         }
-        if taken > 0, let origin = flight.stored.origin, case .set(let new) = command.origin, new != origin {
+        if taken > 0, let origin = flight.stored.origin, command.replacesOrigin(of: flight.stored) {
             return .failed(.seatsTaken, "seats from '\(origin)' are \(state): \(taken)")
         }
         guard flight.taken > 0, command.force != true else { return nil }

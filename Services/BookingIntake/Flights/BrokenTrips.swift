@@ -1,28 +1,49 @@
 import CarameloContract
 import CarameloPostgres
 
+/// One flight of a trip.
+struct TripLeg: Hashable {
+    let flightID: String
+    let departsAt: Timestamp
+    let arrivesAt: Timestamp?
+
+    func endsBefore(_ next: TripLeg) -> Bool { (arrivesAt ?? departsAt) < next.departsAt }
+}
+
+extension BrokenTrip {
+    /// A trip with other flights breaks if it loses a flight, or if its flights can no longer be taken in the order in
+    /// which they were sold. The current order would not do, because an earlier delay may have reversed it.
+    /// - Parameter new: what replaces `flight`; nil if the group loses its seats.
+    init?(group: String, members: [StoredBooking], replacing flight: Flight, with new: TripLeg?) {
+        let seated = members.filter { $0.status == .confirmed || $0.status == .pending }
+        let soldDeparture = seated.first { $0.flightID == flight.flightID }?.confirmedDeparture ?? flight.departsAt
+        var others: Set<TripLeg> = []
+        var isBroken = new == nil
+        for member in seated {
+            guard let id = member.flightID, id != flight.flightID, let schedule = member.schedule else { continue }
+            let other = TripLeg(flightID: id, departsAt: schedule.departsAt, arrivesAt: schedule.arrivesAt)
+            others.insert(other)
+            guard let new, new.flightID != id else { continue }
+            let isLater =
+                (member.confirmedDeparture ?? other.departsAt, other.departsAt) > (soldDeparture, flight.departsAt)
+            let isInOrder = isLater ? new.endsBefore(other) : other.endsBefore(new)
+            if !isInOrder { isBroken = true }
+        }
+        guard isBroken, !others.isEmpty else { return nil }
+        let byDeparture = others.sorted { ($0.departsAt, $0.flightID) < ($1.departsAt, $1.flightID) }
+        self.init(groupID: group, flights: byDeparture.map(\.flightID))
+    }
+}
+
 extension PostgresConnection {
-    /// The groups whose trips the cancellation of a flight breaks, by group id. A trip with other flights breaks if a
-    /// member loses the seat, or if the new flight no longer lies before or after one of the others as the old one did.
+    /// The trips that break when a flight is cancelled or gets new times, by group id.
     func brokenTrips(
-        on flight: SeatedFlight, moving: [StoredBooking], to target: SeatedFlight?, staying: [StoredBooking]
+        on flight: Flight, moving: [StoredBooking], to new: TripLeg?, staying: [StoredBooking]
     ) throws(PostgresError) -> [BrokenTrip] {
         let stranded = Set(staying.compactMap(\.groupID))
         let groups = try members(ofGroups: Array(stranded.union(moving.compactMap(\.groupID))))
-        return groups.sorted { $0.key < $1.key }.compactMap { groupID, members in
-            var others: [String: Schedule] = [:]
-            for member in members where member.status == .confirmed || member.status == .pending {
-                if let id = member.flightID, id != flight.stored.flightID { others[id] = member.schedule }
-            }
-            let hasConflict = others.contains { id, other in
-                guard let new = target?.stored, id != new.flightID else { return false }
-                return other.departsAt > flight.departsAt
-                    ? (new.arrivesAt ?? new.departsAt) >= other.departsAt
-                    : (other.arrivesAt ?? other.departsAt) >= new.departsAt
-            }
-            guard !others.isEmpty, stranded.contains(groupID) || hasConflict else { return nil }
-            let byDeparture = others.sorted { ($0.value.departsAt, $0.key) < ($1.value.departsAt, $1.key) }
-            return BrokenTrip(groupID: groupID, flights: byDeparture.map(\.key))
+        return groups.sorted { $0.key < $1.key }.compactMap { id, members in
+            BrokenTrip(group: id, members: members, replacing: flight, with: stranded.contains(id) ? nil : new)
         }
     }
 }

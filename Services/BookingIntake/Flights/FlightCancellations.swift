@@ -31,8 +31,12 @@ extension PostgresConnection {
             FlightCancel.Traveller(group: $0.groupID, email: $0.email, age: $0.passengerAge)
         }
         var result = CommandResult(.cancelled(moved: moving.count, cancelled: staying.count))
-        result.reply?.list(
-            try brokenTrips(on: flight, moving: moving, to: target.flatMap { flights[$0] }, staying: staying))
+        let other = target.flatMap { flights[$0] }
+        if let other, other.held > 0 { result.reply?.seatsHeld = other.held }
+        let new = (other?.stored).map {
+            TripLeg(flightID: $0.flightID, departsAt: $0.departsAt, arrivesAt: $0.arrivesAt)
+        }
+        result.reply?.list(try brokenTrips(on: flight.stored, moving: moving, to: new, staying: staying))
         if command.preview == true { return .done(result) }
         if let target {
             result.changes = try move(moving, to: target, from: flight.departsAt, by: received.author)

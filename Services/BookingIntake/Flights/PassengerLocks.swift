@@ -18,12 +18,17 @@ extension PostgresConnection {
         }
     }
 
+    /// The bookings with a seat on a flight, in the order of their numbers.
+    func passengers(of flight: StoredKey, lock: PostgresStatement = "") throws(PostgresError) -> [StoredBooking] {
+        try bookings(
+            where: "flight_id = \(flight.text) AND status IN ('pending', 'confirmed') ORDER BY number \(lock)")
+    }
+
     /// - Returns: the bookings, and the number of booking and customer rows together.
     private func seated(
         on flight: StoredKey, lock: PostgresStatement
     ) throws(PostgresError) -> (bookings: [StoredBooking], rowCount: Int) {
-        let seated = try bookings(
-            where: "flight_id = \(flight.text) AND status IN ('pending', 'confirmed') ORDER BY number \(lock)")
+        let seated = try passengers(of: flight, lock: lock)
         let customers = try run(
             "SELECT 1 FROM customers WHERE email = ANY(\(seated.map(\.customer))::text[]) ORDER BY email \(lock)")
         return (seated, seated.count + customers.count)

@@ -69,7 +69,9 @@ extension BookingStore {
                 command.message.requests.compactMap { bookings[$0.requestID] }
             }
             try connection.storeMembers(new.flatMap(members))
-            for changed in try connection.seat(new.map(members)) { bookings[changed.requestID] = changed }
+            for changed in try connection.seat(new.map(members), logger: logger) {
+                bookings[changed.requestID] = changed
+            }
             try connection.storeReplyAddresses(ofGroups: new.filter { members(of: $0).hasPending })
             return Dictionary(uniqueKeysWithValues: new.map { ($0.delivery.id, members(of: $0)) })
         }

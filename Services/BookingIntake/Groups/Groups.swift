@@ -40,12 +40,13 @@ struct Groups: Sendable {
         let isDecided = !bookings.hasPending
         return .done(
             mustPublish ? messages : [],
-            replies: isDecided || !mustPublish ? Reply.to(delivery, GroupAnswer(group.groupID, bookings)) : [])
+            replies: isDecided || !mustPublish
+                ? Reply.to(delivery, GroupAnswer(group.groupID, bookings, ignoring: command.ignored)) : [])
     }
 }
 
 extension GroupAnswer {
-    init(_ groupID: String, _ bookings: [StoredBooking]) {
+    init(_ groupID: String, _ bookings: [StoredBooking], ignoring names: [String]) {
         self.init(
             groupID: groupID,
             bookings: bookings.map { booking in
@@ -56,5 +57,6 @@ extension GroupAnswer {
                 line.currentTotal = booking.currentTotal
                 return line
             })
+        if !names.isEmpty { ignored = UnknownFields.listed(names) }
     }
 }

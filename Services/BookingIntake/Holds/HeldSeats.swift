@@ -1,5 +1,7 @@
 import CarameloContract
 import CarameloPostgres
+import Logging
+import Metrics
 
 /// The valid holds that new bookings name. Their flights are locked, so no other transaction changes them.
 struct HeldSeats {
@@ -8,7 +10,7 @@ struct HeldSeats {
         let flight: StoredKey
     }
 
-    private var holds: [Key: (fare: FareAmounts, seats: Int, used: Int)] = [:]
+    private var holds: [Key: (fare: FareAmounts, departsAt: Timestamp?, seats: Int, used: Int)] = [:]
 
     init(
         for bookings: [StoredBooking], _ flights: LockedFlights, on connection: isolated PostgresConnection
@@ -17,7 +19,7 @@ struct HeldSeats {
         if keys.isEmpty { return }
         let rows = try connection.run(
             """
-            SELECT h.publisher, h.hold_id, h.flight_id, h.seats, h.base_fare, h.tax, h.pet_tax,
+            SELECT h.publisher, h.hold_id, h.flight_id, h.seats, h.base_fare, h.tax, h.pet_tax, h.departs_ms,
                 \(milliseconds: "h.expires_at") AS expires_ms
             FROM \(Self.input(keys).allRows), LATERAL (SELECT * FROM held_seats h WHERE \(Self.isNamed) LIMIT 1) h
             """)
@@ -25,7 +27,7 @@ struct HeldSeats {
             let key = Key(hold: try HoldKey(row), flight: StoredKey(try row.string("flight_id")))
             // A hold is valid exactly if its flight counts its seats as held.
             guard let now = flights[key.flight.text]?.heldAt, try row.time("expires_ms") > now else { continue }
-            holds[key] = (try FareAmounts(row), try row.int("seats"), 0)
+            holds[key] = (try FareAmounts(row), try row.optionalTime("departs_ms"), try row.int("seats"), 0)
         }
     }
 
@@ -33,6 +35,25 @@ struct HeldSeats {
     func fare(for booking: StoredBooking) -> FareAmounts? {
         guard let key = Self.key(of: booking), let hold = holds[key], hold.used < hold.seats else { return nil }
         return hold.fare
+    }
+
+    /// The departure at the time of the booking's hold.
+    func departure(for booking: StoredBooking) -> Timestamp? { Self.key(of: booking).flatMap { holds[$0]?.departsAt } }
+
+    /// Counts and logs the bookings whose publishers have no such hold. The usual cause is a request without `user_id`,
+    /// which otherwise goes unnoticed until the request is refused the last seat by its own hold.
+    func reportUnknown(
+        among bookings: [StoredBooking], to logger: Logger, on connection: isolated PostgresConnection
+    ) throws(PostgresError) {
+        let invalid = bookings.compactMap(Self.key).filter { holds[$0] == nil }.map(\.hold)
+        if invalid.isEmpty { return }
+        let known = try connection.holds(invalid)
+        let unknown = invalid.filter { known[$0] == nil }
+        guard let first = unknown.first else { return }
+        Counter(label: "caramelo.unknown_holds").increment(by: unknown.count)
+        logger.warning(
+            "requests name an unknown hold; check that they have the user_id of the hold's publisher",
+            metadata: ["count": "\(unknown.count)", "publisher": "\(first.publisher)", "hold_id": "\(first.id)"])
     }
 
     mutating func useSeat(for booking: StoredBooking) {

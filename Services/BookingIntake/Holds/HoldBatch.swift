@@ -29,7 +29,7 @@ struct HoldBatch {
         let hold = command.message
         let key = HoldKey(hold.holdID, in: command)
         if let earlier = known[key] {
-            if earlier.contentHash == hold.contentHash { return earlier.reply }
+            if [hold.contentHash, StoredHold.anyContents].contains(earlier.contentHash) { return earlier.reply }
             return .failed(.failed(.requestIDReused, "another hold has used this hold_id before"))
         }
         let seconds = hold.seconds ?? min(SeatHold.defaultSeconds, settings.maxHoldSeconds)
@@ -54,7 +54,9 @@ struct HoldBatch {
                 return .failed(refusal.reply(about: leg.flightID))
             }
             if let flight {
-                granted.append(HoldAnswer.Leg(flightID: leg.flightID, seats: leg.seats, fare: flight.fare))
+                granted.append(
+                    HoldAnswer.Leg(
+                        flightID: leg.flightID, seats: leg.seats, departsAt: flight.departsAt, fare: flight.fare))
             }
         }
         let total = legs.reduce(held[publisher, default: 0]) { $0 + $1.seats }

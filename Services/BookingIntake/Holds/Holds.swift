@@ -6,7 +6,8 @@ import CarameloRuntime
 struct Holds: Sendable {
     let store: BookingStore
 
-    var handlers: [Handler] { [Handler(batches: \.seatsHold, hold), Handler(batches: \.seatsRelease, release)] }
+    /// Releases come first, so that the holds of the same batch can use the released seats.
+    var handlers: [Handler] { [Handler(batches: \.seatsRelease, release), Handler(batches: \.seatsHold, hold)] }
 
     private func hold(_ batch: [Received<SeatHold>]) async throws -> [Verdict] {
         let key = { (hold: Received<SeatHold>) in
@@ -32,8 +33,13 @@ struct Holds: Sendable {
 
     private func release(_ batch: [Received<SeatRelease>]) async throws -> [Verdict] {
         try await store.locks.run(batch, key: { "hold " + $0.message.holdID }) { batch, lockWait in
+            let keys = batch.map { HoldKey($0.message.holdID, in: $0) }
+            // Two transactions, because a transaction must not lock flights after publishers.
             try await store.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
-                try connection.release(holds: batch.map { HoldKey($0.message.holdID, in: $0) })
+                try connection.refuseUnknown(holds: keys)
+            }
+            try await store.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
+                try connection.release(holds: keys)
             }
             return batch.map { $0.reply(CommandReply.done) }
         }.map { $0 ?? .setAside }

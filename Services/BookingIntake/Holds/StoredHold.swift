@@ -3,6 +3,9 @@ import CarameloPostgres
 
 /// A row of the table `holds`.
 struct StoredHold {
+    /// The ``contentHash`` of a hold that was released before its command arrived.
+    static let anyContents = 0
+
     let key: HoldKey
     let contentHash: Int
     let reply: Answer<HoldAnswer>
@@ -67,6 +70,7 @@ extension PostgresConnection {
         let seats: [InputColumn] = [
             InputColumn("flight_id", "text", .texts(legs.map(\.leg.flightID))),
             InputColumn("seats", "int", .ints(legs.map(\.leg.seats))),
+            InputColumn("departs_ms", "bigint", .times(legs.map(\.leg.departsAt))),
             InputColumn("base_fare", "bigint", .ints(legs.map(\.leg.baseFare))),
             InputColumn("tax", "bigint", .ints(legs.map(\.leg.tax))),
             InputColumn("pet_tax", "bigint", .ints(legs.map(\.leg.petTax))),
@@ -81,30 +85,34 @@ extension PostgresConnection {
                 SELECT publisher, hold_id, content_hash, reply, coalesce(to_timestamp(expires_ms / 1000.0), now())
                 FROM \(replyRows)
             ), held AS (
-                INSERT INTO held_seats (publisher, hold_id, flight_id, seats, base_fare, tax, pet_tax, expires_at)
-                SELECT publisher, hold_id, flight_id, seats, base_fare, tax, pet_tax, to_timestamp(expires_ms / 1000.0)
+                INSERT INTO held_seats (
+                    publisher, hold_id, flight_id, seats, departs_ms, base_fare, tax, pet_tax, expires_at)
+                SELECT publisher, hold_id, flight_id, seats, departs_ms, base_fare, tax, pet_tax,
+                    to_timestamp(expires_ms / 1000.0)
                 FROM \(seatRows) RETURNING flight_id, expires_at)
             UPDATE flights SET held_until = greatest(held_until, (SELECT max(expires_at) FROM held))
             WHERE flight_id = ANY(ARRAY(SELECT flight_id FROM held))
             """)
     }
 
-    /// Frees the unused seats of holds. Their replies stay, so a duplicate holds nothing again.
+    /// Stores a refusal for each unknown hold, in case its release has overtaken its command.
+    func refuseUnknown(holds keys: [HoldKey]) throws(PostgresError) {
+        try lockHolds(of: Set(keys.map(\.publisher)).sorted())
+        let refusal = CommandReply.failed(.requestIDReused, "this hold_id has been released")
+        let unknown = Set(keys).subtracting(try holds(keys).keys)
+        try insert(
+            holds: unknown.map { StoredHold(key: $0, contentHash: StoredHold.anyContents, reply: .failed(refusal)) })
+    }
+
+    /// Frees the unused seats of stored holds. Their replies stay, so a duplicate holds nothing again.
     func release(holds keys: [HoldKey]) throws(PostgresError) {
         let rows = HoldKey.seats(of: HoldKey.input(keys).allRows)
-        let locked = try run(
-            """
-            SELECT flight_id FROM flights WHERE flight_id = ANY(ARRAY(SELECT h.flight_id FROM \(rows)))
-            ORDER BY flight_id FOR UPDATE
-            """)
-        if locked.isEmpty { return }
-        // This statement may see a newer hold, whose flights are not locked.
-        let flights = try locked.map { row throws(PostgresError) in try row.string("flight_id") }
         try run(
             """
-            DELETE FROM held_seats
-            WHERE ctid = ANY(ARRAY(SELECT h.place FROM \(rows) WHERE h.flight_id = ANY(\(flights)::text[])))
+            SELECT FROM flights WHERE flight_id = ANY(ARRAY(SELECT h.flight_id FROM \(rows)))
+            ORDER BY flight_id FOR UPDATE
             """)
+        try run("DELETE FROM held_seats WHERE ctid = ANY(ARRAY(SELECT h.place FROM \(rows)))")
     }
 }
 

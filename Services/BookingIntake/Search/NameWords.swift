@@ -1,6 +1,5 @@
 import CarameloContract
 import CarameloPostgres
-@_spi(_Unicode) import Swift
 
 /// The words, or beginnings of words, that a name must have, in any order, letter case and accents.
 ///
@@ -11,13 +10,13 @@ struct NameWords: Sendable {
 
     /// `nil` if the text has no letter or digit.
     init?(_ text: String) {
-        words = Set(Self.words(of: Self.folded(text)))
+        words = Set(Self.words(of: Text.withoutCaseAndAccents(text)))
         if words.isEmpty { return nil }
     }
 
     /// Whether each word begins a word of the name. `O'Brien` has `o`, `brien` and `obrien`.
     func match(_ name: String) -> Bool {
-        let name = Self.folded(name)
+        let name = Text.withoutCaseAndAccents(name)
         let joined = name.split(whereSeparator: \.isWhitespace).map { Self.words(of: String($0)).joined() }
         let parts = Self.words(of: name) + joined
         return words.allSatisfy { word in parts.contains { $0.utf8.starts(with: word.utf8) } }
@@ -41,18 +40,5 @@ struct NameWords: Sendable {
     private static func words(of folded: String) -> [String] {
         folded.unicodeScalars.split { !$0.properties.isAlphabetic && $0.properties.numericType == nil }
             .map { String($0) }
-    }
-
-    /// The letters that Unicode does not decompose into a base and an accent.
-    private static let bases: [String: String] = ["ø": "o", "ł": "l", "đ": "d", "ħ": "h", "ı": "i", "ς": "σ"]
-
-    /// The text in lower case and without accents. No letter becomes two, which ``pattern(of:)`` relies on.
-    private static func folded(_ text: String) -> String {
-        var result = ""
-        for scalar in text._nfd where scalar.properties.generalCategory != .nonspacingMark {
-            let lower = scalar.properties.lowercaseMapping
-            result += bases[lower] ?? lower
-        }
-        return Text.nfc(result)
     }
 }

@@ -78,6 +78,8 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
     public let groupID: String
     /// In the order of the requests.
     public let bookings: [Line]
+    /// The fields of the group and of its requests that had no effect; absent if there are none.
+    public package(set) var ignored: [String]?
 
     /// A group as it is now.
     public init(groupID: String, bookings: [Line]) {
@@ -87,7 +89,7 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
 
     private enum CodingKeys: String, CodingKey {
         case groupID = "group_id"
-        case bookings
+        case bookings, ignored
     }
 }
 

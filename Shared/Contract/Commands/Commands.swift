@@ -102,7 +102,9 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     public private(set) var moved: Int?
     /// How many bookings `flight.cancel` has cancelled or rejected.
     public private(set) var cancelled: Int?
-    /// The trips that `flight.cancel` breaks, as many as fit into the reply; absent if there are none.
+    /// The held seats of the `move_to` flight, which `flight.cancel` cannot use; absent if there are none.
+    public package(set) var seatsHeld: Int?
+    /// The trips that `flight.cancel` or `flight.schedule` breaks, as many as fit; absent if there are none.
     public package(set) var brokenTrips: [BrokenTrip]?
     /// How many broken trips did not fit into the reply; absent if all are listed.
     public package(set) var moreBrokenTrips: Int?
@@ -185,6 +187,7 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
         case ok, superseded
         case rawCode = "code"
         case detail, problems, moved, cancelled, bookings, letters, upcoming, pending, repeated, ignored, suggestions
+        case seatsHeld = "seats_held"
         case brokenTrips = "broken_trips"
         case moreBrokenTrips = "more_broken_trips"
     }

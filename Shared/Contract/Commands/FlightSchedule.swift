@@ -14,7 +14,7 @@ public struct FlightSchedule: TableMessage {
     /// Whether a flight with passengers may move by more than a day from the past to the future, or back. Without it
     /// such a move is refused with `flight_departed`.
     public var force: Bool?
-    /// Where the flight departs. Replacing an origin while seats are taken is refused with `seats_taken`.
+    /// Where the flight departs. While seats are taken or held, only its letter case and accents can change.
     public var origin = FieldUpdate<String>.keep
     /// The arrival, after the departure. If it is kept, it moves by as much as the departure.
     public var arrivesAt = FieldUpdate<Timestamp>.keep
@@ -22,7 +22,8 @@ public struct FlightSchedule: TableMessage {
     public var baseFare = FieldUpdate<Int>.keep
     /// Replaces the destination's tax, in minor units.
     public var tax = FieldUpdate<Int>.keep
-    /// From this time on, requests, holds and publishers' changes onto the flight get `sale_closed`.
+    /// From this time on, requests, holds and publishers' changes onto the flight get `sale_closed`. If the time is
+    /// kept and lies within the last day before the departure, it moves by as much as the departure.
     public var saleEndsAt = FieldUpdate<Timestamp>.keep
 
     /// A message without fields.
@@ -64,22 +65,35 @@ public struct FlightSchedule: TableMessage {
     /// - Parameter stored: nil for a new flight.
     package func terms(after stored: Flight?) -> SaleTerms {
         let delay = departsAt.milliseconds - (stored?.departsAt ?? departsAt).milliseconds
+        func delayed(_ time: Timestamp) -> Timestamp { Timestamp(milliseconds: time.milliseconds + delay) }
         var terms = SaleTerms()
         terms.destination = destination
         terms.departsAt = departsAt
         terms.seats = seats
         terms.origin = origin.applied(to: stored?.origin)
-        terms.arrivesAt = arrivesAt.applied(
-            to: stored?.arrivesAt.map { Timestamp(milliseconds: $0.milliseconds + delay) })
+        terms.arrivesAt = arrivesAt.applied(to: stored?.arrivesAt.map(delayed))
         terms.baseFare = baseFare.applied(to: stored?.baseFare)
         terms.tax = tax.applied(to: stored?.tax)
-        terms.saleEndsAt = saleEndsAt.applied(to: stored?.saleEndsAt)
+        terms.saleEndsAt = saleEndsAt.applied(to: stored?.saleCutoff.map(delayed) ?? stored?.saleEndsAt)
         return terms
+    }
+
+    /// Whether the command replaces or removes the flight's origin, rather than correcting letter case or accents.
+    package func replacesOrigin(of stored: Flight) -> Bool {
+        guard let former = stored.origin else { return false }
+        return origin.applied(to: former).map(Text.withoutCaseAndAccents) != Text.withoutCaseAndAccents(former)
     }
 
     /// Whether moving a flight with passengers from its `former` departure needs ``force``. A shorter move is a delay
     /// or an early departure that is entered late.
     package func needsForce(from former: Timestamp, now: Timestamp) -> Bool {
         (former <= now) != (departsAt <= now) && abs(departsAt.milliseconds - former.milliseconds) > 24 * 3_600_000
+    }
+}
+
+extension Flight {
+    /// The end of the sale, if it lies within the last day before the departure. An earlier end is a fixed date.
+    fileprivate var saleCutoff: Timestamp? {
+        saleEndsAt.flatMap { departsAt.advanced(bySeconds: -86_400)...departsAt ~= $0 ? $0 : nil }
     }
 }

@@ -6,19 +6,25 @@ public struct HoldAnswer: Codable, Sendable, Equatable {
         public let flightID: String
         /// The number of held seats.
         public let seats: Int
+        /// The departure at the time of the hold; nil if release 0.5 has granted the hold.
+        public let departsAt: Timestamp?
         /// The held fare.
         public let baseFare: Int
         /// The held tax.
         public let tax: Int
         /// The held tax for a pet.
         public let petTax: Int
+        /// The amount that a promotion deducts; nil if release 0.5 has granted the hold.
+        public let promotionDiscount: Int?
 
-        package init(flightID: String, seats: Int, fare: FareAmounts) {
+        package init(flightID: String, seats: Int, departsAt: Timestamp, fare: FareAmounts) {
             self.flightID = flightID
             self.seats = seats
+            self.departsAt = departsAt
             baseFare = fare.baseFare
             tax = fare.tax
             petTax = fare.petTax
+            promotionDiscount = fare.price(hasPromotion: true).discount
         }
 
         /// The price of one held seat. Send its total as the request's `expected_total`.
@@ -29,9 +35,11 @@ public struct HoldAnswer: Codable, Sendable, Equatable {
         private enum CodingKeys: String, CodingKey {
             case flightID = "flight_id"
             case seats
+            case departsAt = "departs_at"
             case baseFare = "base_fare"
             case tax
             case petTax = "pet_tax"
+            case promotionDiscount = "promotion_discount"
         }
     }
 

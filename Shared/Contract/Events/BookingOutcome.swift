@@ -91,6 +91,8 @@ public struct BookingOutcome: Event {
     public var language: String?
     /// The requested flight and its departure, if `flight.cancel` moved the booking while it was pending.
     public var movedFrom: BookingChanged.Before?
+    /// The departure when the seat was held, if the booking was confirmed with another departure.
+    public var heldDepartsAt: Timestamp?
     /// The price that differs from the request's `expected_total`; only with the reason `price_changed`.
     public var currentTotal: Int?
     /// The passenger's phone number; only in replies.
@@ -205,6 +207,7 @@ public struct BookingOutcome: Event {
         arrivesAt = try members[.arrivesAt]
         language = try members[.language]
         movedFrom = try members[.movedFrom]
+        heldDepartsAt = try members[.heldDepartsAt]
         currentTotal = try members[.currentTotal]
         phone = try members[.phone]
         trip = try members[.trip]
@@ -247,6 +250,7 @@ public struct BookingOutcome: Event {
         case arrivesAt = "arrives_at"
         case language
         case movedFrom = "moved_from"
+        case heldDepartsAt = "held_departs_at"
         case currentTotal = "current_total"
         case phone, change, trip
         case isFlightCancelled = "flight_cancelled"

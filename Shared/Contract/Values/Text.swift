@@ -31,6 +31,19 @@ public enum Text {
         return result
     }
 
+    /// The letters that Unicode does not decompose into a base and an accent.
+    private static let bases: [String: String] = ["ø": "o", "ł": "l", "đ": "d", "ħ": "h", "ı": "i", "ς": "σ"]
+
+    /// The text in lower case and without accents. No letter becomes two, which the search for names relies on.
+    package static func withoutCaseAndAccents(_ text: String) -> String {
+        var result = ""
+        for scalar in text._nfd where scalar.properties.generalCategory != .nonspacingMark {
+            let lower = scalar.properties.lowercaseMapping
+            result += bases[lower] ?? lower
+        }
+        return nfc(result)
+    }
+
     /// Whether two words are equal except for typos: one from five letters on, two from nine on. A missing, added or
     /// wrong letter is one typo, and so are two swapped letters.
     public static func isNearly(_ word: String, _ other: String) -> Bool {

@@ -6,14 +6,14 @@
     python3 checkout.py recover
 
 It needs shop.py and bank.py in the same folder. docs/integrating/checkout.md describes the steps and the cart.
-Environment: AMQP_URL and SHOP_DATABASE as for shop.py, and HOLD_SECONDS, the time allowed for the payment (900).
+Environment: AMQP_URL and SHOP_DATABASE as for shop.py, and HOLD_SECONDS, the duration of the hold (900).
 Exit status: 0 done, 1 not booked, 2 unfinished: run `recover`.
 """
 
 import json
 import os
 import sys
-from datetime import datetime, timezone
+from datetime import datetime, timedelta, timezone
 from typing import Any
 
 import psycopg2
@@ -54,7 +54,7 @@ def new_sale(key: str, cart: Object) -> Object:
 
 
 def price(request: Object, fare: Object) -> int:
-    discount = (fare["base_fare"] + 5) // 10 if request.get("has_promotion") else 0
+    discount = fare["promotion_discount"] if request.get("has_promotion") else 0
     return int(fare["base_fare"] - discount + fare["tax"] + (fare["pet_tax"] if request.get("has_pet") else 0))
 
 
@@ -89,7 +89,10 @@ class Checkout:
         total = sum(request["expected_total"] for request in sale["requests"])
         # Ask the bank first: the customer may have paid before a crash, even if the hold has expired since.
         if not self.bank.has_charged(key):
-            is_expired = datetime.fromisoformat(sale["expires_at"].replace("Z", "+00:00")) <= datetime.now(timezone.utc)
+            # Keep the last fifth of the hold in reserve, because a hold can expire while its requests are queued.
+            margin = timedelta(seconds=sale["hold"]["seconds"] / 5)
+            deadline = datetime.fromisoformat(sale["expires_at"].replace("Z", "+00:00")) - margin
+            is_expired = deadline <= datetime.now(timezone.utc)
             if is_expired or not self.bank.charge(key, sale["payment_token"], total):
                 sale["reason"] = "hold_expired" if is_expired else "payment_declined"
                 return "releasing"

@@ -84,6 +84,13 @@ class CheckoutTests(Stage):
         self.expire(is_paid=False)
         self.expect_recovery("failed", "hold_expired")
 
+    def test_hold_that_is_about_to_expire_is_not_charged(self):
+        self.prepare()
+        self.crash(HELD)
+        self.sql("""UPDATE checkouts SET sale = sale
+            || jsonb_build_object('expires_at', date_trunc('second', now() + interval '5 minutes'))""")
+        self.expect_recovery("failed", "hold_expired")
+
     def test_expired_hold_is_booked_if_paid(self):
         self.expire(is_paid=True)
         self.expect_recovery("booked", payment=(PRICE, 0), taken=1)

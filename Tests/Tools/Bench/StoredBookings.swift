@@ -47,6 +47,7 @@ struct StoredBookings {
     func makeOld() async throws {
         try await executeSQL(
             on: databaseURL,
+            "ALTER TABLE bookings DROP held_departure_ms", "ALTER TABLE group_askers DROP ignored",
             "DROP TABLE holds, held_seats", "DROP FUNCTION schedule_of, seats_held_on, seats_held_by",
             "DROP INDEX flights_by_departure, flights_by_destination",
             "ALTER TABLE flights DROP origin, DROP arrives_at, DROP base_fare, DROP tax, DROP sale_ends_at",

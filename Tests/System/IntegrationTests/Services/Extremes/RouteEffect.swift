@@ -26,7 +26,7 @@ enum RouteEffect {
         case "destination.set", "flight.schedule": .rows("changes")
         case "flight.cancel": .rows("flights WHERE cancelled_at IS NOT NULL")
         case "seats.hold": .rows("held_seats")
-        case "seats.release": .rows("holds WHERE hold_id NOT IN (SELECT hold_id FROM held_seats)")
+        case "seats.release": .rows("holds WHERE content_hash <> 0 AND hold_id NOT IN (SELECT hold_id FROM held_seats)")
         case "customer.forget": .rows("forgotten WHERE bookings > 0")
         case "mail.reported": .rows("mails WHERE id LIKE 'agency%'")
         // The inserted rows, because each is deleted as soon as its event is published.

@@ -1,0 +1,50 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloRuntime
+import CarameloSupport
+import Testing
+
+@testable import CarameloBookingIntake
+
+@Suite("Schedule changes", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
+struct ReschedulingTests {
+    @Test("move the end of the sale only if it lies within the last day before the departure")
+    func saleEnd() async throws {
+        try await Intake.with { intake in
+            for (end, day, moved) in [
+                ("12T09", 14, "14T09"), ("12T10", 10, "10T10"), ("11T10", 13, "12T10"), ("11T09", 14, "11T09"),
+            ] {
+                try await intake.offer("F", day: 12, #""sale_ends_at": "2100-01-\#(end):00:00Z""#)
+                try await intake.offer("F", day: day)
+                #expect(try await intake.flight("F").saleEndsAt == Timestamp("2100-01-\(moved):00:00Z"))
+            }
+        }
+    }
+
+    @Test("can correct the spelling of an origin with passengers, but not replace or remove the origin")
+    func origin() async throws {
+        try await Intake.with { intake in
+            try await intake.offer("F", #""origin": "LODZ""#)
+            try await intake.book(SampleRequest(flight: "F"))
+            for (origin, code) in [(#""Łódź""#, "ok"), ("null", "seats_taken"), (#""Lodi""#, "seats_taken")] {
+                #expect(try await intake.offer("F", #""origin": \#(origin)"#).code == code)
+            }
+            #expect(try await intake.flight("F").origin == "Łódź")
+        }
+    }
+
+    @Test("list a trip for as long as its flights are out of order")
+    func brokenTrips() async throws {
+        try await Intake.with { intake in
+            for (id, day) in [("out", 10), ("back", 12)] { try await intake.offer(id, day: day) }
+            try await intake.price(
+                intake.request(group: "g", SampleRequest(flight: "out"), SampleRequest(flight: "back")))
+            let broken = [BrokenTrip(groupID: "g", flights: ["back"])]
+            for (day, trips) in [(11, nil), (13, broken), (14, broken), (10, nil)] {
+                #expect(try await intake.offer("out", day: day).answer(as: CommandReply.self).brokenTrips == trips)
+            }
+            let late: CommandReply = try await intake.offer("out", #""arrives_at": "2100-01-12T11:00:00Z""#).answer()
+            #expect(late.brokenTrips == broken)
+        }
+    }
+}
