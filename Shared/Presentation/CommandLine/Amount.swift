@@ -1,11 +1,11 @@
 /// Reads amounts in pesos as people, spreadsheets and databases write them.
 public enum Amount {
-    /// Reads `395600`, `$ 395.600,50`, `COP 395,600.50` and `395600.5`, in hundredths; nil for anything else.
+    /// Reads `395600`, `$ 395.600,50`, `COP 395,600.50` and `1'450.000`, in hundredths; nil for anything else.
     ///
     /// A mark before one or two final digits is the decimal mark. A single mark before three digits separates
     /// thousands, because pesos have no thousandths.
     public static func hundredths(_ text: String) -> Int? {
-        var characters = text.filter { !" '’$".contains($0) }[...]
+        guard var characters = withPlainMarks(text)?[...] else { return nil }
         for currency in ["COP", "cop"] {
             if characters.hasPrefix(currency) { characters = characters.dropFirst(3) }
             if characters.hasSuffix(currency) { characters = characters.dropLast(3) }
@@ -36,7 +36,7 @@ public enum Amount {
     /// Reads an amount that somebody types to set a price. It refuses amounts that would be rounded, and ambiguous ones
     /// such as `1.234`.
     public static func typed(_ text: String) -> Int? {
-        let text = text.hasSuffix(".") ? String(text.dropLast()) : text
+        guard let text = withPlainMarks(text.hasSuffix(".") ? String(text.dropLast()) : text) else { return nil }
         let marks = text.filter { ".,".contains($0) }
         let decimals = text.reversed().prefix { !".,".contains($0) }.count(where: \.isNumber)
         let isGrouped = decimals == 3 && marks != "." && Set(marks).count == 1
@@ -46,6 +46,23 @@ public enum Amount {
         else { return nil }
         // A group of thousands, unless it was read as decimals: `1234,500`.
         return isGrouped && amount != whole(text.filter(\.isNumber)[...]) * 100 ? nil : amount
+    }
+
+    /// Removes `$`, spaces and apostrophes. The Colombian apostrophe for millions, as in `1'450.000`, is replaced by
+    /// the mark that separates the thousands.
+    /// - Returns: nil if a space or an apostrophe between digits does not clearly separate groups of three.
+    private static func withPlainMarks(_ text: String) -> String? {
+        let parts = text.filter { $0 != "$" }.split { $0.isWhitespace || "'’‘´`′ʼ".contains($0) }
+        let groups = parts.indices.dropFirst().filter {
+            parts[$0 - 1].last?.isNumber == true && parts[$0].first?.isNumber == true
+        }
+        guard groups.allSatisfy({ parts[$0].prefix(while: \.isNumber).count == 3 }) else { return nil }
+        guard groups.count == 1, let index = groups.first, let mark = parts[index].dropFirst(3).first,
+            parts[index].dropFirst(4).prefix(while: \.isNumber).count == 3
+        else { return parts.joined() }
+        // `450 000,000` may have three decimals.
+        if parts[index].base[parts[index - 1].endIndex].isWhitespace { return nil }
+        return parts[..<index].joined() + String(mark) + parts[index...].joined()
     }
 
     /// Removes the marks between groups of three digits; nil for other groups.
