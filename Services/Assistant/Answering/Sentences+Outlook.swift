@@ -55,6 +55,12 @@ extension Sentences {
         if !others.isEmpty {
             texts.append(say("I have no change to advise for ", "No aconsejo cambios para ") + some(others))
         }
+        if !raised.isEmpty || !promoted.isEmpty {
+            texts.append(
+                say(
+                    "Changing a destination's fare does not affect flights with their own fare.",
+                    "Cambiar la tarifa de un destino no afecta a los vuelos con tarifa propia."))
+        }
         return texts.isEmpty
             ? say("No fare needs a change.", "Ninguna tarifa necesita un cambio.") : texts.joined(separator: " ")
     }

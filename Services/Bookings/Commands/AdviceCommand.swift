@@ -10,7 +10,7 @@ struct AdviceCommand: AsyncParsableCommand {
         abstract: "Show how many candies to buy, and which fares to change.",
         discussion: """
             This command changes nothing. Each recommendation includes the command that applies it, with a fare that \
-            is 10 % higher or lower.
+            is 10 % higher or lower. \(Destinations.Set.ownFareNote)
             """)
 
     @OptionGroup var broker: Broker
@@ -27,6 +27,8 @@ struct AdviceCommand: AsyncParsableCommand {
         try await broker.ask(DestinationsQuery()) { list in
             let present = Dictionary(list.destinations.map { ($0.destination, $0) }) { $1 }
             for fare in changes { show(fare, present[fare.destination]) }
+            Output.standard.line()
+            Output.standard.line(Destinations.Set.ownFareNote)
         }
     }
 

@@ -6,11 +6,13 @@ import CarameloContract
 extension Destinations {
     /// `bookings destination set`
     struct Set: AsyncParsableCommand {
+        static let ownFareNote =
+            "Flights with their own fare or tax keep that amount: change it with `bookings flight schedule`."
         static let configuration = CommandConfiguration(
             abstract: "Register a destination, or change some of its amounts.",
             discussion: """
                 A new destination needs all three amounts. For an existing destination, omitted amounts don't change. \
-                The amounts apply to all bookings that are accepted from then on.
+                The amounts apply to bookings that are accepted from then on. \(ownFareNote)
 
                 Examples:
                   bookings destination set Leticia --base-fare 410,000 --tax 32,800 \\
@@ -58,6 +60,7 @@ extension Destinations {
                 Output.standard.line("Before:")
                 Destinations.show([before])
                 Output.standard.line("Existing bookings keep their prices, and nobody gets a mail.")
+                Output.standard.line(Self.ownFareNote)
             }
         }
 

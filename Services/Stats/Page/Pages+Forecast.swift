@@ -106,6 +106,11 @@ extension Pages {
                     "Tenga \(buy) dulces listos, por \(cost). Alcanzan en 9 de 10 casos.")
             }
             tag("h2") { visit.say("Fares", "Tarifas") }
+            tag("p") {
+                visit.say(
+                    "Changing a destination's fare does not affect flights with their own fare.",
+                    "Cambiar la tarifa de un destino no afecta a los vuelos con tarifa propia.")
+            }
             table.html
             tag("p", ["class": "quiet"]) {
                 visit.say(
