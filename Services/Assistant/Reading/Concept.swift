@@ -16,6 +16,8 @@ enum Concept: Sendable {
 
     // Flights.
     case flight, ticket, seats, full, available, departure, travel, destinations, first
+    /// A noun of travel, which may also name what is sold.
+    case journey
 
     // People and what they do.
     case people, adults, children, customers, booking, cancelled, refund, rejected, points, candies

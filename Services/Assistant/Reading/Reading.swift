@@ -7,6 +7,8 @@ struct Reading: Sendable {
         case past
         /// `there are`, `tenemos`: it is about what exists, not about what is expected.
         case present
+        /// `fue` and `fueron` mean `went` before a destination, and `was` or `were` elsewhere.
+        case wentOrWas
         /// It is the business that asks: `we`, `vendimos`.
         case we
         /// It goes on from the question before: `¿y sin mascota?`

@@ -42,8 +42,9 @@ extension Vocabulary {
         ([.departure], "leave* depart* departure take_off takes_off took_off"),
         (
             [.travel],
-            "fly* flies flew flown travel* travelled travelling go goes going went get_to trip~ journey~ visit*"
+            "fly* flies flew flown travel* travelled travelling go goes going went get_to visit*"
         ),
+        ([.travel, .journey], "trip~ journey~"),
         ([.destinations], "destination~ city cities places route~"),
         ([.first], "first earliest soonest"),
         ([.people], "people person~ passenger~ traveller~ traveler~ of_us"),

@@ -40,7 +40,8 @@ extension Vocabulary {
         ([.full], "lleno~ agotado~"),
         ([.available], "disponible~ libre~ queda quedan programado~"),
         ([.departure], "salir* saldra salida despegar* parte"),
-        ([.travel], "volar* vuela vuelan viajar* viajes ir irme voy va van vamos visitar*"),
+        ([.travel], "volar* vuela vuelan viajar* ir irme voy va van vamos visitar*"),
+        ([.travel, .journey], "viajes"),
         ([.destinations], "destino~ ciudad~ lugar~ ruta~ sitios"),
         ([.first], "primer mas_temprano"),
         ([.people], "persona~ gente pasajero~ viajero~"),
@@ -99,10 +100,8 @@ extension Vocabulary {
             [.expectation],
             "pronostico~ prevision~ previsto~ prevista~ preve preven esperar* proyeccion~ proyectar* estimar* demanda"
         ),
-        (
-            [.will],
-            "habra tendremos tendra sera seran vamos_a va_a_viajar van_a_viajar va_a_volar van_a_volar va_a_haber"
-        ),
+        ([.will], "habra tendremos tendra sera seran vamos_a va_a_haber"),
+        ([.will, .travel], "va_a_viajar van_a_viajar va_a_volar van_a_volar"),
         ([.shouldDo], "deber* conviene vale_la_pena"),
         ([.supply], "necesitar* comprar pedir hacen_falta"),
         ([.adjusting], "subir* bajar aumentar* reducir ajustar* promocionar"),

@@ -23,6 +23,7 @@ extension Word {
     func marks(about concepts: Set<Concept>) -> Set<Reading.Mark> {
         var marks: Set<Reading.Mark> = []
         if Self.pastAuxiliaries.contains(folded) || isPastVerb(about: concepts) { marks.insert(.past) }
+        if ["fue", "fueron"].contains(folded) { marks.insert(.wentOrWas) }
         if Self.present.contains(folded) { marks.insert(.present) }
         if Self.we.contains(folded) || folded.hasSuffix("mos") { marks.insert(.we) }
         return marks

@@ -13,9 +13,14 @@ extension Attempt {
             take { $0.isAbout(.destinations, .day, .week, .month, .place) && $0.isPlain }
         }
         take(.total, .summary, .how, .making, .bringing)
-        // Verbs of travel mean departures, not sales. Skip them only in the past tense, or in "how are sales going".
         if !counted.isEmpty, reading.isPast || reading.has(.how) && reading.has(.takings) { take(.travel) }
-        if case .ranking = figures.view { take(.travel) }
+        if case .ranking = figures.view {
+            take(.travel)
+            // `Where do people fly most?` has the same answer by sales as by departures.
+            if reading.isPast || reading.hasPeriod { leaveDepartures() }
+        } else {
+            leaveDepartures()
+        }
         // Only confirmed bookings count.
         take { $0.isAbout(.status) && $0.isPlain && $0.text.lowercased().hasPrefix("confirm") }
         isMeant = asksForFigures(figures, hasMeasures: !counted.isEmpty)

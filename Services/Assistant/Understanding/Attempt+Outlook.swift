@@ -29,6 +29,7 @@ extension Attempt {
         take { $0.isAbout(.booking) && Link.plain.contains($0.link) && $0.count == nil && !$0.isAsked && !$0.isOwn }
         if reading.has(.booking, .people, .selling, .takings) { take(.flight, .seats) }
         if isAhead, !reading.hasPeriod { take { $0.isAbout(.day, .week) && $0.isPlural && $0.isPlain } }
+        leaveDepartures()
         return .forecast(outlook)
     }
 
