@@ -82,7 +82,7 @@ extension Broker {
         try await carryOut(command) { _ in done() }
     }
 
-    /// Sends a command. When it has taken effect, `report` tells people about it.
+    /// Sends a command. When it has taken effect, `report` tells people about it, and broken trips are listed.
     func carryOut<Command: Answerable<CommandReply>>(
         _ command: Command, to destination: String? = nil, report: (QueryClient) async -> Void
     ) async throws {
@@ -95,6 +95,7 @@ extension Broker {
                 Output.standard.line("Nothing has changed: what is stored has this revision or a newer one.")
             } else {
                 await report(lookups(on: client))
+                BrokenTripList([reply]).write()
             }
             return .success
         }

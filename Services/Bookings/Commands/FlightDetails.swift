@@ -1,5 +1,6 @@
 import ArgumentParser
 import CarameloContract
+import CarameloTime
 
 /// The options of `flight schedule` for the values that a flight need not have.
 struct FlightDetails: ParsableArguments {
@@ -18,7 +19,10 @@ struct FlightDetails: ParsableArguments {
     var baseFare: Pesos?
     @Option(help: ArgumentHelp("The flight's own tax, instead of the destination's.", valueName: "pesos"))
     var tax: Pesos?
-    @Option(help: ArgumentHelp("When the sale of seats ends; by default at the departure.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "When the sale ends; by default at the departure. An end within the last day moves with the departure.",
+            valueName: "time"))
     var saleEnds: String?
     @Option(help: ArgumentHelp("Remove a value from the flight; can be repeated.", valueName: "name"))
     var remove: [Name] = []
@@ -32,7 +36,8 @@ struct FlightDetails: ParsableArguments {
 
     func apply(to command: inout FlightSchedule, _ broker: Broker) throws {
         command.origin = update(.origin, origin)
-        command.arrivesAt = update(.arrives, try broker.validTime(arrives, for: "arrives_at"))
+        let arrival = arrives.map { DayMark.removed(from: $0, departure: command.departsAt.local.day) }
+        command.arrivesAt = update(.arrives, try broker.validTime(arrival, for: "arrives_at"))
         command.baseFare = update(.baseFare, baseFare?.hundredths)
         command.tax = update(.tax, tax?.hundredths)
         command.saleEndsAt = update(.saleEnds, try broker.validTime(saleEnds, for: "sale_ends_at"))

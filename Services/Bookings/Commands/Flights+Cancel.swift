@@ -64,23 +64,19 @@ extension Flights {
                 let target = moveTo.map { " to \($0.printable)" } ?? ""
                 Output.standard.line(
                     "\(moved) \(does)\(target), and \(cancelled) bookings \(are) cancelled.")
-                showBrokenTrips(of: reply)
+                if !yes { showHeldSeats(of: reply) }
+                BrokenTripList([reply]).write(isPreview: !yes)
             }
         }
 
-        private func showBrokenTrips(of reply: CommandReply) {
-            let trips = reply.brokenTrips ?? []
-            let unlisted = reply.moreBrokenTrips ?? 0
-            guard trips.count + unlisted > 0 else { return }
+        private func showHeldSeats(of reply: CommandReply) {
+            guard let target = moveTo?.printable, let held = reply.seatsHeld, held > 0 else { return }
             let output = Output.standard
-            let count = (trips.count + unlisted).counted("trip")
+            output.line("\(target) has \(held.counted("held seat")), which moved passengers can't take.")
+            guard reply.cancelled ?? 0 > 0 else { return }
             output.line(
-                output.styled("This \(yes ? "breaks" : "would break") \(count). ", .yellow)
-                    + "The bookings on the other flights are not changed:")
-            var table = Table([.text("GROUP"), .text("OTHER FLIGHTS")])
-            for trip in trips { table.add([.init(trip.groupID), .init(trip.flights.joined(separator: ", "))]) }
-            table.write(to: output, indent: 2)
-            if unlisted > 0 { output.line("  and \(NumberFormat.count(unlisted)) more") }
+                "Before you cancel, end the sale of \(target) with `bookings flight schedule --sale-ends`, "
+                    + "and wait until the holds are booked or expire.")
         }
 
         /// Asks for the flight, because `flight_departed` may also mean the other one, where --force does not help.

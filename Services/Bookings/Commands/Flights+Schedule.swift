@@ -16,7 +16,8 @@ extension Flights {
                 in the past.
 
                 With --file, the command shows the new and changed flights, and --yes applies them. Nothing is sent if \
-                a row has a problem. The columns are \
+                a row has a problem. An implausible row causes a warning, and on a terminal a question even with \
+                --yes, unless --force is given. Headings can be in English or Spanish. The columns are \
                 \(TimetableColumn.allCases.map(\.rawValue).joined(separator: ", ")). Amounts are in pesos. A missing \
                 column keeps the stored value, and an empty cell removes it.
 

@@ -14,7 +14,7 @@ enum TypedTime: Equatable {
     case unreadable
 
     /// Reads RFC 3339, and a date with a time of day as an import does. Without an offset the time is that of `zone`.
-    init(_ typed: String, in zone: LocalClock?, order: ImportDate.Order? = nil) {
+    init(_ typed: String, in zone: LocalClock?, order: ImportDate.Order? = nil, century: Int? = nil) {
         // The command and the mails write `UTC−5`, the mails in brackets.
         let text = typed.cleaned.replacing("−", with: "-").filter { !"()".contains($0) }
         if let time = Timestamp(text.asTime) {
@@ -23,7 +23,7 @@ enum TypedTime: Equatable {
         }
         let suffix = ImportTime.offset(text)
         let local = suffix?.local ?? text
-        switch ImportDate(local, order: order) {
+        switch ImportDate(local, order: order, century: century) {
         case .day(let day): self.init(day, local, offset: suffix?.seconds, zone)
         case .ambiguous(let day, let other): self = .unclear("may be on \(day) or on \(other): write one of these")
         case .twoDigitYear: self = .unclear("needs a year of four digits")

@@ -14,18 +14,26 @@ enum TimetableColumn: String, CaseIterable {
     case saleEndsAt = "sale_ends_at"
     /// Marks cancelled flights. A file can't change a status.
     case status
+    /// The days of the departure and the arrival, for files that have only times of day in the other columns.
+    case date
+    case arrivalDate = "arrival_date"
+
+    static let exported = allCases.filter { $0 != .date && $0 != .arrivalDate }
+
+    var isTime: Bool { [.departsAt, .arrivesAt, .saleEndsAt, .date, .arrivalDate].contains(self) }
+    var isAmount: Bool { self == .baseFare || self == .tax }
 
     /// Letter case, spaces and punctuation are ignored.
-    init?(heading: String) {
-        let key = Heading.key(heading)
-        guard let column = Self.allCases.first(where: { $0.rawValue.folded == key }) else { return nil }
+    init?(exportedName: String) {
+        let key = Heading.key(exportedName)
+        guard let column = Self.exported.first(where: { $0.rawValue.folded == key }) else { return nil }
         self = column
     }
 
     /// The exported value; nil if the terms have no value for this column.
     func cell(of terms: SaleTerms) -> Spreadsheet.Cell? {
         switch self {
-        case .flightID, .status: nil
+        case .flightID, .status, .date, .arrivalDate: nil
         case .origin: terms.origin.map { .text($0) }
         case .destination: terms.destination.map { .text($0) }
         case .departsAt: terms.departsAt.map(Self.timeCell)
@@ -48,10 +56,10 @@ enum TimetableColumn: String, CaseIterable {
 extension Spreadsheet {
     /// The flights in the format that `flight schedule --file` reads.
     init(timetable flights: [Flight]) {
-        self.init(title: "Timetable", headings: TimetableColumn.allCases.map(\.rawValue))
+        self.init(title: "Timetable", headings: TimetableColumn.exported.map(\.rawValue))
         rows = flights.map { flight in
             let terms = flight.terms
-            return TimetableColumn.allCases.map { column -> Cell in
+            return TimetableColumn.exported.map { column -> Cell in
                 switch column {
                 case .flightID: .text(flight.flightID)
                 case .status: .text(flight.rawStatus ?? "")
@@ -65,7 +73,7 @@ extension Spreadsheet {
 extension SaleTerms {
     /// A text such as `seats 48 → 70` for each value of a flight that differs.
     func differences(from before: SaleTerms) -> [String] {
-        TimetableColumn.allCases.compactMap { column in
+        TimetableColumn.exported.compactMap { column in
             let (old, new) = (column.cell(of: before), column.cell(of: self))
             return old == new ? nil : "\(column.rawValue) \(old?.text ?? "none") → \(new?.text ?? "none")"
         }

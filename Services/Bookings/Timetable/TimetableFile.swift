@@ -7,8 +7,9 @@ struct TimetableFile {
         /// The cells as written. A column that the file lacks has no entry.
         var cells: [TimetableColumn: String] = [:]
         var formats: [TimetableColumn: Workbook.Format] = [:]
+        var units = TimetableUnits()
         /// Why the cells can't be used.
-        var problem: String?
+        var problem: TimetableRemark?
 
         /// A cell without needless blanks; nil if the file lacks the column.
         subscript(column: TimetableColumn) -> String? { cells[column]?.repaired.cleaned }
@@ -23,16 +24,24 @@ struct TimetableFile {
     private(set) var rows: [Row] = []
     /// The parts of the file that were skipped, and the detected encoding.
     private(set) var notes: [String] = []
+    /// Doubts about whole columns.
+    private(set) var warnings: [String] = []
     private let options: TimetableOptions
+    private let rules: ListRules
+    private var hasExportedNames = false
+    /// The columns of dates and times in the current sheet, by index.
+    private var profiles: [Int: ColumnProfile] = [:]
 
     /// - Throws: ``ImportFailure`` if the file or its header can't be used.
     init(_ file: ImportFile, _ options: TimetableOptions) async throws {
         self.options = options
-        var reader = try await TableReader(file, options.rules())
+        rules = try options.rules()
+        var reader = try await TableReader(file, rules)
         while let table = try await reader.next() { try add(table) }
         notes += reader.source.notes
         let otherSheets = try (reader.source as? WorkbookRows)?.leftSheets() ?? []
-        if options.sheet.isEmpty, let other = otherSheets.first(where: \.isList) {
+        let other = otherSheets.first { $0.isList && ($0.hasExportedNames || !hasExportedNames) }
+        if options.sheet.isEmpty, let other {
             throw ImportFailure("the sheet \(other.name.shown) has a timetable: name each sheet to read with --sheet")
         }
         notes += otherSheets.map(\.sentence)
@@ -41,56 +50,41 @@ struct TimetableFile {
 
     private mutating func add(_ table: TableRows) throws(ImportFailure) {
         let header = table.header
-        let columns = try columns(of: header)
+        let layout = try TimetableLayout(header, ignoring: options.ignoreColumn)
+        let units = try TimetableUnits(header, columns: layout.columns, rules)
         for source in table.rows where !header.isRepeated(by: source) {
             var row = Row(place: RowPlace(line: source.line, sheet: options.sheet.count > 1 ? header.sheet : nil))
-            for (column, index) in columns {
+            row.units = units
+            for (column, index) in layout.columns {
                 let text = index < source.cells.count ? source.cells[index] : ""
                 row.cells[column] = header.sheet == nil ? text.withoutGuard : text
                 row.formats[column] = source.formats[index]
+                if column.isTime, header.sheet != nil, !text.isEmpty {
+                    profiles[index, default: ColumnProfile()].add(source, index)
+                }
             }
-            row.problem = source.problem ?? Self.strayValue(in: source, header)
+            row.problem = source.problem.map { TimetableRemark($0) } ?? Self.strayValue(in: source, header)
             if row.formats.values.contains(where: \.isStruck) {
-                row.problem = "the row is struck through: delete the row or remove the formatting"
+                row.problem = TimetableRemark("the row is struck through: delete the row or remove the formatting")
             }
             rows.append(row)
         }
         if rows.count > Self.maxRows { throw ImportFailure("a timetable has at most \(Self.maxRows.counted("row"))") }
-        if table.isLast { notes += header.titles.map { "line \($0.line), \($0.text.shown), is skipped as a title" } }
-    }
-
-    /// The index of each column.
-    private func columns(of header: TableHeader) throws(ImportFailure) -> [TimetableColumn: Int] {
-        guard let row = header.row else { throw ImportFailure("a timetable must be a CSV or Excel file, not JSON") }
-        let place = RowPlace(line: row.line, sheet: header.sheet).shown
-        if let problem = row.problem { throw ImportFailure("\(place): \(problem)") }
-        let ignored = options.ignoreColumn.map(Heading.key)
-        var columns: [TimetableColumn: Int] = [:]
-        var unknown: [String] = []
-        for (index, name) in header.names.enumerated() where !name.isEmpty && !ignored.contains(Heading.key(name)) {
-            guard let column = TimetableColumn(heading: name) else {
-                unknown.append(name)
-                continue
-            }
-            if columns.updateValue(index, forKey: column) != nil {
-                throw ImportFailure("\(place): the column \(column.rawValue) appears twice")
-            }
-        }
-        let known = "The columns are " + TimetableColumn.allCases.map(\.rawValue).joined(separator: ", ")
-        if columns[.flightID] == nil {
-            let hint = header.sheet == nil ? "" : ". --sheet selects another sheet"
-            throw ImportFailure("\(place): there is no column flight_id among \(header.names.listed). \(known)\(hint)")
-        }
-        if unknown.isEmpty { return columns }
-        throw ImportFailure("\(place): unknown heading \(unknown.listed): rename it or use --ignore-column. \(known)")
+        guard table.isLast else { return }
+        notes += header.titles.map { "line \($0.line), \($0.text.shown), is skipped as a title" }
+        if !layout.computed.isEmpty { notes.append("skipped as computed values: \(layout.computed.listed)") }
+        warnings += header.names.indices.compactMap { profiles[$0]?.swapRemark(heading: header.names[$0].shown) }
+        profiles = [:]
+        hasExportedNames = HeaderFit(header.names, rules).hasExportedNames
     }
 
     /// A value without a heading often means that a separator has shifted the cells.
-    private static func strayValue(in row: TableRow, _ header: TableHeader) -> String? {
+    private static func strayValue(in row: TableRow, _ header: TableHeader) -> TimetableRemark? {
         let index = row.cells.indices.first { index in
             (index >= header.names.count || header.names[index].isEmpty) && !row.cells[index].cleaned.isEmpty
         }
-        if let index { return "\(row.cells[index].shown) is in column \(index + 1), which has no heading" }
-        return nil
+        guard let index else { return nil }
+        let text = "is in column \(index + 1), which has no heading"
+        return TimetableRemark("\(row.cells[index].shown) \(text)", kind: text)
     }
 }

@@ -10,12 +10,15 @@ struct TimetableOptions: ParsableArguments {
     var ignoreColumn: [String] = []
     @Option(help: "Which comes first in dates like 03/04/2040: dmy the day, mdy the month.")
     var dates: ImportDate.Order?
+    @Option(help: ArgumentHelp("The zone of the file's times, such as UTC; by default local time.", valueName: "zone"))
+    var timeZone: String?
     @Option(help: ArgumentHelp("A workbook's sheet; can be repeated. By default the first.", valueName: "name"))
     var sheet: [String] = []
     @Option(help: ArgumentHelp("The encoding of a CSV file; by default it is detected.", valueName: "name"))
     var encoding: String?
 
     func validate() throws {
+        if file == nil, timeZone != nil { throw ValidationError("--time-zone requires --file.") }
         guard file == nil, movePassengers || dates != nil || encoding != nil || !(ignoreColumn + sheet).isEmpty
         else { return }
         throw ValidationError("--move-passengers, --ignore-column, --dates, --sheet and --encoding require --file.")
@@ -26,6 +29,8 @@ struct TimetableOptions: ParsableArguments {
         var options = try ListOptions.parse([])
         options.sheets = sheet
         options.encoding = encoding
+        options.dates = dates
+        options.timeZone = timeZone
         return try ListRules(.timetable, options)
     }
 }

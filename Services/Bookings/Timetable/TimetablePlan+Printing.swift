@@ -2,7 +2,7 @@ import CarameloCommandLine
 import CarameloContract
 
 extension TimetablePlan {
-    /// Changes and problems are always listed in full.
+    /// Changes are always listed in full.
     private static let maxNewFlightsShown = 20
 
     private struct JSONRow: Encodable {
@@ -12,12 +12,18 @@ extension TimetablePlan {
         let status: Action
         let before: SaleTerms?
         let after: SaleTerms?
+        let totalPrice: Int?
         let remarks: [String]
+        let brokenTrips: [BrokenTrip]?
+        let moreBrokenTrips: Int?
 
         private enum CodingKeys: String, CodingKey {
             case line, sheet
             case flightID = "flight_id"
             case status, before, after, remarks
+            case totalPrice = "total_price"
+            case brokenTrips = "broken_trips"
+            case moreBrokenTrips = "more_broken_trips"
         }
     }
 
@@ -26,7 +32,9 @@ extension TimetablePlan {
         for entry in entries {
             let row = JSONRow(
                 line: entry.place.line, sheet: entry.place.sheet, flightID: entry.flightID, status: entry.action,
-                before: entry.stored?.terms, after: entry.isChange ? entry.terms : nil, remarks: entry.remarks)
+                before: entry.stored?.terms, after: entry.isChange ? entry.terms : nil,
+                totalPrice: entry.isChange ? price(entry.terms) : nil, remarks: entry.remarks.map(\.text),
+                brokenTrips: entry.reply?.brokenTrips, moreBrokenTrips: entry.reply?.moreBrokenTrips)
             Output.standard.line(JSON.encode(row))
         }
         var summary: [String: FieldValue] = ["applied": .flag(isApplied)]
@@ -34,12 +42,21 @@ extension TimetablePlan {
         Output.standard.line(JSON.encode(["summary": summary]))
     }
 
-    /// Prints the new flights, the changes, the remarks and the counts.
-    func write() {
+    /// Prints the new flights, the changes and the warnings.
+    func writePreview() {
         writeNewFlights()
         writeChanges()
-        for entry in entries where entry.action != .problem { writeRemarks(of: entry, "Warning: ", .yellow) }
-        for entry in entries where entry.action == .problem { writeRemarks(of: entry, "✘ ", .red) }
+        writeWarnings()
+    }
+
+    func writeWarnings() {
+        for line in warningLines { Output.error.line(Output.error.styled("Warning: ", .yellow) + line.printable) }
+    }
+
+    /// Prints the broken trips, the problems and the counts.
+    func writeResult() {
+        BrokenTripList(entries.compactMap(\.reply)).write()
+        for line in problemLines { Output.error.line(Output.error.styled("✘ ", .red) + line.printable) }
         let counts = Action.allCases.filter { count($0) > 0 }.map { action in
             "\(NumberFormat.count(count(action))) \(action == .problem ? "with problems" : action.rawValue)"
         }
@@ -50,13 +67,15 @@ extension TimetablePlan {
         let new = entries.filter { $0.action == .new }
         if new.isEmpty { return }
         let shown = new.prefix(Self.maxNewFlightsShown)
-        let columns = TimetableColumn.allCases.filter { column in
+        let columns = TimetableColumn.exported.filter { column in
             shown.contains { $0.terms.flatMap(column.cell) != nil }
         }
-        var table = Table([Table.Column.text("NEW")] + columns.map { .text($0.rawValue.uppercased()) })
+        let headings = columns.map { Table.Column.text($0.rawValue.uppercased()) }
+        var table = Table([.text("NEW")] + headings + [.number("PRICE")])
         for entry in shown {
             let values = columns.map { Table.Cell(entry.terms.flatMap($0.cell)?.text ?? "") }
-            table.add([Table.Cell(entry.flightID, .bold)] + values)
+            let total = Table.Cell(price(entry.terms).map(NumberFormat.amount) ?? "")
+            table.add([Table.Cell(entry.flightID, .bold)] + values + [total])
         }
         table.write(to: .standard)
         if new.count > shown.count {
@@ -68,18 +87,14 @@ extension TimetablePlan {
         var table = Table([.text("CHANGED"), .text("")])
         for entry in entries where entry.action == .changed {
             guard let before = entry.stored?.terms, var lines = entry.terms?.differences(from: before) else { continue }
+            if let old = price(before), let new = price(entry.terms), old != new {
+                lines.append("price \(NumberFormat.amount(old)) → \(NumberFormat.amount(new))")
+            }
             if entry.movedSeats > 0 { lines.append("moves \(entry.movedSeats.counted("passenger"))") }
             for (index, line) in lines.enumerated() {
                 table.add([Table.Cell(index == 0 ? entry.flightID : "", .bold), Table.Cell(line)])
             }
         }
         if !table.isEmpty { table.write(to: .standard) }
-    }
-
-    private func writeRemarks(of entry: Entry, _ label: String, _ style: Style) {
-        if entry.remarks.isEmpty { return }
-        let flight = entry.flightID.isEmpty ? "" : ", \(entry.flightID.shown)"
-        let text = "\(entry.place.shown)\(flight): \(entry.remarks.joined(separator: "; "))"
-        Output.error.line(Output.error.styled(label, style) + text.printable)
     }
 }

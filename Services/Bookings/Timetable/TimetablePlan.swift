@@ -12,7 +12,9 @@ struct TimetablePlan {
         var command: FlightSchedule?
         var action = Action.unchanged
         /// The problems of the row, the reason for skipping it, or warnings.
-        var remarks: [String] = []
+        var remarks: [TimetableRemark] = []
+        /// The reply of booking-intake, once the row is applied.
+        var reply: CommandReply?
 
         var isChange: Bool { action == .new || action == .changed }
         var terms: SaleTerms? { command?.terms(after: stored) }
@@ -23,37 +25,38 @@ struct TimetablePlan {
             return stored.seatsInUse
         }
 
-        mutating func reject(_ problems: [String]) { (action, remarks) = (.problem, problems) }
+        mutating func reject(_ problems: [TimetableRemark]) { (action, remarks) = (.problem, problems) }
     }
 
     var entries: [Entry] = []
-    private let destinations: [String]
-    /// The first spelling of each place, by its folded name.
-    private var spellings: [String: String]
+    let fileWarnings: [String]
+    private let destinations: [String: Destination]
+    private var origins: TimetableOrigins
 
-    init(
-        _ rows: [TimetableFile.Row], flights: [String: Flight], destinations: [String], dates: ImportDate.Order?,
-        force: Bool
-    ) {
-        self.destinations = destinations
-        spellings = Dictionary(destinations.map { ($0.folded, $0) }) { first, _ in first }
+    init(_ file: TimetableFile, flights: [String: Flight], destinations: [Destination], force: Bool) {
+        fileWarnings = file.warnings
+        self.destinations = Dictionary(destinations.map { ($0.destination, $0) }) { first, _ in first }
+        origins = TimetableOrigins(registered: destinations.map(\.destination))
         var firstPlaces: [String: RowPlace] = [:]
-        for row in rows {
-            let stored = row.possibleIDs.compactMap { flights[$0] }.first
-            var entry = Entry(place: row.place, flightID: stored?.flightID ?? row[.flightID] ?? "", stored: stored)
-            var reader = TimetableRowReader(row, dates: dates)
-            entry.command = reader.command(after: stored)
-            if force { entry.command?.force = true }
+        for row in file.rows {
+            var entry = compare(row, with: row.possibleIDs.compactMap { flights[$0] }.first, force: force)
             if let first = firstPlaces[entry.flightID], !entry.flightID.isEmpty {
-                entry.reject(["\(first.shown) has the same flight_id: each day's flight needs its own id"])
-            } else if let command = entry.command {
-                (entry.action, entry.remarks) = decide(command, stored, status: row[.status] ?? "")
+                let text = "has the same flight_id: each day's flight needs its own id"
+                entry.reject([TimetableRemark("\(first.shown) \(text)", kind: text)])
             } else {
-                entry.reject(reader.problems)
+                firstPlaces[entry.flightID] = row.place
             }
-            if firstPlaces[entry.flightID] == nil { firstPlaces[entry.flightID] = row.place }
             entries.append(entry)
         }
+    }
+
+    /// Whether the plan would apply a change about which there is a warning.
+    var isDoubtful: Bool { entries.contains { $0.isChange && !($0.remarks.isEmpty && fileWarnings.isEmpty) } }
+
+    /// The price of a seat without a pet or promotion.
+    func price(_ terms: SaleTerms?) -> Int? {
+        guard let terms, let destination = destinations[terms.destination ?? ""] else { return nil }
+        return (terms.baseFare ?? destination.baseFare) + (terms.tax ?? destination.tax)
     }
 
     func count(_ action: Action) -> Int { entries.count { $0.action == action } }
@@ -62,14 +65,45 @@ struct TimetablePlan {
     mutating func rejectMoves() {
         for (index, entry) in entries.enumerated() where entry.movedSeats > 0 {
             let passengers = entry.movedSeats.counted("passenger")
-            entries[index].reject(["changing the departure of \(passengers) requires --move-passengers"])
+            let text = "changing the departure of \(passengers) requires --move-passengers"
+            entries[index].reject([TimetableRemark(text, kind: "move")])
         }
     }
 
-    private mutating func decide(_ command: FlightSchedule, _ stored: Flight?, status text: String) -> (
-        Action, [String]
-    ) {
-        let status = Flight.Status(rawValue: text.lowercased())
+    private mutating func compare(_ row: TimetableFile.Row, with stored: Flight?, force: Bool) -> Entry {
+        var entry = Entry(place: row.place, flightID: stored?.flightID ?? row[.flightID] ?? "", stored: stored)
+        var reader = TimetableRowReader(row)
+        guard var command = reader.command(after: stored) else {
+            entry.reject(reader.problems)
+            return entry
+        }
+        if force { command.force = true }
+        var warnings = reader.warnings
+        if case .set(let origin) = command.origin, origin != stored?.origin {
+            let (name, warning) = origins.check(origin)
+            command.origin = .set(name)
+            if let warning, name != stored?.origin { warnings.append(warning) }
+        }
+        entry.command = command
+        let (action, reasons) = decide(command, stored, status: row[.status] ?? "")
+        (entry.action, entry.remarks) = (action, reasons.map { TimetableRemark($0, kind: $0.filter { !$0.isNumber }) })
+        guard entry.isChange, let destination = destinations[command.destination] else { return entry }
+
+        let check = FlightPlausibility(
+            terms: command.terms(after: stored), before: stored?.terms, destination: destination, now: .now)
+        entry.remarks = warnings + check.warnings
+        if check.setsAmount,
+            let hint = row.units.amountHints.first(where: { $0.isCertain || !check.amountWarnings.isEmpty })
+        {
+            let text =
+                "\(hint.title.shown) names \(hint.unit): write the amounts in Colombian pesos, and correct that title"
+            entry.reject([TimetableRemark(text)])
+        }
+        return entry
+    }
+
+    private func decide(_ command: FlightSchedule, _ stored: Flight?, status text: String) -> (Action, [String]) {
+        let status = Flight.Status(cell: text)
         if status == nil, !text.isEmpty, text != stored?.rawStatus {
             return (.problem, ["status \(text.shown) must be scheduled, departed, cancelled or empty"])
         }
@@ -86,12 +120,12 @@ struct TimetablePlan {
         }
         if terms == stored?.terms { return (.unchanged, []) }
         if let problem = refusal(of: command, stored) { return (.problem, [problem]) }
-        return (stored == nil ? .new : .changed, warnings(about: command, stored))
+        return (stored == nil ? .new : .changed, [])
     }
 
     private func refusal(of command: FlightSchedule, _ stored: Flight?) -> String? {
-        guard destinations.contains(command.destination) else {
-            let hint = NearDestination.of(command.destination, among: destinations).map {
+        guard destinations[command.destination] != nil else {
+            let hint = NearDestination.of(command.destination, among: destinations.keys.sorted()).map {
                 ": did you mean \($0.shown)?"
             }
             return "destination \(command.destination.shown) is not registered\(hint ?? "")"
@@ -100,24 +134,21 @@ struct TimetablePlan {
         let inUse = "the flight has \(stored.seatsInUse.counted("taken or held seat"))"
         if command.seats < stored.seatsInUse { return "seats can't be \(command.seats): \(inUse)" }
         if command.destination != stored.destination { return "destination can't change: \(inUse)" }
-        if let origin = stored.origin, case .set(let new) = command.origin, new != origin {
-            return "origin can't change: \(inUse)"
-        }
+        if command.replacesOrigin(of: stored) { return "origin can't change: \(inUse)" }
         guard stored.seatsTaken > 0, command.force != true, command.needsForce(from: stored.departsAt, now: .now)
         else { return nil }
         return "moving passengers between the past and the future requires --force"
     }
+}
 
-    private mutating func warnings(about command: FlightSchedule, _ stored: Flight?) -> [String] {
-        var warnings: [String] = []
-        if command.departsAt < .now, command.departsAt != stored?.departsAt {
-            warnings.append("the departure is in the past")
+extension Flight.Status {
+    /// Reads the statuses of the export and of `flight list`, and their Spanish equivalents.
+    fileprivate init?(cell: String) {
+        switch cell.folded {
+        case "scheduled", "saleclosed", "programado", "ventacerrada": self = .scheduled
+        case "departed", "salio", "despego": self = .departed
+        case "cancelled", "canceled", "cancelado": self = .cancelled
+        default: return nil
         }
-        if case .set(let origin) = command.origin {
-            let usual = spellings[origin.folded] ?? origin
-            spellings[origin.folded] = usual
-            if usual != origin { warnings.append("a search from \(usual.shown) won't find the origin \(origin.shown)") }
-        }
-        return warnings
     }
 }

@@ -1,18 +1,16 @@
 import CarameloCommandLine
 import CarameloContract
-import CarameloTime
 import CarameloWorkbook
 
 /// Turns a row into a `flight.schedule`. A missing column keeps the stored value, and an empty cell removes it.
 struct TimetableRowReader {
-    private let row: TimetableFile.Row
-    private let order: ImportDate.Order?
-    private(set) var problems: [String] = []
+    private typealias Parser<Value> = (TimetableColumn, String) throws -> Value
 
-    init(_ row: TimetableFile.Row, dates order: ImportDate.Order?) {
-        self.row = row
-        self.order = order
-    }
+    private let row: TimetableFile.Row
+    private(set) var problems: [TimetableRemark] = []
+    private(set) var warnings: [TimetableRemark] = []
+
+    init(_ row: TimetableFile.Row) { self.row = row }
 
     /// - Returns: nil if the row has ``problems``.
     mutating func command(after stored: Flight?) -> FlightSchedule? {
@@ -20,16 +18,20 @@ struct TimetableRowReader {
             problems = [problem]
             return nil
         }
+        var times = TimetableTimeReader(row)
         var command = FlightSchedule()
         command.flightID = stored?.flightID ?? required(.flightID, nil, Self.name) ?? ""
         command.destination = required(.destination, stored?.destination, Self.name) ?? ""
-        command.departsAt = required(.departsAt, stored?.departsAt, Self.time) ?? command.departsAt
+        let departure =
+            required(.departsAt, stored?.departsAt) { column, _ in try times.time(column, departure: nil) } ?? .now
+        command.departsAt = departure
         command.seats = required(.seats, stored?.seats, Self.count) ?? 0
         command.origin = update(.origin, Self.name)
-        command.arrivesAt = update(.arrivesAt, Self.time)
-        command.baseFare = update(.baseFare, Self.amount)
-        command.tax = update(.tax, Self.amount)
-        command.saleEndsAt = update(.saleEndsAt, Self.time)
+        command.arrivesAt = update(.arrivesAt) { column, _ in try times.time(column, departure: departure) }
+        command.baseFare = update(.baseFare, amount)
+        command.tax = update(.tax, amount)
+        command.saleEndsAt = update(.saleEndsAt) { column, _ in try times.time(column, departure: departure) }
+        warnings = times.warnings.distinct
         // Cleaning an exported name must not turn it into a change.
         if let stored, row.cells[.destination] == stored.destination { command.destination = stored.destination }
         if row.cells[.origin] == stored?.origin { command.origin = .keep }
@@ -37,83 +39,61 @@ struct TimetableRowReader {
         do {
             return try FlightSchedule.read(JSON.encode(command))
         } catch {
-            problems = (error.reply.problems ?? []).map { "\($0.field) \($0.problem)" }
+            problems = (error.reply.problems ?? []).map { TimetableRemark("\($0.field) \($0.problem)") }
             return nil
         }
     }
 
-    private struct Cell {
-        let text: String
-        let format: Workbook.Format
-        let order: ImportDate.Order?
-    }
-
-    private enum Parsed<Value> {
-        case value(Value)
-        case problem(String)
-    }
-
     private mutating func required<Value: Sendable & Equatable>(
-        _ column: TimetableColumn, _ stored: Value?, _ parse: (Cell) -> Parsed<Value>
+        _ column: TimetableColumn, _ stored: Value?, _ parse: Parser<Value>
     ) -> Value? {
         let change = update(column, parse)
-        if change == .remove { problems.append("\(column.rawValue) is empty") }
+        if change == .remove { problems.append(TimetableRemark("\(column.rawValue) is empty")) }
         if row.cells[column] == nil, stored == nil {
-            problems.append("a new flight needs the column \(column.rawValue)")
+            problems.append(TimetableRemark("a new flight needs the column \(column.rawValue)"))
         }
         return change.applied(to: stored)
     }
 
-    private mutating func update<Value>(_ column: TimetableColumn, _ parse: (Cell) -> Parsed<Value>) -> FieldUpdate<
-        Value
-    > {
+    private mutating func update<Value>(_ column: TimetableColumn, _ parse: Parser<Value>) -> FieldUpdate<Value> {
         guard let text = row[column] else { return .keep }
         if text.isEmpty || text.isNothing { return .remove }
-        switch parse(Cell(text: text, format: row.formats[column] ?? Workbook.Format(), order: order)) {
-        case .value(let value): return .set(value)
-        case .problem(let problem):
-            problems.append("\(column.rawValue) \(text.shown) \(problem)")
+        do {
+            return .set(try parse(column, text))
+        } catch {
+            let problem = error as? TimetableRemark ?? TimetableRemark(column, text, "can't be read")
+            if !problems.contains(problem) { problems.append(problem) }
             return .keep
         }
     }
 
-    private static func name(_ cell: Cell) -> Parsed<String> {
-        if cell.text.isSpreadsheetError { return .problem("is a spreadsheet error") }
-        return cell.text.hasLostLetter ? .problem("has lost a letter to a wrong encoding") : .value(cell.text)
+    private static func name(_ column: TimetableColumn, _ text: String) throws -> String {
+        if text.isSpreadsheetError { throw TimetableRemark(column, text, "is a spreadsheet error") }
+        if text.hasLostLetter { throw TimetableRemark(column, text, "has lost a letter to a wrong encoding") }
+        return text
     }
 
-    private static func count(_ cell: Cell) -> Parsed<Int> {
-        guard let hundredths = Amount.typed(cell.text), hundredths.isMultiple(of: 100) else {
-            return .problem("must be a whole number")
+    private static func count(_ column: TimetableColumn, _ text: String) throws -> Int {
+        guard let hundredths = Amount.typed(text), hundredths.isMultiple(of: 100) else {
+            throw TimetableRemark(column, text, "must be a whole number")
         }
-        return .value(hundredths / 100)
+        return hundredths / 100
     }
 
-    private static func amount(_ cell: Cell) -> Parsed<Int> {
-        if !cell.format.unit.isEmpty, case let unit = ColumnUnit(cell.format.unit),
+    private func amount(_ column: TimetableColumn, _ text: String) throws -> Int {
+        if let symbol = row.formats[column]?.unit, !symbol.isEmpty, case let unit = ColumnUnit(symbol),
             unit.isPercent || unit.foreignCurrency != nil
         {
-            return .problem("is formatted as \(cell.format.unit.shown), but must be in Colombian pesos")
+            throw TimetableRemark(column, text, "is formatted as \(symbol.shown), but must be in Colombian pesos")
+        }
+        let scale = row.units.scales[column] ?? .pesos
+        if scale.isAmbiguous(text) {
+            throw TimetableRemark(column, text, "has two readings in \(scale.rawValue): write the amounts in pesos")
         }
         // A spreadsheet drops digits when it saves a number as 4.1E+05.
-        guard !cell.text.contains(where: { "eE".contains($0) }), let amount = Amount.hundredths(cell.text) else {
-            return .problem("must be an amount in pesos, such as 410000 or 410,000.50")
-        }
-        return .value(amount)
-    }
-
-    private static func time(_ cell: Cell) -> Parsed<Timestamp> {
-        // The workbook reader omits the time at midnight.
-        let text = cell.format.showsTime && Day(cell.text) != nil ? cell.text + " 00:00" : cell.text
-        switch TypedTime(text, in: .configured, order: cell.order) {
-        case .time(let time): return .value(time)
-        case .unclear(let problem):
-            if case .time = TypedTime(text, in: .configured, order: .dmy), cell.order == nil {
-                return .problem(problem + ", or add --dates dmy or --dates mdy")
-            }
-            return .problem(problem)
-        case .needsZone: return .problem("needs an offset: \(LocalClock.unknownZone)")
-        case .unreadable: return .problem("must be a date with a time of day, such as 2040-12-01 14:30")
-        }
+        guard !text.contains(where: { "eE".contains($0) }), let amount = Amount.hundredths(text),
+            case (let product, false) = amount.multipliedReportingOverflow(by: scale.factor)
+        else { throw TimetableRemark(column, text, "must be an amount in pesos, such as 410000 or 410,000.50") }
+        return product / 100
     }
 }

@@ -12,41 +12,51 @@ struct TimetableRun {
 
     func run(_ path: String) async throws {
         try broker.checkScope(of: FlightSchedule.routingKey)
-        let rows = try await read(path)
-        try await broker.connected { client throws(ClientError) in
-            var plan = try await compare(rows, client)
-            if isConfirmed, !options.movePassengers { plan.rejectMoves() }
-            let isApplied = isConfirmed && plan.count(.problem) == 0
-            if isApplied { try await apply(&plan, client) }
-            if broker.json {
-                plan.writeJSON(isApplied: isApplied)
-            } else {
-                plan.write()
-                Output.standard.line(conclusion(plan, isApplied: isApplied))
+        let file = try await read(path)
+        var plan = try await broker.value { client throws(ClientError) in try await compare(file, client) }
+        // Only --yes applies a file, so it can't also mean that the warnings have been read.
+        let asks = isConfirmed && !force && broker.canAsk && plan.isDoubtful && plan.count(.problem) == 0
+        if asks {
+            plan.writePreview()
+            guard Consent.isAffirmed("Apply the timetable all the same?") else {
+                Output.error.line("Nothing was sent.")
+                throw ExitCode(1)
             }
-            return plan.count(.problem) == 0 ? .success : ExitCode(1)
+            // Flights may have changed or sold seats while the question was open.
+            plan = try await broker.value { client throws(ClientError) in try await compare(file, client) }
         }
+        let isApplied = isConfirmed && plan.count(.problem) == 0
+        if isApplied { try await broker.value { client throws(ClientError) in try await apply(&plan, client) } }
+        if broker.json {
+            plan.writeJSON(isApplied: isApplied)
+            plan.writeWarnings()
+        } else {
+            if !asks { plan.writePreview() }
+            plan.writeResult()
+            Output.standard.line(conclusion(plan, isApplied: isApplied))
+        }
+        if plan.count(.problem) > 0 { throw ExitCode(1) }
     }
 
-    private func read(_ path: String) async throws -> [TimetableFile.Row] {
+    private func read(_ path: String) async throws -> TimetableFile {
         do {
             let file = try ImportFile(path)
             let timetable = try await TimetableFile(file, options)
             file.say(timetable.notes)
-            return timetable.rows
+            return timetable
         } catch let failure as ImportFailure {
             failure.show(file: path)
             throw ExitCode(failure.status)
         }
     }
 
-    private func compare(_ rows: [TimetableFile.Row], _ client: BookingClient) async throws(ClientError)
+    private func compare(_ file: TimetableFile, _ client: BookingClient) async throws(ClientError)
         -> TimetablePlan
     {
         guard case .answered(let list) = try await client.ask(DestinationsQuery(), timeout: broker.timeout) else {
             throw .unreadable("the query for the destinations was refused")
         }
-        let queries = Set(rows.flatMap(\.possibleIDs)).map { FlightQuery(flightID: $0) }
+        let queries = Set(file.rows.flatMap(\.possibleIDs)).map { FlightQuery(flightID: $0) }
         var flights: [String: Flight] = [:]
         for answer in try await client.askAll(queries, timeout: broker.timeout) {
             switch answer {
@@ -56,22 +66,36 @@ struct TimetableRun {
             case .failed(let reply): throw .unreadable(reply.reason)
             }
         }
-        return TimetablePlan(
-            rows, flights: flights, destinations: list.destinations.map(\.destination), dates: options.dates,
-            force: force)
+        var plan = TimetablePlan(file, flights: flights, destinations: list.destinations, force: force)
+        plan.warnOfDuplicates(among: try await storedFlights(in: plan.periodsOfNewDepartures, client))
+        if isConfirmed, !options.movePassengers { plan.rejectMoves() }
+        return plan
+    }
+
+    private func storedFlights(in periods: [ClosedRange<Day>], _ client: BookingClient) async throws(ClientError)
+        -> [Flight]
+    {
+        var flights: [Flight] = []
+        var queries = periods.map { FlightsQuery(days: $0) }
+        while let query = queries.popLast() {
+            switch try await client.ask(query, timeout: broker.timeout) {
+            case .answered(let page):
+                flights += page.flights
+                if let next = page.next { queries.append(FlightsQuery(days: query.days, after: next)) }
+            case .failed(let reply):
+                Output.error.line("The check for duplicate flights is incomplete. \(reply.reason).")
+            }
+        }
+        return flights
     }
 
     /// Sends the changes. A row can still be refused if its flight has changed since the comparison.
     private func apply(_ plan: inout TimetablePlan, _ client: BookingClient) async throws(ClientError) {
-        let indices = plan.entries.indices.filter { plan.entries[$0].isChange }
-        let commands = indices.compactMap { plan.entries[$0].command }
         do throws(ClientError) {
-            let answers = try await client.askAll(commands, timeout: broker.options.commandLimit)
-            for (index, answer) in zip(indices, answers) {
-                switch answer {
-                case .answered(let reply): if reply.ignored != nil { plan.entries[index].remarks += reply.remarks }
-                case .failed(let reply): plan.entries[index].reject([reply.reason])
-                }
+            for indices in plan.batches {
+                let commands = indices.compactMap { plan.entries[$0].command }
+                let answers = try await client.askAll(commands, timeout: broker.options.commandLimit)
+                for (index, answer) in zip(indices, answers) { plan.entries[index].record(answer) }
             }
         } catch {
             Output.error.line("Some rows may have been applied. Run the command again to apply the remaining rows.")

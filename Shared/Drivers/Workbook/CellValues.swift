@@ -14,7 +14,10 @@ struct CellValues {
         case "b": return text == "1" ? "TRUE" : "FALSE"
         case nil, "n":
             guard let number = Double(text) else { return text }
-            if formats.indices.contains(style), formats[style].isDate, let date = date(number) { return date }
+            let format = format(text, type: type, style: style)
+            // A sum of times exceeds 1 after midnight.
+            if format.showsTime, (0..<2).contains(number) { return timeOfDay(number) }
+            if format.isDate || format.showsTime, let date = date(number) { return date }
             // Calculated numbers may be stored as 34.000000000000004, large ones as 1.0E10.
             let whole = number.rounded()
             if abs(number - whole) < 1e-9 && abs(number) < 1e15 { return String(Int(whole)) }
@@ -35,6 +38,11 @@ struct CellValues {
         format.isStruck = styled.isStruck || type == "s" && Int(text).map(texts.struck.contains) == true
         format.isDate = type == "d"
         return format
+    }
+
+    /// `16:35:00` for a fraction of a day.
+    private func timeOfDay(_ serial: Double) -> String {
+        String(Timestamp(milliseconds: Int64((serial * 86_400).rounded()) * 1000).description.dropFirst(11).prefix(8))
     }
 
     /// The day, and the time unless it is midnight, of a number of days since the calendar's beginning.

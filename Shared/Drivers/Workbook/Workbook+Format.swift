@@ -22,7 +22,7 @@ extension Workbook.Format {
     init(builtIn id: Int) {
         self.init()
         isDate = [14...17, 22...22, 27...36, 50...58].contains { $0.contains(id) }
-        showsTime = id == 22
+        showsTime = (18...22).contains(id) || id == 46
         if id == 9 || id == 10 { unit = "%" }
     }
 
@@ -37,8 +37,9 @@ extension Workbook.Format {
                 unit += rest.prefix { $0 != "\"" }
                 rest = rest.drop { $0 != "\"" }.dropFirst()
             case "[":
-                // `[$€-407]` has a currency and a locale. Other brackets have colours and conditions.
+                // `[$€-407]` has a currency and a locale. Other brackets have colours, conditions or elapsed hours.
                 if rest.first == "$" { unit += rest.dropFirst().prefix { $0 != "-" && $0 != "]" } }
+                if rest.first?.lowercased() == "h" { showsTime = true }
                 rest = rest.drop { $0 != "]" }.dropFirst()
             case "\\":
                 unit += rest.prefix(1)
@@ -50,7 +51,7 @@ extension Workbook.Format {
             default: if character == "%" || character.isCurrencySymbol { unit.append(character) }
             }
         }
-        showsTime = showsTime && isDate
+        showsTime = showsTime && (isDate || code.contains(":"))
         unit = isDate ? "" : unit.split(separator: " ").joined(separator: " ")
     }
 }

@@ -1,40 +1,11 @@
-import ArgumentParser
 import CarameloContract
 import CarameloWorkbook
-import Foundation
 import Testing
 
 @testable import CarameloBookings
 
-@Suite struct TimetableTests {
+@Suite struct TimetableTests: TimetableSuite {
     private static let header = "flight_id,origin,destination,departs_at,arrives_at,seats,base_fare\n"
-
-    private func plan(_ bytes: [UInt8], _ flights: [Flight], _ arguments: [String] = []) async throws -> TimetablePlan {
-        let path = try SampleList.save(bytes)
-        defer { try? FileManager.default.removeItem(atPath: path) }
-        let options = try TimetableOptions.parse(["--file", path] + arguments)
-        return TimetablePlan(
-            try await TimetableFile(ImportFile(path), options).rows,
-            flights: Dictionary(uniqueKeysWithValues: flights.map { ($0.flightID, $0) }),
-            destinations: ["Bogotá", "Cali"], dates: options.dates, force: false)
-    }
-
-    private func plan(_ text: String, _ arguments: String...) async throws -> TimetablePlan {
-        try await plan(Array(text.utf8), [flight("sold"), flight("ended", .cancelled)], arguments)
-    }
-
-    private func flight(
-        _ id: String, _ status: Flight.Status = .scheduled, at time: String = "2099-12-01T19:30:00Z"
-    ) throws -> Flight {
-        var flight = Flight(
-            flightID: id, destination: "Cali", departsAt: try #require(Timestamp(time)), seats: 9, seatsTaken: 2,
-            status: status)
-        flight.origin = "Bogotá"
-        flight.seatsHeld = 1
-        flight.baseFare = 25_000_050
-        flight.arrivesAt = flight.departsAt.advanced(bySeconds: 3600)
-        return flight
-    }
 
     @Test func exportChangesNothing() async throws {
         var odd = try flight(" two  blanks", at: "2099-12-01T05:00:07.123Z")
@@ -78,6 +49,11 @@ import Testing
         ("A,,Cali,2099-12-01 14:30,,9,USD 80", "amount in pesos"),
         ("A,,Cali,2099-12-01 14:30,,9,\nA,,Cali,2099-12-02 14:30,,9,", "line 2 has the same flight_id"),
         ("sold,Bogotá,Cali,2099-12-01 14:30,,2,", "3 taken or held seats"),
+        ("sold,,Cali,2099-12-01 14:30,,9,", "origin can't change"),
+        ("A,,Cali,14:30,,9,", "needs a date"),
+        ("A,,Cali,27-03-28 14:30,,9,", "--dates dmy"),
+        ("A,,Cali,2099-12-01 10:00-11:00,,9,", "must be a date"),
+        ("A,,Cali,Mon 1 Dec 2099 10:00,,9,", "must be a date"),
         ("sold,Pasto,Cali,2099-12-01 14:30,,9,", "origin can't change"),
         ("sold,Bogotá,Cali,2020-12-01 14:30,,9,", "--force"),
         ("sold,Bogotá,Cali,2099-12-01 16:30,,9,", "--move-passengers"),
@@ -87,12 +63,15 @@ import Testing
         var result = try await plan(Self.header + row)
         result.rejectMoves()
         let entry = try #require(result.entries.last)
-        #expect(entry.action == .problem && entry.remarks.joined().contains(problem), "\(entry.remarks)")
+        #expect(entry.action == .problem && entry.remarks.map(\.text).joined().contains(problem), "\(entry.remarks)")
     }
 
     @Test(arguments: [
-        ("flight_id,seats,fare", "'fare'"), ("flight_id,tax %", "'tax %'"), ("flight_id,seats,Seats", "twice"),
-        ("vuelo,seats", "no column flight_id"),
+        ("flight_id,seats,price", "'price' is base_fare only"), ("flight_id,Base fare (€)", "is in €"),
+        ("Vuelo,Salida real", "unknown heading"), ("Vuelo,Tarifa con IVA", "unknown heading"),
+        ("Flight,Arrival (Madrid)", "unknown heading"), ("flight_id,tax %", "'tax %'"),
+        ("flight_id,seats,Seats", "twice"),
+        ("aircraft,seats", "no column flight_id"),
     ])
     func badHeader(header: String, problem: String) async throws {
         let failure = await #expect(throws: ImportFailure.self) { _ = try await plan(header + "\nsold,9\n") }
@@ -102,7 +81,7 @@ import Testing
     @Test(arguments: [true, false]) func midnightInAWorkbook(showsTime: Bool) throws {
         var row = TimetableFile.Row(place: RowPlace(line: 2), cells: [.departsAt: "2099-12-01"])
         row.formats[.departsAt, default: Workbook.Format()].showsTime = showsTime
-        var reader = TimetableRowReader(row, dates: nil)
+        var reader = TimetableRowReader(row)
         let departure = reader.command(after: try flight("sold"))?.departsAt
         #expect(departure == (showsTime ? Timestamp("2099-12-01T05:00:00Z") : nil))
     }

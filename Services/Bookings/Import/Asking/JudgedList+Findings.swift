@@ -62,7 +62,7 @@ extension Layout {
                 remarks.append("rows with \(value.shown) are left out; if it means paid, add \(option)")
             }
         }
-        return remarks + dateColumns.compactMap(swapRemark)
+        return remarks + dateColumns.compactMap { $0.profile.swapRemark(heading: $0.heading.shown) }
     }
 
     private func zoneRemark(_ column: Column) -> String? {
@@ -79,14 +79,5 @@ extension Layout {
         if column.role?.field == .passengerAge, column.heading.unit.isMonths { return "ages are read as months" }
         guard column.role?.field?.isAmount == true, let scale = scale(of: column), scale != .pesos else { return nil }
         return "amounts in \(column.heading.shown) are read as \(scale.rawValue)"
-    }
-
-    /// A spreadsheet that expects the month first makes a date of `03/04/1992`, and leaves `25/04/1992` a text.
-    private func swapRemark(_ column: Column) -> String? {
-        let profile = column.profile
-        let hasTexts = profile.values.contains { ImportDate($0) != nil && !$0.prefix(4).allSatisfy(\.isNumber) }
-        guard profile.swappableDates > 0, hasTexts else { return nil }
-        return "only some cells of \(column.heading.shown) are dates, and the others texts: "
-            + "day and month may be swapped in \(profile.swappableDates.counted("row"))"
     }
 }

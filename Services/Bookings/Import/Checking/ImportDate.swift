@@ -20,7 +20,8 @@ enum ImportDate: Equatable {
 
     /// Reads `1992-04-12`, `12/4/1992`, `12 de abril de 1992` and `Apr 12, 1992`, with or without a time of day; nil
     /// for anything else.
-    init?(_ text: String, order: Order? = nil) {
+    /// - Parameter century: the number to add to a year of two digits; nil if the century is unknown.
+    init?(_ text: String, order: Order? = nil, century: Int? = nil) {
         if text.utf8.count == 8, let number = Int(text), 1900_01_01...2100_12_31 ~= number {
             self.init(number / 10_000, number / 100 % 100, number % 100)
             return
@@ -28,8 +29,13 @@ enum ImportDate: Equatable {
         // Spreadsheets and databases add a time of day.
         var date = text.firstIndex(of: ":").map { text[..<$0].dropLast(2) } ?? text[...]
         if date.last == "T" { date.removeLast() }
-        let parts = date.split { " ,./-".contains($0) }.filter { $0.lowercased() != "de" }
+        var parts = date.split { " ,./-".contains($0) }.filter { $0.lowercased() != "de" }
         guard parts.count == 3 else { return nil }
+        if let century, parts[2].count == 2, Int(parts[0]) == nil || parts[0].count <= 2, let year = Int(parts[2]) {
+            // `27-03-28` may also begin with the year.
+            let isAmbiguous = order == nil && Day("\(century / 100)\(date.prefix(8))") != nil
+            if !isAmbiguous { parts[2] = "\(century + year)" }
+        }
         let numbers = parts.map { part in part.utf8.allSatisfy { (0x30...0x39).contains($0) } ? Int(part) : nil }
         switch (numbers[0], numbers[1], numbers[2]) {
         case (let year?, let month?, let day?) where parts[0].count == 4: self.init(year, month, day)

@@ -137,9 +137,16 @@ extension String {
         return lowercased().hasPrefix("mailto:") ? String(dropFirst(7).prefix { $0 != "?" }) : self
     }
 
-    /// Converts a database's `2026-11-21 10:00:00+00` or `…+0530` to RFC 3339.
+    /// Converts a database's `2026-11-21 10:00:00+00` or `…+0530`, with or without seconds, to RFC 3339.
     var asTime: String {
         var time = Array(utf8)
+        if time.count > 16, time[13] == UInt8(ascii: ":"), "Z+-".utf8.contains(time[16]) {
+            // `2026-11-21 10:00-11:00` is more likely a period than a time with an offset.
+            let isPeriod =
+                time[10] == UInt8(ascii: " ") && time[16] == UInt8(ascii: "-")
+                && time[11..<16].lexicographicallyPrecedes(time[17...])
+            if !isPeriod { time.insert(contentsOf: ":00".utf8, at: 16) }
+        }
         if time.count > 10, time[10] == UInt8(ascii: " ") { time[10] = UInt8(ascii: "T") }
         if let sign = time.lastIndex(where: { $0 == UInt8(ascii: "+") || $0 == UInt8(ascii: "-") }), sign > 10 {
             let digits = time.count - sign - 1

@@ -98,8 +98,7 @@ struct CellReader {
         let isNumber = row.literals[column.index] != nil
         guard let scale, scale != .pesos || isNumber else { return .text(text) }
         let digits = text.first == "-" ? String(text.dropFirst()) : text
-        let decimals = digits.reversed().prefix { !".,".contains($0) }.count
-        if !isNumber, scale.factor > 100, decimals < digits.count, decimals > 2 {
+        if !isNumber, scale.isAmbiguous(digits) {
             return refuse("is \(text.shown) \(scale.rawValue), which has two readings: write it in pesos")
         }
         let number =
@@ -126,12 +125,7 @@ struct CellReader {
 
 extension Layout {
     /// What the titles above the table say about its amounts, as `Cifras en miles` does.
-    var titleUnit: ColumnUnit {
-        // A number in a title is no scale.
-        let words = table.header.titles.map(\.text).joined(separator: " ").split(separator: " ")
-            .filter { !$0.contains(where: \.isNumber) }
-        return ColumnUnit(words.joined(separator: " "))
-    }
+    var titleUnit: ColumnUnit { ColumnUnit(title: table.header.titles.map(\.text).joined(separator: " ")) }
 
     /// The scale of a column's amounts; nil if nobody has named one.
     func scale(of column: Column) -> AmountScale? { isReport ? .pesos : rules.scale ?? column.heading.unit.scale }

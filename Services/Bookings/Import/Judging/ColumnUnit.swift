@@ -39,17 +39,24 @@ struct ColumnUnit: Sendable, Equatable {
         isPercent = text.contains("%") || words.contains(where: Self.percent.contains)
         scale = words.lazy.compactMap { Self.scales[$0] }.first
         isMonths = words.contains(where: Self.months.contains)
-        let upper = text.uppercased().replacing("−", with: "-")
+        let upper = text.uppercased().replacing("−", with: "-").replacing("–", with: "-")
         if words.contains("utc") || words.contains("gmt"),
             let name = upper.firstRange(of: "UTC") ?? upper.firstRange(of: "GMT")
         {
-            zone = "UTC" + upper[name.upperBound...].filter { $0 != " " }.prefix { "+-:0123456789".contains($0) }
+            let sign = upper[name.upperBound...].prefix { " (+-".contains($0) }
+            let digits = upper[sign.endIndex...].prefix { $0.isNumber || $0 == ":" }.split(separator: ":")
+            zone = digits.isEmpty ? "UTC" : "UTC" + sign.filter { "+-".contains($0) } + digits.joined(separator: ":")
         } else if words.contains(where: { $0 != "america" && Self.colombia.contains($0) }) {
             zone = "UTC-5"
         }
         let pattern = words.filter { ["dd", "mm", "aaaa", "yyyy"].contains($0) }.prefix(2)
         order = pattern == ["dd", "mm"] ? .dmy : pattern == ["mm", "dd"] ? .mdy : nil
         best = words.compactMap { Int($0) }.max()
+    }
+
+    /// What a title says about amounts. A number in a title is no scale.
+    init(title: String) {
+        self.init(title.split(separator: " ").filter { !$0.contains(where: \.isNumber) }.joined(separator: " "))
     }
 
     /// Whether a folded word is a unit, and so says nothing about the subject of its column.
@@ -81,6 +88,12 @@ struct ColumnUnit: Sendable, Equatable {
 /// What an amount of 1 stands for.
 enum AmountScale: String, CaseIterable, Sendable {
     case hundredths, pesos, thousands, millions
+
+    /// Whether an amount has two readings: `1.450` thousands may have decimals or a group of thousands.
+    func isAmbiguous(_ amount: String) -> Bool {
+        let decimals = amount.reversed().prefix { !".,".contains($0) }.count
+        return factor > 100 && decimals < amount.count && decimals > 2
+    }
 
     /// In hundredths of a peso.
     var factor: Int {

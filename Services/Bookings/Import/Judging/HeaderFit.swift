@@ -6,6 +6,9 @@ struct HeaderFit: Comparable {
     let isComplete: Bool
     /// The number of fields it names.
     let fields: Int
+    /// Whether it has the columns of a timetable under their exported names. Other words also occur in titles and in
+    /// unrelated tables.
+    private(set) var hasExportedNames = false
     /// The number of its cells that have a letter.
     private let width: Int
 
@@ -17,6 +20,8 @@ struct HeaderFit: Comparable {
             let columns = Set(headings.compactMap { TimetableColumn(heading: $0.text) })
             fields = columns.count
             isComplete = columns.count > 1 && columns.contains(.flightID)
+            let exported = Set(headings.compactMap { TimetableColumn(exportedName: $0.text) })
+            hasExportedNames = exported.count > (exported.contains(.flightID) ? 1 : 2)
             return
         }
         let found = Set(

@@ -14,6 +14,8 @@ struct ColumnProfile: Sendable {
     /// Cells that a spreadsheet has as dates, and those of them whose day may be a month.
     private(set) var dates = 0
     private(set) var swappableDates = 0
+    /// Whether a date that a spreadsheet has left as text follows such cells. ``values`` may be full by then.
+    private var hasLaterTextDate = false
     private(set) var hasJSONNumbers = false
     /// A value whose encoding had to be repaired.
     private(set) var repaired: String?
@@ -30,6 +32,7 @@ struct ColumnProfile: Sendable {
             if format.isDate { dates += 1 }
             if format.isDate, Int(value.dropFirst(8).prefix(2)) ?? 0 <= 12 { swappableDates += 1 }
         }
+        if swappableDates > 0, !hasLaterTextDate { hasLaterTextDate = Self.isTextDate(value) }
         if row.literals[column] != nil { hasJSONNumbers = true }
         if isDull { return }
         if let count = counts[value] {
@@ -45,6 +48,17 @@ struct ColumnProfile: Sendable {
         guard value.utf8.count <= 30 else { return false }
         return value.utf8.count == 3 && ColumnUnit.foreignCurrency(in: value) != nil
             || StatusWord.mayBeAgainst(value) && StatusWord.isAgainst(value)
+    }
+
+    private static func isTextDate(_ value: String) -> Bool {
+        !value.prefix(4).allSatisfy(\.isNumber) && ImportDate(value) != nil
+    }
+
+    /// A spreadsheet that expects the month first makes a date of `03/04/1992`, and leaves `25/04/1992` a text.
+    func swapRemark(heading: String) -> String? {
+        guard swappableDates > 0, hasLaterTextDate || values.contains(where: Self.isTextDate) else { return nil }
+        return "only some cells of \(heading) are dates, and the others texts: "
+            + "day and month may be swapped in \(swappableDates.counted("row"))"
     }
 
     /// Whether at least half of the different values pass a test.

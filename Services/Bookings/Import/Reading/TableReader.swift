@@ -56,7 +56,7 @@ struct TableReader {
     /// Takes the first row that names all required fields. If there is none, it takes the one that comes closest.
     private mutating func findHeader(of sheet: String?, isLast: Bool) {
         let fits = start.prefix(TableHeader.searched).map { HeaderFit($0.cells, rules) }
-        let complete = fits.firstIndex(where: \.isComplete)
+        let complete = fits.firstIndex { $0.isComplete && $0.hasExportedNames } ?? fits.firstIndex(where: \.isComplete)
         guard complete != nil || isLast || fits.count == TableHeader.searched,
             var index = complete ?? fits.indices.max(by: { fits[$0] < fits[$1] })
         else { return }

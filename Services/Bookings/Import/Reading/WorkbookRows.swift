@@ -7,6 +7,8 @@ struct LeftSheet: Sendable, Equatable {
     let rows: Int
     /// Whether it is visible and has the headings of a list.
     let isList: Bool
+    /// See ``HeaderFit/hasExportedNames``.
+    var hasExportedNames = false
 
     var sentence: String { "the sheet \(name.shown) with \(rows.counted("row")) is left out" }
 }
@@ -64,10 +66,12 @@ final class WorkbookRows: RowSource {
             start += rows.prefix(TableHeader.searched - start.count)
             count += rows.count
         }
-        let header = start.firstIndex { HeaderFit($0.cells, rules).isPlausible }
+        let fits = start.map { HeaderFit($0.cells, rules) }
+        let header = fits.firstIndex(where: \.isPlausible)
         return LeftSheet(
             name: name, rows: count - (header.map { $0 + 1 } ?? 0),
-            isList: header != nil && workbook.visibleSheets.contains(name))
+            isList: header != nil && workbook.visibleSheets.contains(name),
+            hasExportedNames: fits.contains(where: \.hasExportedNames))
     }
 
     private static func reading<Value>(_ body: () throws(WorkbookError) -> Value) throws(ImportFailure) -> Value {

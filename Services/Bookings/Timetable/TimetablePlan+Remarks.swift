@@ -1,0 +1,53 @@
+import CarameloCommandLine
+
+/// Summarizes the remarks, so that a mistake in thousands of rows takes one line.
+extension TimetablePlan {
+    private typealias Finding = (place: RowPlace, flightID: String, remark: TimetableRemark)
+
+    /// Names the line of every row that has a warning.
+    var warningLines: [String] {
+        fileWarnings + Self.lines(for: entries.filter { $0.action != .problem }, maxTexts: 20, maxRanges: .max)
+    }
+
+    var problemLines: [String] { Self.lines(for: entries.filter { $0.action == .problem }, maxTexts: 3, maxRanges: 20) }
+
+    /// - Parameter maxTexts: a kind of remark that has more different texts is reported with its first text only.
+    private static func lines(for entries: [Entry], maxTexts: Int, maxRanges: Int) -> [String] {
+        let findings: [Finding] = entries.flatMap { entry in entry.remarks.map { (entry.place, entry.flightID, $0) } }
+        let groups = grouped(findings, by: \.kind).flatMap { ofKind -> [[Finding]] in
+            let byText = grouped(ofKind, by: \.text)
+            return byText.count > maxTexts ? [ofKind] : byText
+        }
+        return groups.map { group in
+            let (place, id, remark) = group[0]
+            let text = "\(place.shown)\(id.isEmpty ? "" : ", \(id.shown)"): \(remark.text)"
+            if group.count == 1 { return text }
+            let ranges = lineRanges(group.map(\.place))
+            let listed = ranges.prefix(maxRanges).joined(separator: ", ")
+            let rest = ranges.count > maxRanges ? " and more; --json lists all rows" : ""
+            return "\(text) (\(group.count.counted("row")) like this: lines \(listed)\(rest))"
+        }
+    }
+
+    /// The groups are in the order of their first rows.
+    private static func grouped(_ findings: [Finding], by key: (TimetableRemark) -> String) -> [[Finding]] {
+        Dictionary(grouping: findings.indices) { key(findings[$0].remark) }.values.sorted { $0[0] < $1[0] }
+            .map { indices in indices.map { findings[$0] } }
+    }
+
+    /// `2-9` and `14`
+    private static func lineRanges(_ places: [RowPlace]) -> [String] {
+        var ranges: [(first: RowPlace, last: Int)] = []
+        for place in places {
+            if let range = ranges.last, range.first.sheet == place.sheet, range.last + 1 == place.line {
+                ranges[ranges.count - 1].last = place.line
+            } else {
+                ranges.append((place, place.line))
+            }
+        }
+        return ranges.map { first, last in
+            let sheet = first.sheet.map { " of \($0.shown)" } ?? ""
+            return first.line == last ? "\(last)\(sheet)" : "\(first.line)-\(last)\(sheet)"
+        }
+    }
+}

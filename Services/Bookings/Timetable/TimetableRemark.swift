@@ -1,0 +1,16 @@
+/// A problem or a warning about a row.
+struct TimetableRemark: Error, Equatable {
+    let text: String
+    /// Remarks of the same kind differ only in their values, and can be reported together.
+    let kind: String
+
+    init(_ text: String, kind: String? = nil) {
+        self.text = text
+        self.kind = kind ?? text
+    }
+
+    /// A remark about the value of a cell.
+    init(_ column: TimetableColumn, _ value: String, _ text: String) {
+        self.init("\(column.rawValue) \(value.shown) \(text)", kind: column.rawValue + text.filter { !$0.isNumber })
+    }
+}

@@ -1,0 +1,140 @@
+import CarameloContract
+import CarameloLanguages
+import CarameloTime
+import CarameloWorkbook
+
+/// Reads the times of a row. A time of day gets its date from a date column, or from the departure.
+struct TimetableTimeReader {
+    private static let century = 2000
+
+    let row: TimetableFile.Row
+    private(set) var warnings: [TimetableRemark] = []
+
+    init(_ row: TimetableFile.Row) { self.row = row }
+
+    /// - Parameter departure: nil while the departure itself is read.
+    mutating func time(_ column: TimetableColumn, departure: Timestamp?) throws(TimetableRemark) -> Timestamp {
+        var text = row[column] ?? ""
+        // The workbook reader omits the time at midnight.
+        if row.formats[column]?.showsTime == true, Day(text) != nil { text += " 00:00" }
+        let dateColumn: TimetableColumn? = column == .departsAt ? .date : column == .arrivesAt ? .arrivalDate : nil
+        let statedDay = try day(in: dateColumn)
+        let departureDay = departure.map { (row.units.zones[column] ?? .shown).day(of: $0) }
+        // If the departure has a `+1` too, both are offsets.
+        let mark = column == .arrivesAt && DayMark(row[.departsAt] ?? "") == nil ? DayMark(text) : nil
+
+        guard let clock = Self.timeOfDay(mark?.time ?? text) else {
+            text = plainDate(text, column)
+            if mark != nil, let departureDay {
+                text = DayMark.removed(
+                    from: text, departure: departureDay, order: row.units.orders[column], century: Self.century)
+            }
+            let time = try read(text, column)
+            if let statedDay, case .day(let day) = date(text, column), day != statedDay {
+                throw remark(column, "is not on the row's date, \(statedDay)")
+            }
+            return time
+        }
+        if column != .arrivesAt && DayMark(clock) != nil || clock.hasSuffix(" -1") {
+            throw remark(column, "may mean another day or an offset: write the date, or an offset such as UTC+1")
+        }
+        if let statedDay { return try read("\(statedDay) \(clock)", column) }
+        guard let departure, let departureDay else {
+            throw remark(column, "needs a date, in the same cell or in the column date")
+        }
+        var day = departureDay.advanced(by: mark?.days ?? 0)
+        var time = try read("\(day) \(clock)", column)
+        // The arrival follows the departure, and the end of the sale precedes it. An offset can add a second day.
+        for _ in 1...2 where column == .arrivesAt ? time < departure : time > departure {
+            day = day.advanced(by: column == .arrivesAt ? 1 : -1)
+            time = try read("\(day) \(clock)", column)
+        }
+        return time
+    }
+
+    private mutating func read(_ text: String, _ column: TimetableColumn) throws(TimetableRemark) -> Timestamp {
+        let zone = row.units.zones[column]
+        let order = row.units.orders[column]
+        switch TypedTime(text, in: zone ?? .configured, order: order, century: Self.century) {
+        case .time(let time):
+            if let mark = DayMark(text) { warnings.append(remark(column, "is read as UTC+\(mark.days)")) }
+            if zone == nil, !row.units.zoneHints.isEmpty,
+                TypedTime(text, in: nil, order: order, century: Self.century) == .needsZone
+            {
+                try checkZoneHints(at: time)
+            }
+            return time
+        case .unclear(let problem):
+            let needsOrder = if case .day = date(text, column) { false } else { order == nil }
+            throw remark(column, problem + (needsOrder ? ", or add --dates dmy or --dates mdy" : ""))
+        case .needsZone: throw remark(column, "needs an offset: \(LocalClock.unknownZone)")
+        case .unreadable:
+            if row.cells[.date] != nil { throw remark(column, "must be a time of day, such as 14:30") }
+            let problem = ImportDate.problem(ofSerial: text)
+            throw remark(column, problem ?? "must be a date with a time of day, such as 2040-12-01 14:30")
+        }
+    }
+
+    private mutating func checkZoneHints(at time: Timestamp) throws(TimetableRemark) {
+        let local = LocalClock.shown
+        for hint in row.units.zoneHints where hint.zone?.offset(at: time) != local.offset(at: time) {
+            let title = hint.title.shown
+            if hint.isCertain {
+                let options = "--time-zone \(hint.zone?.name ?? "with its offset"), or --time-zone \(local.name)"
+                throw TimetableRemark("\(title) names a time zone: add \(options)")
+            }
+            warnings.append(
+                TimetableRemark(
+                    "\(title) may name a time zone, but without --time-zone, times are read as \(local.name)"))
+        }
+    }
+
+    /// The day in a date column; nil if the column is missing or the cell is empty.
+    private func day(in column: TimetableColumn?) throws(TimetableRemark) -> Day? {
+        guard let column, let text = row[column], !text.isEmpty, !text.isNothing else { return nil }
+        switch date(plainDate(text, column), column) {
+        case .day(let day): return day
+        case .ambiguous, .twoDigitYear: throw remark(column, "is ambiguous: add --dates dmy or --dates mdy")
+        case nil: throw remark(column, ImportDate.problem(ofSerial: text) ?? "must be a date, such as 2040-12-01")
+        }
+    }
+
+    private func date(_ text: String, _ column: TimetableColumn) -> ImportDate? {
+        ImportDate(text, order: row.units.orders[column], century: Self.century)
+    }
+
+    /// Separates the parts of `15MAR41`, and removes a leading weekday that agrees with the date.
+    private func plainDate(_ text: String, _ column: TimetableColumn) -> String {
+        let digits = text.prefix(while: \.isNumber)
+        let name = text[digits.endIndex...].prefix(while: \.isLetter)
+        guard name.count >= 3 else { return text }
+        let rest = String(text[name.endIndex...].drop { ",. ".contains($0) })
+        if !digits.isEmpty { return "\(digits) \(name) \(rest)" }
+        guard case .day(let day) = date(rest, column) else { return text }
+        let isWeekday = Language.allCases.contains {
+            Words(language: $0).long(day).folded.hasPrefix(String(name).folded)
+        }
+        return isWeekday ? rest : text
+    }
+
+    /// Normalizes `14:30 h`, `1430`, `14h30` and `2 pm`; nil for a text that does not begin with a time of day.
+    private static func timeOfDay(_ text: String) -> String? {
+        let digits = text.prefix(while: \.isNumber)
+        var rest = text[digits.endIndex...]
+        if let last = rest.lastIndex(where: \.isNumber),
+            ["h", "hs", "hrs", "horas"].contains(String(rest[last...].dropFirst()).folded)
+        {
+            rest = rest[...last]
+        }
+        switch digits.count {
+        case 3...4 where rest.isEmpty || rest == "Z": return "\(digits.dropLast(2)):\(digits.suffix(2))\(rest)"
+        case 1...2 where rest.first == ":" || rest.first == "h": return "\(digits):\(rest.dropFirst())"
+        case 1...2 where ["am", "pm"].contains(String(rest).folded): return "\(digits):00\(rest)"
+        default: return nil
+        }
+    }
+
+    private func remark(_ column: TimetableColumn, _ text: String) -> TimetableRemark {
+        TimetableRemark(column, row[column] ?? "", text)
+    }
+}
