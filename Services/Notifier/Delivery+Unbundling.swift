@@ -18,6 +18,8 @@ extension Delivery {
     func unbundled(to target: String? = nil) -> OutgoingMessage {
         var message = forOwnQueue.message
         if isRedelivered { message.headers[Self.redeliveredHeader] = .bool(true) }
+        // A queue rejects commands of the main exchange that it is not bound for, so the copy is our own message.
+        if target != nil, exchange == Exchange.main { message.headers[FailureHeader.exchange] = .text("") }
         return OutgoingMessage(to: "", routingKey: target ?? queue, message: message)
     }
 

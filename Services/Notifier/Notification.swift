@@ -67,6 +67,7 @@ extension Notification {
             notification.before.flightID = requested.flightID
             if requested.departsAt != outcome.departsAt { notification.before.departsAt = requested.departsAt }
         }
+        if outcome.status == .confirmed, let held = outcome.heldDepartsAt { notification.before.departsAt = held }
         if outcome.refusal == .priceChanged { notification.omission = "the shop reports a changed price" }
         return notification
     }

@@ -14,15 +14,18 @@ struct Notifications: Sendable {
     let mailed = RecentIDs(limit: 20_000)
     let lastMails = LastMails()
     let backlog = MailBacklog()
+    let retryQueues: RetryQueues
     private let logger: Logger
     private let skipped = SkippedDepartures()
 
-    init(mail: MailSettings?, intake: any Intake, logger: Logger) {
+    init(mail: MailSettings?, intake: any Intake, retrySchedule: RetryLadder, logger: Logger) {
         let reports = MailReporter(intake)
+        let retryQueues = RetryQueues(retrySchedule)
         self.reports = reports
+        self.retryQueues = retryQueues
         self.intake = intake
         self.logger = logger
-        mailer = mail.map { Mailer($0, reports: reports) }
+        mailer = mail.map { Mailer($0, reports: reports, retryQueues: retryQueues) }
         followUps = FollowUps(lastMails, intake: intake)
     }
 
@@ -55,9 +58,12 @@ struct Notifications: Sendable {
         }
         if let omission = notification.omission { return done(notification, mail: "left out: " + omission) }
         backlog.noteMail()
-        if delivery.mayBeBundled { return .done([delivery.unbundled(to: notification.queue)]) }
+        if delivery.mayBeBundled || (notification.kind == .resent && delivery.priority == .high) {
+            return .done([delivery.unbundled(to: notification.queue)])
+        }
         if delivery.wait > Self.maxWait { return delivery.requeued }
         if delivery.priority == .low, await !backlog.waitUntilGone() { return delivery.requeued }
+        if let verdict = await mailer.postponeIfPaused(notification, of: delivery) { return verdict }
         if let verdict = try await confirmTrip(of: notification, delivery, by: mailer) { return verdict }
         await lastMails.turns.begin(notification)
         defer { lastMails.turns.end(notification) }
@@ -119,9 +125,7 @@ struct Notifications: Sendable {
             return done(notification, mail: "left out: the new departure is in the past")
         }
         let sequence = notification.parts.map(lastMails.calendarSequence).reduce(notification.calendarSequence, max)
-        let result = try await mailer.send(
-            notification, sequence: sequence, priority: delivery.priority, hasWaited: delivery.attempts > 0)
-        switch result {
+        switch try await mailer.send(notification, of: delivery, sequence: sequence) {
         case .sent:
             if let eventID { mailed.insert(eventID) }
             for part in notification.parts {
@@ -139,7 +143,7 @@ struct Notifications: Sendable {
         case .cutOff(let failure):
             for part in notification.parts { lastMails.forget(part) }
             throw failure
-        case .failed(let verdict):
+        case .failed(let verdict), .postponed(let verdict):
             return verdict
         }
     }

@@ -37,7 +37,8 @@ struct Notifier: AsyncParsableCommand {
     func run() async {
         await runService("notifier", defaultPort: 8085) { service in
             let notifications = Notifications(
-                mail: try MailSettings(service.settings), intake: RemoteIntake(service), logger: service.logger)
+                mail: try MailSettings(service.settings), intake: RemoteIntake(service),
+                retrySchedule: service.retrySchedule, logger: service.logger)
             // Workers that send mails mostly wait, so they share a thread.
             let thread: HandlerThread = notifications.mailer == nil ? .own : .executor(ConnectionThread(name: "work"))
             let mails = (QueueName.bookingMails + [QueueName.welcomes]).map { queue in

@@ -11,6 +11,14 @@ struct MailProgress {
         let expiry: Instant
     }
 
+    /// An uninterrupted series of throttling replies.
+    private struct Throttling {
+        let start: Instant
+        var latest: Instant
+        var affectsAll = false
+        var addresses: Set<Int> = []
+    }
+
     /// When each attempt in progress began.
     private var attempts: [Instant] = []
     private var lastSuccess: Instant?
@@ -18,13 +26,18 @@ struct MailProgress {
     private var failures: [Int: Failure] = [:]
     private var nextProbe: Instant?
     private var refusesEverybody = false
+    private var throttling: Throttling?
 
     /// How long mails may fail or hang before that is a problem.
     private static let gracePeriod = Duration.seconds(20)
+    /// The same for throttling. A limit per minute refuses all mails for most of each minute.
+    private static let throttlingGracePeriod = Duration.seconds(120)
     /// How long a failure counts. It exceeds the longest retry delay, and another replica may get the retry.
     private static let failureLifetime = Duration.seconds(660)
     /// The same for a lost connection. It covers the delay before the retry, and the grace period of that retry.
     static let outageLifetime = Duration.seconds(30)
+    /// The same for throttling. It covers the longest pause of an address.
+    private static let throttlingLifetime = Duration.seconds(70)
     private static let probeInterval = Duration.seconds(10)
     private static let capacity = 100
 
@@ -45,7 +58,16 @@ struct MailProgress {
 
     mutating func noteSuccess(now: Instant = .now) {
         lastSuccess = now
+        throttling = nil
         reset()
+    }
+
+    mutating func noteThrottling(of address: String, affectsAll: Bool, now: Instant = .now) {
+        var series = ongoingThrottling(now: now) ?? Throttling(start: now, latest: now)
+        series.latest = now
+        if !series.affectsAll { series.addresses.insert(address.lowercased().hashValue) }
+        if affectsAll || series.addresses.count >= Self.threshold(.mailbox) { series.affectsAll = true }
+        throttling = series
     }
 
     /// - Parameter firstAttempt: when the mail was first tried. If another mail has succeeded since, the failure is
@@ -88,9 +110,19 @@ struct MailProgress {
             else { continue }
             return "every mail fails: \(last.reason)"
         }
+        if let series = ongoingThrottling(now: now), series.affectsAll,
+            series.latest - series.start >= Self.throttlingGracePeriod
+        {
+            return "mails wait, and none was accepted for \((now - series.start).components.seconds) s"
+        }
         guard let oldest = attempts.min() else { return nil }
         let wait = now - max(oldest, lastSuccess ?? oldest)
         return wait < Self.gracePeriod ? nil : "mails wait, and none was accepted for \(wait.components.seconds) s"
+    }
+
+    /// A series ends when the refusals do, because another replica may have sent the mails.
+    private func ongoingThrottling(now: Instant) -> Throttling? {
+        throttling.flatMap { now - $0.latest < Self.throttlingLifetime ? $0 : nil }
     }
 
     private mutating func reset() {

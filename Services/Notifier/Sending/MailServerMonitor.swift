@@ -64,13 +64,14 @@ final class MailServerMonitor: Sendable {
 
     /// Sends a mail and records the result.
     /// - Parameter retryAge: the time since the first attempt.
-    func send(_ mail: Mail, priority: MailPriority, retryAge: Duration) async throws(SMTPUnavailable) -> SMTPResult {
+    func send(_ mail: Mail, of delivery: Delivery, retryAge: Duration) async throws(SMTPUnavailable) -> SMTPResult {
         let start = ContinuousClock.now
         let address = mail.to.address.description
         progress.withLock { $0.beginAttempt(at: start) }
         defer { progress.withLock { $0.endAttempt(begunAt: start) } }
         do {
-            let result = try await client.send(mail, priority: priority) { self.throttled.increment() }
+            let result = try await client.send(
+                mail, priority: delivery.priority, wasThrottled: delivery.wasThrottled, patience: delivery.patience)
             note(result, address: address, firstAttempt: start - retryAge)
             return result
         } catch {
@@ -98,13 +99,17 @@ final class MailServerMonitor: Sendable {
         case .sent:
             seen.withLock { $0 = State() }
             progress.withLock { $0.noteSuccess() }
-        case .putOff(let reply), .throttled(let reply):
+        case .throttled(_, let affectsAll):
+            throttled.increment()
+            seen.withLock { $0 = State() }
+            progress.withLock { $0.noteThrottling(of: address, affectsAll: affectsAll) }
+        case .putOff(let reply):
             seen.withLock { $0 = State(note: "it has put off the last mail: \(reply.withMaskedAddresses)") }
             fail(FailureScope(deferral: reply), reply)
         case .refused(.recipient(let reply)): fail(.mailbox, reply)
         case .refused(.content(let reply)): fail(.unknown, reply)
         case .unanswered(let reason): fail(.server, reason)
-        case .interrupted, .notSent: break
+        case .interrupted, .notSent, .withheld: break
         }
     }
 }

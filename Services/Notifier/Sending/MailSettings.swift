@@ -80,8 +80,10 @@ struct MailSettings: Sendable {
             date: Int(notification.trueAt.unixSeconds))
         mail.replyTo = style.replyTo
         mail.calendarEntries = notification.parts.compactMap { part in
-            part.calendarEntry(
+            var entry = part.calendarEntry(
                 members.isEmpty ? text : MailText(part, style), sequence: sequence, organizer: sender.address)
+            if !members.isEmpty { entry?.name = "\(part.booking.flightID ?? "")-\(part.booking.bookingNumber)" }
+            return entry
         }
         return mail
     }

@@ -10,6 +10,8 @@ final class Mailer: Sendable {
         case sent, dropped
         /// The mail has waited too long for its turn, which is no failure.
         case notSent
+        /// The mail waits in a retry queue because of throttling, which is no failure either.
+        case postponed(Verdict)
         /// The server may have taken the mail.
         case inDoubt(Verdict)
         /// The same, and the server has gone since.
@@ -20,6 +22,7 @@ final class Mailer: Sendable {
     let settings: MailSettings
     let monitor: MailServerMonitor
     private let reports: MailReporter
+    private let retryQueues: RetryQueues
     private let limit: MailLimit
     private let delayed = Counter(label: "caramelo.delayed.mails")
     private let dropped = Counter(label: "caramelo.dropped.mails")
@@ -28,28 +31,40 @@ final class Mailer: Sendable {
     static let serverName = "SMTP"
     /// How long mails in flight may take at shutdown. The service must stop within 8 s.
     static let shutdownTimeout = Duration.seconds(4)
+    /// A mail that is throttled for so long appears as deferred in its booking's history.
+    private static let reportedWait = Duration.seconds(60)
+    /// A mail that the server still throttles after so long is given up, like a deferred mail.
+    private static let maxWait = Duration.seconds(5 * 86_400)
 
-    init(_ settings: MailSettings, reports: MailReporter) {
+    init(_ settings: MailSettings, reports: MailReporter, retryQueues: RetryQueues) {
         self.settings = settings
         self.reports = reports
+        self.retryQueues = retryQueues
         monitor = MailServerMonitor(settings)
         limit = MailLimit(settings.hourlyLimit)
     }
 
-    /// - Parameters:
-    ///   - sequence: the version of its calendar entry.
-    ///   - priority: its place among the mails that wait for a connection.
-    ///   - hasWaited: whether the mail has been tried before.
+    /// Postpones a mail that cannot be sent yet, which saves the queries that precede sending.
+    /// - Returns: nil if the mail may be tried.
+    func postponeIfPaused(_ notification: Notification, of delivery: Delivery) async -> Verdict? {
+        guard let address = notification.email.flatMap(MailAddress.init) else { return nil }
+        let pause = await settings.server.pause(
+            for: address, priority: delivery.priority, wasThrottled: delivery.wasThrottled)
+        if pause <= min(SMTPClient.maxPause, delivery.patience) { return nil }
+        return retryQueues.postpone(delivery, for: .throttling, pause: pause)
+    }
+
+    /// - Parameter sequence: the version of its calendar entry.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
-    func send(_ notification: Notification, sequence: Int, priority: MailPriority, hasWaited: Bool) async throws
-        -> Result
-    {
+    func send(_ notification: Notification, of delivery: Delivery, sequence: Int) async throws -> Result {
         guard let email = notification.email, let address = MailAddress(email) else {
             return refused(
                 notification, "recipient_refused", "the e-mail address can't be used in SMTP without quoting")
         }
         let rank = notification.rank
-        switch rank == .unlimited ? .send : limit.admit(email, mustWait: hasWaited || rank == .neverDropped) {
+        let hasFailed = delivery.attempts > 0
+        let mustWait = hasFailed || delivery.wasThrottled || rank == .neverDropped
+        switch rank == .unlimited ? .send : limit.admit(email, mustWait: mustWait) {
         case .send: break
         case .wait:
             delayed.increment()
@@ -64,9 +79,9 @@ final class Mailer: Sendable {
         do {
             let mail = settings.mail(notification, to: address, sequence: sequence)
             let age = max(0, Timestamp.now.milliseconds - notification.occurredAt.milliseconds)
-            let result = try await transmit(mail, priority: priority, retryAge: hasWaited ? .milliseconds(age) : .zero)
+            let result = try await transmit(mail, of: delivery, retryAge: hasFailed ? .milliseconds(age) : .zero)
             isSent = result == .sent
-            return judge(result, of: notification)
+            return judge(result, of: notification, delivery)
         } catch let failure as SMTPUnavailable where failure.mayHaveArrived {
             return .cutOff(monitor.unavailable(failure))
         } catch {
@@ -74,23 +89,29 @@ final class Mailer: Sendable {
         }
     }
 
-    private func transmit(_ mail: Mail, priority: MailPriority, retryAge: Duration) async throws -> SMTPResult {
+    private func transmit(_ mail: Mail, of delivery: Delivery, retryAge: Duration) async throws -> SMTPResult {
         let client = settings.server
         return try await withGracefulShutdownHandler {
-            try await monitor.send(mail, priority: priority, retryAge: retryAge)
+            try await monitor.send(mail, of: delivery, retryAge: retryAge)
         } onGracefulShutdown: {
             client.endWithin(Self.shutdownTimeout)
         }
     }
 
     /// The details of verdicts are logged and stored, so addresses in them are masked.
-    private func judge(_ result: SMTPResult, of notification: Notification) -> Result {
+    private func judge(_ result: SMTPResult, of notification: Notification, _ delivery: Delivery) -> Result {
         switch result {
         case .sent:
             reports.add(notification, reason: nil)
             return .sent
         case .notSent: return .notSent
-        case .putOff(let reply), .throttled(let reply):
+        case .withheld: return .postponed(retryQueues.postpone(delivery, for: .throttling))
+        case .throttled(let reply, _):
+            let wait = delivery.timeWaited(for: .throttling) ?? .zero
+            if wait > Self.reportedWait { reports.add(notification, reason: MailReporter.putOff) }
+            if wait < Self.maxWait { return .postponed(retryQueues.postpone(delivery, for: .throttling)) }
+            return .failed(.deadLetter(reason: DeadLetterReason.exhausted, detail: reply.withMaskedAddresses))
+        case .putOff(let reply):
             return putOff(notification, "the mail server puts off: \(reply.withMaskedAddresses)")
         // Each retry may deliver a duplicate, so use the short retry schedule.
         case .unanswered(let why):

@@ -14,12 +14,15 @@ extension MailText {
         let warnings = legs.compactMap { leg in
             Self.warning(leg[0], style).map { "\(wording.calendarTitle(leg[0].booking)). \($0)".onOneLine }
         }
-        let moves = legs.filter { $0[0].isRebooking }.map { wording.sentence(.rebooked, $0[0].booking).onOneLine }
+        let changes = legs.compactMap { leg in
+            leg[0].newsOfFlight.first.map { wording.sentence($0, leg[0].booking).onOneLine }
+        }
+        let isMoved = members.contains(where: \.isRebooking)
         let first = legs[0][0].booking
-        let title = wording.tripSubject(first, others: members.count - 1, isMoved: !moves.isEmpty).onOneLine
+        let title = wording.tripSubject(first, others: members.count - 1, isMoved: isMoved).onOneLine
         subject = warnings.isEmpty ? title : "\(wording.earlierMark) \(title)"
         warning = warnings.isEmpty ? nil : warnings.joined(separator: " ")
-        paragraphs = moves.isEmpty ? [] : moves + [wording.sentence(.alternatives, first)]
+        paragraphs = changes.isEmpty ? [] : changes + [wording.sentence(.alternatives, first)]
         paragraphs.append(wording.tripConfirmed(bookings: members.count))
         sections = legs.map { Self.section(of: $0, style) }
         rowsTitle = wording.tripPriceTitle
@@ -28,11 +31,15 @@ extension MailText {
         help[0] = wording.quoteAnyNumber
     }
 
-    /// The members by flight, in the order of departure. Members that were moved to a flight are listed separately.
+    /// The members by flight, in the order of departure. Members with another former flight or departure are listed
+    /// separately.
     private static func legs(of members: [Notification]) -> [[Notification]] {
         func key(_ member: Notification) -> [String?] {
             let booking = member.booking
-            return [booking.destination, booking.flightID, booking.departsAt?.description, member.before.flightID]
+            return [
+                booking.destination, booking.flightID, booking.departsAt?.description, member.before.flightID,
+                member.before.departsAt?.description,
+            ]
         }
         func departure(_ leg: [Notification]) -> Int { leg[0].booking.departsAt.map { Int($0.unixSeconds) } ?? .max }
         var legs: [[Notification]] = []

@@ -56,7 +56,8 @@ extension Notification {
     /// A booking that gets its first flight is not moved.
     private var hasOtherFlight: Bool { before.flightID?.isEmpty == false }
 
-    private var newsOfFlight: [News] {
+    /// What has happened to the flight, followed by any advice.
+    var newsOfFlight: [News] {
         if isRebooking { return [.rebooked, .alternatives] }
         if hasOtherFlight { return [.otherFlight] }
         return before.departsAt == nil ? [] : [.otherDeparture, .alternatives]

@@ -17,10 +17,9 @@ final class MailTurns: Sendable {
 
     /// Waits for the notification's turn. A welcome does not wait.
     func begin(_ notification: Notification) async {
-        if notification.kind != .welcome { await begin(notification.booking.requestID, at: notification.occurredAt) }
-    }
-
-    func begin(_ key: String, at time: Timestamp) async {
+        guard notification.kind != .welcome else { return }
+        let key = notification.booking.requestID
+        let time = notification.occurredAt
         let deadline = ContinuousClock.now + Self.timeout
         lines.withLock { $0[key, default: Line()].waiting.append(time) }
         while true {
@@ -35,6 +34,16 @@ final class MailTurns: Sendable {
             }
             if hasBegun { return }
             try? await Task.sleep(for: .milliseconds(2))
+        }
+    }
+
+    /// Takes the turn without waiting.
+    /// - Returns: false if the turn is taken.
+    func beginIfIdle(_ key: String) -> Bool {
+        lines.withLock { lines in
+            guard lines[key] == nil else { return false }
+            lines[key] = Line(active: 1)
+            return true
         }
     }
 

@@ -18,9 +18,11 @@ extension Notification {
 
     /// The queue in which its mail waits; nil for the queue that is bound for its event.
     ///
-    /// booking-intake addresses what the airline causes to the urgent queue itself, except in 0.4 and earlier.
+    /// booking-intake addresses what the airline causes to the urgent queue itself, except in 0.4 and earlier. Resends
+    /// arrive in the urgent queue because earlier releases declare that binding.
     var queue: String? {
         if kind == .welcome { return QueueName.welcomes }
+        if kind == .resent { return QueueName.changedBookings }
         return isCausedByAirline ? QueueName.urgentMails : nil
     }
 }

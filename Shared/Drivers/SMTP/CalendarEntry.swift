@@ -22,6 +22,8 @@ public struct CalendarEntry: Sendable, Equatable {
     public var details: [String] = []
     /// Whether this version takes it out of the calendar.
     public var isCancelled = false
+    /// The name of its attachment, without the extension.
+    public var name = "event"
 
     /// The most bytes of a line, without its end (RFC 5545, section 3.1).
     private static let lineLimit = 75
@@ -36,13 +38,15 @@ public struct CalendarEntry: Sendable, Equatable {
 
     var method: String { isCancelled ? "CANCEL" : "PUBLISH" }
 
-    /// The iCalendar object of one or more entries with the same method; lines end with CRLF.
-    static func text(of entries: [CalendarEntry]) -> String {
-        let head = [
-            "BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Caramelo//notifier//EN", "METHOD:\(entries[0].method)",
-        ]
-        let events = entries.flatMap(\.lines)
-        return (head + events + ["END:VCALENDAR"]).map(folded).joined()
+    /// The name, reduced to characters that are safe in a header and in a file system.
+    var fileName: String {
+        name.split { !$0.isASCII || !($0.isLetter || $0.isNumber) }.joined(separator: "-") + ".ics"
+    }
+
+    /// The iCalendar object; lines end with CRLF.
+    var text: String {
+        let head = ["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Caramelo//notifier//EN", "METHOD:\(method)"]
+        return (head + lines + ["END:VCALENDAR"]).map(Self.folded).joined()
     }
 
     private var lines: [String] {

@@ -18,7 +18,7 @@ public struct Mail: Sendable {
     public let date: Int
     /// Where replies go, if not to the sender.
     public var replyTo: Mailbox?
-    /// Attached for the recipient's calendar, as one file. Either all entries are cancellations, or none.
+    /// Attached for the recipient's calendar. Each entry is a file, because mail clients read only the first event.
     public var calendarEntries: [CalendarEntry] = []
 
     /// - Parameters: as the properties of the same names say.
@@ -66,15 +66,15 @@ public struct Mail: Sendable {
             bytes += QuotedPrintable.encode(content)
         }
         line("\r\n--\(Self.boundary)--")
-        if let method = calendarEntries.first?.method {
+        for entry in calendarEntries {
             line("\r\n--\(Self.outerBoundary)")
-            line("Content-Type: text/calendar; charset=utf-8; method=\(method)")
+            line("Content-Type: text/calendar; charset=utf-8; method=\(entry.method)")
             line("Content-Transfer-Encoding: quoted-printable")
-            line("Content-Disposition: attachment; filename=\"event.ics\"")
+            line("Content-Disposition: attachment; filename=\"\(entry.fileName)\"")
             line("")
-            bytes += QuotedPrintable.encode(CalendarEntry.text(of: calendarEntries))
-            line("\r\n--\(Self.outerBoundary)--")
+            bytes += QuotedPrintable.encode(entry.text)
         }
+        if !calendarEntries.isEmpty { line("\r\n--\(Self.outerBoundary)--") }
         return bytes
     }
 

@@ -12,14 +12,13 @@ public actor SMTPClient {
     let timeouts: SMTPTimeouts
     var pool: SMTPPool { didSet { scheduleEndOfPause() } }
     var availability = Availability()
+    var throttled = ThrottledRecipients()
+    var lastThrottle: (reply: String, at: ContinuousClock.Instant)?
     /// Whether a short check is in progress.
     var isHedging = false
     private var isSupervised = false
     private var isEndOfPauseScheduled = false
 
-    /// A mail that is throttled so often within ``SMTPTimeouts/queueWait`` may itself be the cause. Mails take turns,
-    /// so a limit on all of them refuses each less often.
-    private static let maxThrottles = 20
     private static let tick = Duration.milliseconds(250)
 
     /// Does not connect yet.
@@ -35,29 +34,27 @@ public actor SMTPClient {
         pool = SMTPPool(size: connections)
     }
 
-    /// The reply because of which mails are slowed down; `nil` if the server has not throttled lately.
-    public var throttling: String? { pool.pace.cause() }
-
     /// Sends a mail.
     /// - Parameters:
     ///   - mail: the mail.
     ///   - priority: its place among the mails that wait for a connection.
-    ///   - onThrottle: called for each attempt that the server throttles.
+    ///   - wasThrottled: whether the mail has been throttled or withheld before, by any client.
+    ///   - patience: how long a mail to a throttled recipient may wait for its turn before it is withheld.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not about this mail.
     public func send(
-        _ mail: Mail, priority: MailPriority = .normal, onThrottle: @Sendable () -> Void = {}
+        _ mail: Mail, priority: MailPriority = .normal, wasThrottled: Bool = false, patience: Duration = .zero
     ) async throws(SMTPUnavailable) -> SMTPResult {
+        let address = mail.to.address
+        let isPaced = wasThrottled || throttled.contains(address)
+        if isPaced, await !keepPace(for: address, priority, patience: patience) { return .withheld }
         let deadline = ContinuousClock.now + timeouts.queueWait
-        var throttles = 0
         while let connection = try await borrow(priority) {
             do throws(SMTPUnavailable) {
                 let result = try await connection.sendOrBlameServer(mail)
                 if result != .interrupted { availability.noteSuccess() }
+                adaptPace(to: result, of: address, wasPaced: isPaced)
                 pool.endSending(connection, with: result)
-                guard case .throttled = result else { return result }
-                onThrottle()
-                throttles += 1
-                if .now >= deadline { return throttles >= Self.maxThrottles ? result : .notSent }
+                return result
             } catch {
                 pool.endSending(connection, isUsable: false)
                 // The silence is known already, and may be over by now.
@@ -135,7 +132,7 @@ public actor SMTPClient {
             try? await Task.sleep(for: Self.tick)
             // A process that was frozen has not listened, and must not blame the server.
             if .now - before > Self.tick * 4 { timeouts.silence.restart() }
-            pool.dismiss(after: timeouts.queueWait, with: .success(nil))
+            pool.dismiss(after: pool.pace.isActive() ? timeouts.pacedWait : timeouts.queueWait, with: .success(nil))
             pool.dismissOvertaken(after: timeouts.overtakenWait)
             grow()
             guard pool.hasMails else { return }

@@ -8,35 +8,52 @@ struct SMTPPace {
 
     /// Mails a second.
     private var rate = initialRate
-    private var nextStart: Instant?
-    /// The server's latest throttling reply.
-    private var throttle: (reply: String, at: Instant)?
+    private var lastStart: Instant?
+    private var lastRefusal: Instant?
+    /// The first refusal since the server last accepted a mail.
+    private var refusedSince: Instant?
 
     /// High, because the rate falls much faster than it rises.
     private static let initialRate = 100.0
     /// Its interval is shorter than a silence that counts as an outage: see ``SMTPSilence``.
-    private static let minimumRate = 0.5
+    static let minimumRate = 0.5
     private static let decreaseFactor = 0.9
     private static let increase = 0.5
     /// How long mails are paced after a throttling reply.
-    private static let memory = Duration.seconds(60)
+    static let memory = Duration.seconds(60)
+    /// Refusals that last longer are not caused by a limit per second.
+    private static let blockedAfter = Duration.milliseconds(1_500)
 
-    /// The reply because of which mails are paced; `nil` if they are not.
-    func cause(now: Instant = .now) -> String? { throttle.flatMap { now - $0.at < Self.memory ? $0.reply : nil } }
+    /// Whether mails are paced.
+    func isActive(now: Instant = .now) -> Bool { lastRefusal.map { now - $0 < Self.memory } ?? false }
 
-    /// The time before which no mail may begin; `nil` if a mail may begin now.
-    func pauseEnd(now: Instant = .now) -> Instant? { nextStart.flatMap { $0 > now ? $0 : nil } }
-
-    mutating func noteStart(now: Instant = .now) {
-        if cause(now: now) != nil { nextStart = now + .seconds(1 / rate) }
+    /// Whether the server keeps refusing, as at a limit per minute. Each refusal then halves the rate.
+    var isBlocked: Bool {
+        guard let refusedSince, let lastRefusal else { return false }
+        return lastRefusal - refusedSince > Self.blockedAfter
     }
 
-    mutating func note(_ result: SMTPResult, now: Instant = .now) {
-        if cause(now: now) == nil { rate = Self.initialRate }
-        if result == .sent { rate += Self.increase }
-        guard case .throttled(let reply) = result else { return }
-        throttle = (reply, now)
-        rate = max(Self.minimumRate, rate * Self.decreaseFactor)
-        noteStart(now: now)
+    /// The time before which no mail may begin; `nil` if a mail may begin now.
+    /// - Parameter intervals: the length of the pause, as a multiple of the usual length.
+    func pauseEnd(intervals: Double = 1, now: Instant = .now) -> Instant? {
+        guard isActive(now: now), let lastStart else { return nil }
+        let end = lastStart + .seconds(intervals / rate)
+        return end > now ? end : nil
+    }
+
+    mutating func noteStart(now: Instant = .now) { lastStart = now }
+
+    mutating func noteAccepted() {
+        rate += Self.increase
+        refusedSince = nil
+    }
+
+    /// - Parameter floor: this refusal does not lower the rate below so many mails a second.
+    mutating func noteRefusal(floor: Double = minimumRate, now: Instant = .now) {
+        if !isActive(now: now) { self = Self() }
+        lastStart = lastStart ?? now
+        lastRefusal = now
+        refusedSince = refusedSince ?? now
+        rate = max(min(floor, rate), rate * (isBlocked ? 0.5 : Self.decreaseFactor))
     }
 }

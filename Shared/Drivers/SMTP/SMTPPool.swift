@@ -21,7 +21,8 @@ struct SMTPPool {
     private(set) var checking = 0
     /// A lower number of connections, after the server has refused one.
     private var limit: (count: Int, until: ContinuousClock.Instant)?
-    private(set) var pace = SMTPPace()
+    /// The pace of all mails.
+    var pace = SMTPPace()
     /// Set while the pace holds mails back: the time at which ``dispatch()`` must be called.
     private(set) var pauseEnd: ContinuousClock.Instant?
 
@@ -68,7 +69,7 @@ struct SMTPPool {
         let most = limit.flatMap { now < $0.until ? $0.count : nil } ?? size
         var wanted = waiting.count { now - $0.since >= time }
         // Paced mails begin one by one.
-        if pace.cause(now: now) != nil { wanted = min(wanted, pauseEnd == nil ? 1 : 0) }
+        if pace.isActive(now: now) { wanted = min(wanted, pauseEnd == nil ? 1 : 0) }
         return max(0, min(wanted - checking, most - count))
     }
 
@@ -91,7 +92,6 @@ struct SMTPPool {
 
     /// Ends a mail that has a result. A server that throttles may count open connections, so a spare one is closed.
     mutating func endSending(_ connection: SMTPConnection, with result: SMTPResult) {
-        pace.note(result)
         let isSpare = if case .throttled = result { !idle.isEmpty } else { false }
         endSending(connection, isUsable: !isSpare)
     }

@@ -7,9 +7,11 @@ public enum SMTPResult: Sendable, Equatable {
     /// The server refuses it now, but may accept it within days: the mailbox is full, a daily limit is reached, or it
     /// objects to us and not to this mail. The text is its reply.
     case putOff(String)
-    /// The server asks us to send less; the text is its reply. ``SMTPClient`` slows down and tries again, and returns
-    /// this result only if the server keeps refusing the same mail.
-    case throttled(String)
+    /// The server asks us to send less; the text is its reply. The limit is known to affect all mails only if the
+    /// server has refused before it knew the recipient.
+    case throttled(String, affectsAll: Bool)
+    /// The mail is not tried, because its recipient is throttled and has to wait.
+    case withheld
     /// The mail is not sent, because it has waited too long for its turn.
     case notSent
     /// The server received the whole mail, but did not confirm it. The text says why.
@@ -64,7 +66,9 @@ extension SMTPDialogue {
         let isOfMail = stage == .recipient || stage == .content
         switch code / 100 {
         case 4 where (isOfMail || stage == .sender) && Throttling.isRequested(code: code, text: text):
-            return .throttled(text)
+            return .throttled(text, affectsAll: !isOfMail)
+        // Some servers close the connection because of one address, mailbox or policy (RFC 3463).
+        case 4 where isOfMail && [1, 2, 7].contains(RefusedSubject.status(text)?.subject): return .putOff(text)
         // Every other mail would get these replies, too.
         case 4...5 where code == Self.closing || Self.loginCodes.contains(code) || !isOfMail:
             throw SMTPUnavailable("\(text) (\(doing))", isClosed: code == Self.closing)

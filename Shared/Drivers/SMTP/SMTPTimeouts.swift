@@ -17,8 +17,10 @@ final class SMTPTimeouts: Sendable {
     let preparation: Duration
     /// How long a mail waits for a busy connection before it gets a new one.
     let turn: Duration
-    /// How long a mail waits for a connection at most, and how long a throttled mail is tried again.
+    /// How long a mail waits for a connection at most.
     let queueWait: Duration
+    /// The same while all mails are paced. A longer wait would look like a stalled consumer.
+    let pacedWait: Duration
     /// How long a mail waits while mails of a higher priority get the connections.
     let overtakenWait: Duration
     /// How long the server may say nothing before it is checked, and the time from one check to the next.
@@ -47,6 +49,7 @@ final class SMTPTimeouts: Sendable {
         preparation = second * 600
         turn = second / 100
         self.queueWait = queueWait
+        pacedWait = queueWait / 6
         overtakenWait = second * 4
         checkInterval = patience * 0.3
         shortCheck = patience * 2

@@ -37,7 +37,8 @@ public final class MailServer: Sendable {
     ///   `slow` (seconds, for recipients of that name), `delays` (seconds before `greeting`, `MAIL`, `RCPT`), `port`,
     ///   `greets` (how many connections; later ones are closed), `slow_from_connection` (the seconds of `slow` begin
     ///   when so many have come), `allowed` (see ``allow(_:)``), `most_mails` (at a time; 432 beyond that),
-    ///   `mails_per_second` (454 beyond that), `throttles_first` (454 for so many attempts).
+    ///   `mails_per_second` (454 beyond that), `throttles_first` (454 for so many attempts), `limited` (the reply to
+    ///   RCPT for addresses that contain this word).
     public init(_ options: String = "{}") throws {
         guard let python = Self.python else { throw TestFailure(Self.hint) }
         let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "server.py").path

@@ -54,10 +54,12 @@ public struct ReceivedMail: Decodable, Sendable {
     public let type: String
     /// The alternatives.
     public let parts: [Part]
-    /// The attached iCalendar object, decoded.
+    /// The first attached iCalendar object, decoded.
     public let calendar: String?
     /// Its method, as its content type says.
     public let calendarMethod: String?
+    /// All attached iCalendar objects, by file name.
+    public let calendarFiles: [String: String]
     /// As the header says.
     public let replyTo: String?
     /// What the parser has to find fault with.

@@ -93,6 +93,9 @@ class Handler:
             return f"504 5.5.2 <{session.host_name}>: Helo command rejected: need fully-qualified hostname"
         if "refuses" in options:
             return options["refuses"]
+        if "limited" in address:
+            throttled.append(options["limited"])
+            return options["limited"]
         if address.startswith("refused"):
             return "550-5.1.1 no such user\r\n550 5.1.1 here"
         if address.startswith("later"):
@@ -153,7 +156,8 @@ def describe(session, envelope):
          "language": part["content-language"]}
         for part in message.walk() if part.get_content_type() in ("text/plain", "text/html")
     ]
-    calendar = next((part for part in message.walk() if part.get_content_type() == "text/calendar"), None)
+    calendars = [part for part in message.walk() if part.get_content_type() == "text/calendar"]
+    calendar = next(iter(calendars), None)
     to = message["to"].addresses
     sender = message["from"].addresses
     return {
@@ -172,6 +176,7 @@ def describe(session, envelope):
         "type": message.get_content_type(),
         "parts": parts,
         "calendar": calendar and calendar.get_content(),
+        "calendarFiles": {part.get_filename(): part.get_content() for part in calendars},
         "calendarMethod": calendar and calendar.get_param("method"),
         "replyTo": message["reply-to"],
         "defects": [str(defect) for part in message.walk() for defect in part.defects]

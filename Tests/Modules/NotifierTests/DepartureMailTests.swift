@@ -51,6 +51,16 @@ struct DepartureMailTests {
         #expect(try texts().count == count && texts().last?.contains("sale \(earlier) horas ANTES") == true)
     }
 
+    @Test("include a confirmation whose seat was held for another time", arguments: [2, -2], ["es", "en"])
+    func held(hours: Int, language: String) throws {
+        var booking = booked.on("AV1")
+        booking.heldDepartsAt = evening.advanced(bySeconds: hours * 3_600)
+        let mail = try text(.outcome(booking), language)
+        #expect(Notification.outcome(booking).news == [.confirmed, .otherDeparture, .alternatives])
+        #expect(mail.subject.contains(language == "es" ? "ANTES" : "EARLIER") == (hours > 0))
+        #expect(mail.rows.first { $0.detail == .formerDeparture }?.value.contains("\(9 + hours):05") == true)
+    }
+
     @Test("are no part of a late confirmation if the flight has left")
     func lateConfirmation() async throws {
         intake.store(booked.on("AV1", hours: Self.past))

@@ -24,7 +24,8 @@ func notifications(
         ["SMTP_URL": "smtp://127.0.0.1:\($0.port)", "MAIL_FROM": "Caramelo <bookings@example.com>"]
     }
     let settings = try mailSettings((mail ?? [:]).merging(more) { $1 })
-    return Notifications(mail: settings, intake: intake, logger: Logger(label: "test"))
+    return Notifications(
+        mail: settings, intake: intake, retrySchedule: RetryLadder(fast: false), logger: Logger(label: "test"))
 }
 
 /// The words of a mail.
@@ -54,10 +55,10 @@ let dawn = Timestamp(milliseconds: 1_795_255_200_123)
 
 /// `booking.confirmed` as in the contract.
 func confirmed(
-    _ requestID: String = "request-1", email: String? = "juan@example.com", name: String? = "Juan Pérez",
-    at time: Timestamp = dawn
+    _ requestID: String = "request-1", number: Int = 1042, email: String? = "juan@example.com",
+    name: String? = "Juan Pérez", at time: Timestamp = dawn
 ) -> BookingOutcome {
-    var outcome = BookingOutcome(status: .confirmed, requestID: requestID, bookingNumber: 1042, occurredAt: time)
+    var outcome = BookingOutcome(status: .confirmed, requestID: requestID, bookingNumber: number, occurredAt: time)
     outcome.passengerName = name
     outcome.passengerAge = 9
     outcome.email = email
@@ -124,6 +125,11 @@ func word(_ verdict: Verdict) -> String {
     case .stored: "stored"
     case .deadLetter(let reason, _, _): reason
     }
+}
+
+/// The messages that a verdict publishes.
+func published(_ verdict: Verdict) -> [OutgoingMessage] {
+    if case .done(let messages, _) = verdict { messages } else { [] }
 }
 
 extension Notifications {

@@ -1,16 +1,18 @@
 import CarameloContract
 import CarameloMailServer
-import CarameloRuntime
+import CarameloSupport
 import Testing
 
 @testable import CarameloNotifier
+@testable import CarameloRuntime
 
 @Suite("The confirmation of a trip", .enabled(if: MailServer.isThere, serverIsMissing))
 struct TripMailTests {
     private let server: MailServer
     private let intake = IntakeInMemory()
     private let family = ["Ana", "Luis", "<b>Eva"].enumerated().map { index, name in
-        var booking = confirmed("trip.\(index)", name: name).on(index == 0 ? "BACK" : "OUT", hours: index == 0 ? 99 : 0)
+        var booking = confirmed("trip.\(index)", number: 1042 + index, name: name)
+            .on(index == 0 ? "BACK" : "OUT", hours: index == 0 ? 99 : 0)
         booking.groupID = "trip"
         return booking
     }
@@ -49,7 +51,8 @@ struct TripMailTests {
         let mail = try mails()[0]
         #expect(mail.parts[0].text.contains(/(?s)Vuelo OUT.*Luis.*Vuelo BACK.*Ana.*Total: \$ 1\.186\.800/))
         #expect(mail.parts[1].text.contains("&lt;b&gt;Eva"))
-        #expect(mail.calendar?.ranges(of: "SEQUENCE:0\r\n").count == 3)
+        let events = mail.calendarFiles.mapValues { $0.ranges(of: "SEQUENCE:0\r\n").count }
+        #expect(events == ["BACK-1042.ics": 1, "OUT-1043.ics": 1, "OUT-1044.ics": 1] && mail.defects.isEmpty)
         #expect(intake.seen.reports.map { $0.mails.map(\.requestID) } == [family.map(\.requestID)])
     }
 
@@ -93,6 +96,31 @@ struct TripMailTests {
         let mail = try #require(try mails().first)
         #expect(mail.subject.hasPrefix("¡SALE ANTES!") && mail.subject.hasSuffix("con cambio de vuelo"))
         #expect(mail.parts[0].text.contains("Vuelo BACK a San Andrés. ATENCIÓN: ahora sale 3 horas ANTES"))
+    }
+
+    @Test("names the departure that a member's seat was held for", arguments: [2, -2])
+    func heldDeparture(hours: Int) async throws {
+        var member = family[2]
+        member.heldDepartsAt = evening.advanced(bySeconds: hours * 3_600)
+        member.language = "en"
+        intake.store(member)
+        _ = try await deliver(0)
+        let mail = try #require(try mails().first)
+        #expect(mail.subject.hasPrefix("EARLIER DEPARTURE!") == (hours > 0) && mail.subject.hasSuffix("confirmed"))
+        #expect(mail.parts[0].text.contains("Your flight OUT to San Andrés departs at another time."))
+        #expect(mail.parts[0].text.contains("Departure before: Friday, March 14, 2031, \(9 + hours):05 PM"))
+    }
+
+    @Test("lets the other members wait in a retry queue, also while the server is slow")
+    func waiting() async throws {
+        let replica = try notifications(server, intake: intake)
+        #expect(published(try await replica.handle(delivery(family[1]))).map(\.exchange) == ["retry.1s"])
+        try server.allow(0)
+        async let first = replica.verdict(on: delivery(family[0]))
+        try await eventually("the mail is in progress") { try server.report().inProgress == 1 }
+        #expect(published(try await replica.handle(delivery(family[2]))).map(\.exchange) == ["retry.1s"])
+        try server.allow(1)
+        #expect(published(try await first).isEmpty)
     }
 
     @Test("waits a limited time for prices and for the first member")

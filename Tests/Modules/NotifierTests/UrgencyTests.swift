@@ -13,7 +13,7 @@ struct UrgencyTests {
     private let intake = IntakeInMemory()
     private let booked = confirmed(at: Timestamp.now.advanced(bySeconds: -3_600)).on("AV1")
 
-    init() throws { server = try MailServer(#"{"throttles_first": 5}"#) }
+    init() throws { server = try MailServer() }
 
     /// The queues to which notifier moves an event that has come in a bundle.
     private func targets(of event: some Event) async throws -> [String] {
@@ -80,12 +80,12 @@ struct UrgencyTests {
         }
     }
 
-    @Test("use no attempt when the server throttles, and the health report names its reply")
-    func throttled() async throws {
-        let replica = try notifications(server, intake: intake)
-        #expect(word(try await replica.verdict(on: delivery(booked.seatLost))) == "done")
-        await replica.reports.publish()
-        #expect(intake.seen.reports.flatMap(\.mails).map(\.reason) == [nil])
-        #expect(await replica.mailer?.monitor.state().note?.contains("454 Throttling failure") == true)
+    @Test("do not share their queue with resends")
+    func resends() async throws {
+        let resend = AMQPDelivery(
+            channel: 1, tag: 1, isRedelivered: false, exchange: Exchange.main, routingKey: RoutingKey.mailRequested,
+            message: AMQPMessage(body: JSON.encode(MailRequest(id: "again", booking: booked))))
+        let verdict = try await notifications(server).handle(Delivery(resend, from: QueueName.resends, epoch: 1))
+        #expect(published(verdict).map(\.routingKey) == ["notifier.changed"])
     }
 }

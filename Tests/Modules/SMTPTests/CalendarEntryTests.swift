@@ -47,6 +47,14 @@ struct CalendarEntryTests {
         }
     }
 
+    @Test("have a file name that cannot leave its header or its folder")
+    func fileName() throws {
+        var entry = try entry("")
+        #expect(entry.fileName == "event.ics")
+        entry.name = "../AV 1\"\r\nñ-7"
+        #expect(entry.fileName == "AV-1-7.ics")
+    }
+
     @Test("arrive unchanged beside the text", .enabled(if: MailServer.isThere, serverIsMissing))
     func attached() async throws {
         let server = try MailServer()
@@ -62,8 +70,4 @@ struct CalendarEntryTests {
         #expect(received.calendar == cancellation.text && received.calendarMethod == "CANCEL")
         #expect(cancellation.text.contains("METHOD:CANCEL") && cancellation.text.contains("STATUS:CANCELLED"))
     }
-}
-
-extension CalendarEntry {
-    fileprivate var text: String { Self.text(of: [self]) }
 }

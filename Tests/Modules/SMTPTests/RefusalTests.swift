@@ -64,7 +64,7 @@ struct RefusalTests {
             "452 4.3.2 Connection rate limit exceeded",
         ], ["MAIL FROM:<x@y>", "RCPT TO:<a@b>", "DATA"])
     func throttling(_ reply: String, command: String) throws {
-        #expect(try verdict(reply, after: command) == .throttled(reply))
+        #expect(try verdict(reply, after: command) == .throttled(reply, affectsAll: command.hasPrefix("MAIL")))
     }
 
     @Test(
@@ -75,6 +75,7 @@ struct RefusalTests {
             "452 4.2.2 Mailbox full",
             "450 4.7.1 <a@b>: Recipient address rejected: rate limit", "451 <throttle@example.com> try later",
             "454 Throttling failure: Daily message quota exceeded", "451 4.3.0 Temporary failure",
+            "421 4.7.0 Try again later", "421 4.2.1 Mailbox busy",
         ])
     func notThrottling(_ reply: String) throws {
         #expect(try verdict(reply, after: "RCPT TO:<a@b>") == .putOff(reply))

@@ -18,7 +18,15 @@ struct ThrottlingTests {
         let results = try await withThrowingTaskGroup { group in
             for number in 0..<24 {
                 let mail = try mail(to: "slow\(number)@example.com", id: "\(number)")
-                group.addTask { try await clients[number % 2].send(mail) }
+                group.addTask {
+                    let client = clients[number % 2]
+                    var result = try await client.send(mail)
+                    for _ in 0..<10_000 where result != .sent {
+                        try await Task.sleep(for: .milliseconds(20))
+                        result = try await client.send(mail, wasThrottled: true)
+                    }
+                    return result
+                }
             }
             return try await group.reduce(into: [SMTPResult]()) { $0.append($1) }
         }
@@ -29,19 +37,17 @@ struct ThrottlingTests {
         #expect(3..<200 ~= report.throttled)
     }
 
-    @Test("only one mail gets the others, and that mail is given up")
-    func oneMail() async throws {
+    @Test("one domain does not slow down other mails, unlike many domains", arguments: [1, 5])
+    func spread(domains: Int) async throws {
         let server = try MailServer()
         defer { server.stop() }
-        let client = try client(server, timeouts: SMTPTimeouts(patience: .seconds(100), queueWait: .seconds(12)))
-        let others = Task { while !Task.isCancelled { _ = try await client.send(try mail()) } }
-        defer { others.cancel() }
-        // On a slow machine, the mail may have too few attempts before its time is over.
-        try await eventually("the mail is given up") {
-            try await client.send(try mail(to: "throttled@example.com"))
-                == .throttled("454 Throttling failure: Maximum sending rate exceeded")
+        let client = try client(server, timeouts: patient)
+        for number in 0..<10 {
+            let result = try await client.send(try mail(to: "throttled\(number)@\(number % domains).example.com"))
+            #expect(result == .throttled("454 Throttling failure: Maximum sending rate exceeded", affectsAll: false))
         }
-        #expect(try server.report().mails.count > 1)
+        #expect(await client.pool.pace.isActive() == (domains > 1))
+        #expect(try await client.send(try mail()) == .sent)
     }
 
     @Test("is not assumed after a mail that is deferred")
@@ -67,14 +73,41 @@ struct PaceTests {
     @Test("falls to a mail every 2 s, rises with each accepted mail, and ends a minute after the last refusal")
     func adapts() {
         var pace = SMTPPace()
-        pace.note(.putOff("452 4.2.2 Mailbox full"), now: start)
         #expect(interval(pace, at: start) == .zero)
-        for _ in 0..<100 { pace.note(.throttled("454"), now: start) }
+        for _ in 0..<100 { pace.noteRefusal(now: start) }
         #expect(pace.pauseEnd(now: start) == start + .seconds(2))
-        for _ in 0..<15 { pace.note(.sent, now: start + .seconds(5)) }
+        for _ in 0..<15 { pace.noteAccepted() }
         #expect(interval(pace, at: start + .seconds(5)) == .milliseconds(125))
         #expect(interval(pace, at: start + .seconds(60)) == .zero)
-        pace.note(.throttled("454"), now: start + .seconds(60))
+        pace.noteRefusal(now: start + .seconds(60))
         #expect(interval(pace, at: start + .seconds(60)) < .milliseconds(20))
+    }
+
+    @Test("reaches its minimum after a few refusals if the server accepts nothing")
+    func blocked() {
+        var pace = SMTPPace()
+        pace.noteRefusal(now: start)
+        for _ in 0..<8 { pace.noteRefusal(now: start + .seconds(2)) }
+        #expect(interval(pace, at: start + .seconds(2)) == .seconds(2))
+    }
+
+    @Test("pauses an address that is refused again and again, until a mail to it is accepted")
+    func address() throws {
+        let (ana, eva) = (try #require(MailAddress("ana@example.com")), try #require(MailAddress("eva@example.com")))
+        var recipients = ThrottledRecipients()
+        for second in 0...40 { recipients.noteRefusal(of: ana, wasPaced: true, now: start + .seconds(second)) }
+        let now = start + .seconds(40)
+        #expect([ana, eva].map { recipients.pause(for: $0, .normal, now: now) } == [.seconds(10), .zero])
+        recipients.noteAccepted(ana)
+        #expect(recipients.pause(for: ana, .normal, now: now) == .zero)
+    }
+
+    @Test("lets urgent throttled mails go first")
+    func priority() throws {
+        let address = try #require(MailAddress("ana@example.com"))
+        var recipients = ThrottledRecipients()
+        recipients.noteRefusal(of: address, wasPaced: true, now: start)
+        let pauses = [MailPriority.high, .normal, .low].map { recipients.pause(for: address, $0, now: start) }
+        #expect(pauses[0] < pauses[1] && pauses[1] < pauses[2])
     }
 }

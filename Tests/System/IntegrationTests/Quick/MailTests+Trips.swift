@@ -39,7 +39,7 @@ extension MailTests {
                 }
             }
             let confirmations = try server.report().mails.filter { $0.calendar != nil }
-            let entries = confirmations.map { "\($0.to) \($0.calendar?.ranges(of: "BEGIN:VEVENT").count ?? 0)" }
+            let entries = confirmations.map { "\($0.to) \($0.calendarFiles.count)" }
             #expect(Set(entries) == ["family@example.com 49", "guest@example.com 1"])
             #expect(Set(confirmations.map(\.messageID)).count == 2)
         }

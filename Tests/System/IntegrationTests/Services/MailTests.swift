@@ -14,7 +14,7 @@ struct MailTests {
         ["SMTP_URL": "smtp://127.0.0.1:\(server.port)", "MAIL_FROM": "Caramelo <bookings@example.com>"]
     }
 
-    private func outcome(_ requestID: String, to email: String) -> [UInt8] {
+    func outcome(_ requestID: String, to email: String) -> [UInt8] {
         var outcome = BookingOutcome(status: .rejected, requestID: requestID, bookingNumber: 7, occurredAt: .now)
         outcome.reason = .unknownDestination
         outcome.email = email

@@ -1,0 +1,45 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloRuntime
+
+/// Why a mail waits in a retry queue without having failed. The raw value is the header with the start of the wait.
+enum WaitReason: String {
+    case throttling = "caramelo-throttled-since"
+    /// Another event of its trip.
+    case trip = "caramelo-postponed-since"
+}
+
+extension Delivery {
+    private static let patienceHeader = "caramelo-patient-until"
+    private static let maxPatienceMilliseconds: Int64 = 900
+
+    /// The time since the mail was first postponed for this reason; nil if it never was.
+    func timeWaited(for reason: WaitReason) -> Duration? { age(ofHeader: reason.rawValue) }
+
+    var wasThrottled: Bool { timeWaited(for: .throttling) != nil }
+
+    /// How much longer a worker may hold the mail in order to space attempts evenly.
+    ///
+    /// The time counts from the mail's return to its queue. So however many such mails a queue holds, together they
+    /// delay a later mail by less than a second.
+    var patience: Duration {
+        let rest = .zero - (age(ofHeader: Self.patienceHeader) ?? .zero)
+        return min(max(.zero, rest), .milliseconds(Self.maxPatienceMilliseconds))
+    }
+
+    /// The event, addressed to a retry queue.
+    func postponed(for reason: WaitReason, by delay: RetryLadder.Rung) -> OutgoingMessage {
+        let now = Int64(Timestamp.now.milliseconds)
+        var next = unbundled().message
+        if timeWaited(for: reason) == nil { next.headers[reason.rawValue] = .int(now) }
+        // Random, so that mails that were postponed together do not keep returning together.
+        let patience = Int64.random(in: 0...Self.maxPatienceMilliseconds)
+        next.headers[Self.patienceHeader] = .int(now + Int64(delay.milliseconds) + patience)
+        return OutgoingMessage(to: delay.name, routingKey: queue, message: next)
+    }
+
+    private func age(ofHeader name: String) -> Duration? {
+        guard isFromOurselves, let time = message.headers[name]?.int else { return nil }
+        return .milliseconds(Timestamp.now.milliseconds) - .milliseconds(time)
+    }
+}

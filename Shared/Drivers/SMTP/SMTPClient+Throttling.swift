@@ -1,0 +1,41 @@
+/// How the client keeps to the server's rate limits.
+extension SMTPClient {
+    /// The longest pause that ``send(_:priority:wasThrottled:patience:)`` waits for.
+    public static let maxPause = Duration.milliseconds(250)
+    /// The lowest rate for all mails while a limit for the account is only suspected, in mails a second.
+    private static let cautiousRate = 10.0
+
+    /// The server's latest throttling reply; `nil` if the server has not throttled lately.
+    public var throttling: String? { lastThrottle.flatMap { .now - $0.at < SMTPPace.memory ? $0.reply : nil } }
+
+    /// How long a mail has to wait because it, or the previous mail to its address, was throttled.
+    public func pause(for address: MailAddress, priority: MailPriority, wasThrottled: Bool) -> Duration {
+        wasThrottled || throttled.contains(address) ? throttled.pause(for: address, priority) : .zero
+    }
+
+    /// Waits until a mail to a throttled recipient may begin.
+    /// - Returns: false if that would take too long.
+    func keepPace(for address: MailAddress, _ priority: MailPriority, patience: Duration) async -> Bool {
+        let deadline = ContinuousClock.now + patience
+        while case let pause = throttled.pause(for: address, priority), pause > .zero {
+            guard pause <= min(Self.maxPause, deadline - .now), (try? await Task.sleep(for: pause)) != nil else {
+                return false
+            }
+        }
+        throttled.noteStart(priority)
+        return true
+    }
+
+    /// Adapts the pace of all mails, and that of throttled recipients, to the result of an attempt.
+    func adaptPace(to result: SMTPResult, of address: MailAddress, wasPaced: Bool) {
+        if result == .sent {
+            pool.pace.noteAccepted()
+            throttled.noteAccepted(address)
+        }
+        guard case .throttled(let reply, let affectsAll) = result else { return }
+        lastThrottle = (reply, .now)
+        if affectsAll { return pool.pace.noteRefusal() }
+        throttled.noteRefusal(of: address, wasPaced: wasPaced)
+        if !wasPaced, throttled.noteSpread(to: address.domain) { pool.pace.noteRefusal(floor: Self.cautiousRate) }
+    }
+}

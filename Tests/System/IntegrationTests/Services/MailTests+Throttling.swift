@@ -1,0 +1,42 @@
+import CarameloMailServer
+import CarameloSupport
+import Testing
+
+extension MailTests {
+    @Test(
+        "to a rate-limited address or domain do not hold back other mails",
+        arguments: [
+            ("limited@example.com", "451 4.7.1 Ratelimit exceeded"), ("p#@limited.example.com", "450 Slow down"),
+            ("limited@example.com", "421 4.7.0 Try again later"), ("throttled#@example.com", ""),
+        ])
+    func limitedRecipients(pattern: String, reply: String) async throws {
+        let server = try MailServer(#"{"limited": "\#(reply)"}"#)
+        defer { server.stop() }
+        let settings = environment(server).merging(["MAIL_CONNECTIONS": "1"]) { $1 }
+        try await TestSystem.with(["notifier"], environment: settings) { system in
+            var raw = try RawChannel(system.amqpURL)
+            let addresses = (0..<40).map { pattern.replacing("#", with: "\($0)") } + ["eva@example.com"]
+            for (number, address) in addresses.enumerated() {
+                try raw.publish(outcome("r\(number)", to: address), to: "", key: "notifier.settled")
+            }
+            try await eventually("the other mail") { try server.report().mails.map(\.to) == ["eva@example.com"] }
+        }
+    }
+
+    @Test("beyond a provider's limit all arrive once, without a failed attempt, from two replicas")
+    func providerLimit() async throws {
+        let server = try MailServer(#"{"mails_per_second": 14, "throttles_first": 10}"#)
+        defer { server.stop() }
+        try await TestSystem.with(["notifier"], environment: environment(server)) { system in
+            try system.start("notifier")
+            var raw = try RawChannel(system.amqpURL)
+            let addresses = (0..<60).map { "p\($0)@example.com" }
+            for (number, address) in addresses.enumerated() {
+                try raw.publish(outcome("r\(number)", to: address), to: "", key: "notifier.settled")
+            }
+            try await eventually("all mails") { try server.report().mails.count >= addresses.count }
+            #expect(try server.report().mails.map(\.to).sorted() == addresses.sorted())
+            #expect(!system.replicas(of: "notifier").contains { $0.logged.contains("message failed") })
+        }
+    }
+}
