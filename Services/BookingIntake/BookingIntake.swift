@@ -53,3 +53,13 @@ struct BookingIntake: AsyncParsableCommand {
         }
     }
 }
+
+extension SaleSettings {
+    fileprivate init(_ settings: Settings) throws(WrongSetting) {
+        self.init()
+        requiresFlight = try settings.flag("REQUIRE_FLIGHT", default: requiresFlight)
+        maxHoldSeconds = try settings.integer("HOLD_MAX_SECONDS", default: maxHoldSeconds, in: SeatHold.durations)
+        maxHeldSeats = try settings.integer("HOLD_MAX_SEATS", default: maxHeldSeats, in: 0...1_000_000)
+    }
+
+}

@@ -30,7 +30,7 @@ struct Handlers: Sendable {
                 batches: \.bookingRequest, isDefault: true,
                 Requests(store: store, counters: counters, logger: logger).handle),
             Handler(batches: \.bookingGroup, isDefault: true, Groups(store: store, counters: counters).handle),
-            Handler(batches: \.bookingRecord, isDefault: true, Records(store: store).handle),
+            Handler(batches: \.bookingRecord, isDefault: true, Backfill(store: store).handle),
             Handler(\.figuresReplay, isDefault: true, rebuilds.handle),
             Handler(batches: \.eventRefused, RefusedEvents(store: store).handle),
         ] + Queries(store: store, clock: clock).handlers + Mails(store: store).handlers + Holds(store: store).handlers

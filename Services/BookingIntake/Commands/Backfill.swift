@@ -3,7 +3,7 @@ import CarameloRuntime
 
 /// `booking.record`: backfills bookings that another system has confirmed. They are stored as they were, and counted in
 /// the statistics. Nobody is notified, and they take no seat and earn no points.
-struct Records: Sendable {
+struct Backfill: Sendable {
     let store: BookingStore
 
     func handle(_ batch: [Received<BookingRecord>]) async throws -> [Verdict] {

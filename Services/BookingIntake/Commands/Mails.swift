@@ -13,17 +13,15 @@ struct Mails: Sendable {
     private func resend(_ command: Received<BookingResend>) async throws -> Verdict {
         let requestID = command.message.requestID
         guard let booking = try await store.booking(requestID) else { throw CommandReply.notFound(.booking(requestID)) }
-        for state in booking.states(hasDeparted: false) {
+        for state in booking.booking.states(hasDeparted: false) {
             if case .refused(let reply) = state.permits(.resend, isPublisher: false) { throw reply }
         }
         if booking.isRecord { throw CommandReply.failed(.notConfirmed, "a booking of another system gets no mails") }
-        guard booking.email != nil, case .decided(var outcome) = booking.reply else {
+        guard booking.email != nil, var outcome = booking.latest else {
             throw CommandReply.failed(.notConfirmed, "the booking has no address")
         }
-        // No mail shows the phone number.
-        outcome.phone = nil
         // Points stay with the address under which the booking was confirmed.
-        if let first = booking.confirmedAs, first.email?.lowercased() != booking.email?.lowercased() {
+        if let first = booking.settlement?.details, first.email?.lowercased() != booking.email?.lowercased() {
             outcome.loyaltyPoints = nil
         }
         let request = MailRequest(

@@ -1,9 +1,9 @@
 /// A text that is a key in the database. It is compared by bytes, as PostgreSQL does. Swift's `String` would treat
 /// two Unicode forms of é as equal.
 struct StoredKey: Hashable {
-    private let bytes: [UInt8]
+    let text: String
 
-    init(_ text: String) { bytes = Array(text.utf8) }
+    init(_ text: String) { self.text = text }
 
-    var text: String { String(decoding: bytes, as: UTF8.self) }
+    static func == (left: Self, right: Self) -> Bool { left.text.utf8.elementsEqual(right.text.utf8) }
 }

@@ -40,7 +40,7 @@ extension BookingStore {
         let lines = try rows.map { row in
             var line = BookingLine(
                 requestID: try row.string("request_id"),
-                status: StoredBooking.Status(rawValue: try row.string("status"))?.line ?? .pending,
+                status: Booking.Status(rawValue: try row.string("status"))?.line ?? .pending,
                 totalPrice: try row.optionalInt("total_price"), occurredAt: try row.time("occurred_ms"))
             line.change = try row.optionalInt("latest_change")
             return line

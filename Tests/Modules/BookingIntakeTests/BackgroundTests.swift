@@ -45,17 +45,10 @@ struct BackgroundTests {
         try await Intake.with { intake in
             try await intake.book()
             let lost = try await intake.price(intake.handle(SampleRequest().message), isPublished: false)
-            // The outbox entry of a replica with schema 5.
-            let earlier = try await intake.book()
-            try await intake.execute(
-                """
-                INSERT INTO unannounced (event_id, booking_number, since)
-                VALUES ('\(earlier.eventID)', \(earlier.bookingNumber), now() - interval '2 hours')
-                """)
             try await intake.execute("UPDATE announcements SET since = since - interval '2 hours'")
             let sweeper = Sweeper(store: intake.store, timeout: .seconds(3_600))
             let sent = try await sweep(sweeper).filter { $0.routingKey == RoutingKey.bookingConfirmed }
-            #expect(sent.map(\.message.body) == [lost[0].messages[0].message.body, JSON.encode(earlier)])
+            #expect(sent.map(\.message.body) == [lost[0].messages[0].message.body])
             #expect(try await sweep(sweeper).isEmpty)
         }
     }

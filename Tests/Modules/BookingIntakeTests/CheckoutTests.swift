@@ -18,7 +18,7 @@ struct CheckoutTests {
             request.more = ", " + cart
             for _ in 1...2 { #expect(try await intake.book(request).problems?.map(\.field) == ["flight_id"]) }
             request.id += "-member"
-            let group: GroupAnswer = try await intake.request(group: "g", request, SampleRequest()).answer()
+            let group = try await intake.request(group: "g", request, SampleRequest()).answer(as: GroupAnswer.self)
             #expect(group.bookings.map(\.rawReason) == ["invalid_request", "group"])
         }
     }
@@ -30,8 +30,8 @@ struct CheckoutTests {
             let members = [SampleRequest(), SampleRequest(flight: "F", #""seat": "1A""#)]
                 .map { String(decoding: $0.body, as: UTF8.self) }.joined(separator: ",")
             let body = #"{"group_id": "g", "expected_total": 1, "requests": [\#(members)]}"#
-            let first: GroupAnswer = try await intake.price(intake.handle(SampleMessage("booking.group", body)))[0]
-                .answer()
+            let first = try await intake.price(intake.handle(SampleMessage("booking.group", body)))[0]
+                .answer(as: GroupAnswer.self)
             #expect(first.ignored == ["expected_total", "requests[1].seat"])
             #expect(try await intake.ask("booking.group", body, as: GroupAnswer.self) == first)
         }

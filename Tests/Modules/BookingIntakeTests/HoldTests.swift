@@ -32,20 +32,6 @@ struct HoldTests {
         }
     }
 
-    @Test("don't oversell a flight whose held seats a replica of 0.4 has sold")
-    func soldByEarlierRelease() async throws {
-        try await Intake.with { intake in
-            try await intake.offer("F", seats: 2)
-            try await intake.hold("cart", ["F": 2])
-            try await intake.execute("UPDATE flights SET seats_taken = seats_taken + 1")
-            #expect(try await intake.book(SampleRequest(flight: "F")).reason == .flightFull)
-            #expect(try await intake.book(SampleRequest(flight: "F", cart)).status == .confirmed)
-            #expect(try await intake.book(SampleRequest(flight: "F", cart)).reason == .flightFull)
-            let flight = try await intake.flight("F")
-            #expect([flight.seatsTaken, flight.seatsFree] == [2, 0])
-        }
-    }
-
     @Test("take all of their flights or none, within the limits, and a refusal is final")
     func limits() async throws {
         try await Intake.with(sale: SaleSettings(maxHoldSeconds: 600, maxHeldSeats: 4)) { intake in

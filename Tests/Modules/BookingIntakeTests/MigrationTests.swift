@@ -69,6 +69,16 @@ struct MigrationTests {
         }
     }
 
+    @Test("The unpublished outcomes of release 0.1 move to the current outbox")
+    func formerOutbox() async throws {
+        try await withSchema { database in
+            for script in BookingStore.migrations.prefix(3) { try await database.execute(script: script) }
+            try await database.execute(script: "INSERT INTO unannounced VALUES ('a', 7)")
+            for script in BookingStore.migrations.dropFirst(3) { try await database.execute(script: script) }
+            #expect(try await database.query("SELECT numbers::text FROM announcements")[0].string(0) == "{7}")
+        }
+    }
+
     @Test("A backup delays a migration, and no booking")
     func backup() async throws {
         try await withSchema { backup in

@@ -154,7 +154,7 @@ struct ParallelInboxTests {
         }
     }
 
-    @Test("a command that release 0.4 has appended is not overtaken, although it has no label")
+    @Test("a command that release 0.4 has left in the inbox is not overtaken, although it has no label")
     func unlabelled() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()

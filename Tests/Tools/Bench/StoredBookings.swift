@@ -47,6 +47,7 @@ struct StoredBookings {
     func makeOld() async throws {
         try await executeSQL(
             on: databaseURL,
+            "ALTER TABLE bookings DROP promised_total", "DROP FUNCTION commands_about",
             "ALTER TABLE bookings DROP held_departure_ms", "ALTER TABLE group_askers DROP ignored",
             "DROP TABLE holds, held_seats", "DROP FUNCTION schedule_of, seats_held_on, seats_held_by",
             "DROP INDEX flights_by_departure, flights_by_destination",

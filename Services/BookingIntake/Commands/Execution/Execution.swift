@@ -1,15 +1,26 @@
-import CarameloAMQP
 import CarameloContract
-import CarameloRuntime
 
-extension Execution {
-    /// The result of a `destination.set` or `flight.schedule` whose revision is not greater than the stored revision.
-    ///
-    /// The stored revision with other values is not a duplicate: its sender has failed to increase the revision.
-    /// Without a `reply_to`, only a dead letter can show that.
-    static func superseded(_ delivery: Delivery, isConflict: Bool) -> Execution {
-        guard isConflict, delivery.message.replyTo?.isEmpty != false else { return .reply(.superseded) }
-        let detail = "this revision is stored with other values: a change needs a greater revision, or none"
-        return .done(CommandResult(failure: "revision_reused", detail))
+/// What has become of an ordered command in one execution.
+enum Execution: Sendable {
+    case done(CommandResult)
+    case waits(Wait)
+    /// The command has done one step, and goes on with the next batch.
+    case continues
+
+    /// Done, with nothing to publish but the reply.
+    static func reply(_ reply: CommandReply) -> Execution { .done(CommandResult(reply)) }
+
+    init(_ obstacle: Obstacle) {
+        switch obstacle {
+        case .unknown(let subject): self = .waits(.request(subject))
+        case .pending(let subject): self = .waits(.outcome(subject))
+        case .refused(let reply): self = .reply(reply)
+        case .needless(let reply):
+            var result = CommandResult(reply)
+            result.isHarmless = true
+            self = .done(result)
+        }
     }
+
+    var result: CommandResult? { if case .done(let result) = self { result } else { nil } }
 }

@@ -2,105 +2,89 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// What a cancellation or a change will do.
-enum Decision {
-    /// It has nothing to store: it is refused, is a duplicate, or waits.
-    case ends(Execution)
-    case cancels(Cancellation)
-    case amends(Amendment)
-}
-
-/// Consecutive commands of a transaction that are about different bookings.
+/// What a transaction of ordered commands has locked, and the decisions that it has not stored yet.
 ///
-/// All that they share is seats, and ``LockedFlights`` counts those. So cancellations and changes are decided one by
-/// one, in their order, and then stored together. That takes a few statements for the round instead of for each.
-struct InboxRound {
-    private let earlier: EarlierChanges
-    private var repeatable: RepeatableCommands
-    private var cancellations: [Cancellation] = []
-    private var amendments: [Amendment] = []
+/// Consecutive commands about different bookings form a *round*. All that they share is seats, which ``state`` counts.
+/// So they are decided one by one, and then stored together with a few statements.
+struct UnitOfWork {
+    var state: Reservations
+    /// The rows of the bookings in ``state``, by request id.
+    private(set) var rows: [String: StoredBooking] = [:]
+    /// The earlier edits of the current round's bookings.
+    var editLog = EditLog()
+    /// The decisions of the current round.
+    var decided: [(delivery: Delivery, author: String, decision: Decision)] = []
+
+    func rows(of bookings: [Booking]) -> [StoredBooking] { bookings.compactMap { rows[$0.requestID] } }
+
+    mutating func update(_ stored: [StoredBooking]) {
+        for row in stored {
+            rows[row.requestID] = row
+            state.bookings[row.requestID] = row.booking
+        }
+    }
 
     /// Begins a new round at each command about a booking that the current round has.
-    static func split(_ steps: [Step], _ locked: LockedBookings) -> [[Step]] {
-        var rounds: [[Step]] = [[]]
+    func rounds<Command>(of commands: [Command], footprint: (Command) -> Footprint) -> [[Command]] {
+        var rounds: [[Command]] = [[]]
         var current: Set<String> = []
-        for step in steps {
-            let requestIDs = locked.requestIDs(of: step.command.subject)
+        for command in commands {
+            let requestIDs = state.requestIDs(of: footprint(command).changes)
             if !current.isDisjoint(with: requestIDs) {
                 rounds.append([])
                 current = []
             }
-            rounds[rounds.count - 1].append(step)
+            rounds[rounds.count - 1].append(command)
             current.formUnion(requestIDs)
         }
         return rounds
     }
 
-    init(
-        _ steps: [Step], _ locked: LockedBookings, on connection: isolated PostgresConnection
+    /// Stores the round's decisions, except for their seats, and adds the events to the commands' results.
+    /// - Parameter executions: by the commands' numbers.
+    mutating func storeRound(
+        completing executions: inout [Int: Execution], on connection: isolated PostgresConnection
     ) throws(PostgresError) {
-        let changes = steps.compactMap { if case .change(let change) = $0.command { change } else { nil } }
-        repeatable = RepeatableCommands(steps.map(\.command), on: connection)
-        earlier = try EarlierChanges(than: changes, locked, on: connection)
-        try repeatable.load(on: connection)
-    }
-
-    /// - Returns: `nil` if the command is left to ``store(after:_:on:)``.
-    mutating func execute(
-        _ step: Step, _ locked: inout LockedBookings, on connection: isolated PostgresConnection
-    ) throws(PostgresError) -> Execution? {
-        let unknown = Execution.waits(.request(until: step.entry.storedAt))
-        let superseded = repeatable.supersededFields(of: step.entry.number)
-        switch step.command {
-        case .cancel(let command): return keep(locked.decide(command) ?? .ends(unknown))
-        case .cancelGroup(let command): return keep(locked.decide(command) ?? .ends(unknown))
-        case .change(let command):
-            return keep(locked.decide(command, after: earlier, superseded: superseded) ?? .ends(unknown))
-        case .comment(let command):
-            let execution = connection.comment(command, locked, isSuperseded: !superseded.isEmpty)
-            return execution?.ignoring(command.ignored) ?? unknown
-        case .setDestination(let command): return try connection.set(command).ignoring(command.ignored)
-        case .schedule(let command): return try connection.schedule(command).ignoring(command.ignored)
-        case .cancelFlight(let command): return try connection.cancelFlight(command).ignoring(command.ignored)
-        case .forget(let command): return try connection.erase(command)
-        case .unknown: return .waits(.newerReplica)
-        case .refused: return .done(CommandResult())
-        case .poison:
-            let detail = "its consumer died or hung over it \(InboxEntry.maxStarts) times"
-            return .done(CommandResult(failure: DeadLetterReason.killedConsumer, detail))
+        editLog.store(executions, changes: decided.flatMap(\.decision.changes), state, on: connection)
+        for (booking, comment) in decided.flatMap(\.decision.comments) { connection.store(comment, about: booking) }
+        try storeCancellations(on: connection)
+        let events = Dictionary(grouping: try storeChanges(on: connection), by: \.booking.bookingNumber)
+        for (delivery, _, decision) in decided {
+            var result = CommandResult(decision.reply)
+            result.changes = decision.changes.flatMap { events[$0.booking.number] ?? [] }
+            result.cancelled = rows(of: decision.cancellations.filter { $0.status == .confirmed })
+            // A message that release 0.3 has left in the queue may have taken effect without its events.
+            let repeated = decision.cancellations.filter { delivery.isRepeat && $0.status == .cancelled }
+            result.settled = result.cancelled + rows(of: repeated)
+            executions[delivery.id] = .done(result)
         }
+        decided = []
     }
 
-    /// Stores the cancellations and changes, except for their seats.
-    /// - Parameter executions: the results of the round's other commands.
-    /// - Returns: their executions by number.
-    func store(
-        after executions: [Int: Execution], _ locked: inout LockedBookings, on connection: isolated PostgresConnection
-    ) throws(PostgresError) -> [Int: Execution] {
-        var results = try connection.store(cancellations, &locked)
-        results.merge(try connection.store(amendments, &locked)) { $1 }
-        for amendment in amendments {
-            try repeatable.supersede(amendment.change.givenFields, by: amendment.command.delivery.id, on: connection)
+    private mutating func storeCancellations(on connection: isolated PostgresConnection) throws(PostgresError) {
+        var confirmed: [(booking: StoredBooking, author: String?)] = []
+        for (_, author, decision) in decided {
+            connection.requestCancellation(of: decision.cancellations.filter { $0.status == .pending }, by: author)
+            confirmed += rows(of: decision.cancellations.filter { $0.status == .confirmed }).map { ($0, author) }
         }
-        try repeatable.store(executions, locked, on: connection)
-        return results.mapValues(Execution.done)
+        connection.takePointsBack(of: confirmed.map(\.booking))
+        update(try connection.markCancelled(confirmed))
     }
 
-    private mutating func keep(_ decision: Decision) -> Execution? {
-        switch decision {
-        case .ends(let execution): return execution
-        case .cancels(let cancellation): cancellations.append(cancellation)
-        case .amends(let amendment): amendments.append(amendment)
+    private mutating func storeChanges(on connection: isolated PostgresConnection) throws(PostgresError)
+        -> [BookingChanged]
+    {
+        let changes = decided.flatMap(\.decision.changes)
+        if changes.isEmpty { return [] }
+        let numbers = connection.nextChangeNumbers(of: changes.map(\.booking.number))
+        update(try connection.apply(changes))
+        var effective: [NewChange] = []
+        for (_, author, decision) in decided {
+            for change in decision.changes {
+                guard let before = change.before.orNil, let row = rows[change.booking.requestID] else { continue }
+                effective.append(NewChange(booking: row, before: before, author: author))
+            }
         }
-        return nil
-    }
-}
-
-extension Execution {
-    /// The same, with these fields named in its reply.
-    func ignoring(_ fields: [String]) -> Execution {
-        guard case .done(var result) = self else { return self }
-        result.reply = result.reply?.ignoring(fields)
-        return .done(result)
+        return try connection.record(effective, reason: .requested, numberedBy: numbers)
     }
 }

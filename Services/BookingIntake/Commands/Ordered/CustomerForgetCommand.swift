@@ -2,22 +2,41 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-extension PostgresConnection {
+/// `customer.forget`, the GDPR's erasure: removes the personal data from a person's decided bookings. Numbers, amounts
+/// and dates stay, so the statistics of bookings don't change.
+///
+/// Former addresses have no index: erasure is rare, and every booking would pay for the index. So the command finds its
+/// bookings by a scan, in several steps, and waits for their earlier commands when it finds them. A preview takes the
+/// same steps, and changes nothing.
+struct CustomerForgetCommand: OrderedCommand {
+    static let route = RouteTable.routes.customerForget
+    private static let commandsPerStep = 2_000
     private static let bookingsPerStep = 100_000
 
-    /// One step of `customer.forget`, the GDPR's erasure: removes names, addresses and comments from a person's decided
-    /// bookings. Numbers, amounts and dates stay, so the statistics of bookings don't change.
-    ///
-    /// Former addresses have no index: erasure is rare, and every booking would pay for one. So each step scans the
-    /// next bookings. A preview takes the same steps, and changes nothing.
-    func erase(_ received: Received<CustomerForget>) throws(PostgresError) -> Execution {
-        var progress = try progress(of: received)
+    let received: Received<CustomerForget>
+
+    var footprint: Footprint { Footprint(changes: [.erasures, .person(email: message.email)], seats: .untouched) }
+
+    private var address: ErasedAddress { ErasedAddress(message.email) }
+
+    func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
+        -> Execution
+    {
+        var progress = try connection.progress(of: received)
         // A copy of a finished erasure only gets the same reply.
-        if progress.isFinished != true { try advance(&progress, of: received) }
-        try store(progress, of: received)
+        if progress.isFinished != true {
+            // The inbox comes first. Otherwise a change could move from the inbox into a booking that is already scanned.
+            if let earlier = try scanInbox(&progress, on: connection) { return .waits(.predecessor(earlier)) }
+            if progress.lastCommand == nil,
+                let earlier = try scanBookings(&progress, at: work.state.now, on: connection)
+            {
+                return .waits(.predecessor(earlier))
+            }
+            if !received.isPreview { try record(progress, on: connection) }
+        }
+        try connection.store(progress, of: received)
         guard progress.isFinished == true else { return .continues }
-        var erasure = CustomerForgotten(
-            email: received.message.email, bookings: progress.bookings, ignored: received.ignored)
+        var erasure = CustomerForgotten(email: message.email, bookings: progress.bookings, ignored: received.ignored)
         erasure.upcoming = progress.upcoming.ids
         erasure.pending = progress.pending.ids
         erasure.emptied = progress.emptied
@@ -26,54 +45,70 @@ extension PostgresConnection {
         return .done(result)
     }
 
-    private func advance(_ progress: inout ErasureProgress, of received: Received<CustomerForget>) throws(PostgresError)
-    {
-        let address = ErasedAddress(received.message.email)
-        // The inbox comes first. Otherwise a change could move from it into a booking that is scanned already.
-        var isFinished = try scanInbox(for: address, before: received.delivery.id, &progress)
-        if isFinished { isFinished = try scanBookings(for: address, received, &progress) }
-        progress.isFinished = isFinished
-        if received.isPreview { return }
-        try run(
+    /// Finds the earlier commands that will give the address to a booking. If that booking is not decided yet, it is
+    /// reported as pending, and the command stays: the broker has confirmed the command to its sender.
+    /// - Returns: a command that must take effect first.
+    private func scanInbox(
+        _ progress: inout ErasureProgress, on connection: isolated PostgresConnection
+    ) throws(PostgresError) -> Int? {
+        guard let start = progress.lastCommand else { return nil }
+        let rows = try connection.run(
+            """
+            SELECT \(InboxEntry.columns) FROM inbox i
+            WHERE number > \(start) AND number < \(delivery.id) AND state <> 'done'
+            ORDER BY number LIMIT \(constant: Self.commandsPerStep)
+            """)
+        let entries = try rows.map { row throws(PostgresError) in try InboxEntry(row) }
+        let address = address
+        for entry in entries.reversed() {
+            let edits = InboxCommand(entry.delivery.withoutReply, logins: nil).valid?.edits ?? []
+            let ids = edits.filter { address.matches($0.email) }.map(\.requestID)
+            if ids.isEmpty { continue }
+            let decided = try connection.bookings(where: "request_id = ANY(\(ids)::text[]) AND status <> 'pending'")
+            if decided.count == ids.count { return entry.number }
+            progress.pending.add(ids)
+        }
+        progress.lastCommand = entries.count < Self.commandsPerStep ? nil : entries.last?.number
+        return nil
+    }
+
+    /// Erases the address in the next range of bookings.
+    /// - Returns: a command that must take effect first.
+    private func scanBookings(
+        _ progress: inout ErasureProgress, at now: Timestamp, on connection: isolated PostgresConnection
+    ) throws(PostgresError) -> Int? {
+        let last = try connection.run(.lastBooking)[0].int("number")
+        let first = try connection.run(.firstBooking(from: progress.lastBooking + 1))[0].optionalInt("number") ?? last
+        let end = min(last, first - 1 + Self.bookingsPerStep)
+        let found = try connection.matches(
+            of: address, after: progress.lastBooking, upTo: end, isLocking: !received.isPreview)
+        let lookup = connection.lookUpCommands(
+            about: (found.own + found.former).flatMap(\.subjects), before: delivery.id)
+        if let earlier = try connection.commands(foundBy: lookup).values.joined().max() { return earlier }
+
+        progress.lastBooking = end
+        progress.isFinished = end == last
+        progress.add(emptied: found.own.map(\.requestID))
+        progress.pending.add(found.pending.map(\.requestID))
+        progress.upcoming.add(
+            found.own.filter { $0.status == .confirmed && ($0.departsAt ?? now) > now }.map(\.requestID))
+        if !received.isPreview { try connection.erase(found, by: received.author) }
+        return nil
+    }
+
+    /// Updates the audit record, and deletes the customer after the last step.
+    private func record(_ progress: ErasureProgress, on connection: isolated PostgresConnection) throws(PostgresError) {
+        try connection.run(
             """
             INSERT INTO forgotten (command, by, bookings, up_to)
             VALUES (\(progress.record)::uuid, \(received.author), \(progress.bookings), \(progress.lastBooking))
             ON CONFLICT (command) DO UPDATE SET bookings = excluded.bookings, up_to = excluded.up_to
             """)
-        guard isFinished else { return }
+        guard progress.isFinished == true else { return }
         // A booking that an earlier step left as pending may be confirmed now. Its points stay until it is erased.
-        let left = try bookings(where: "request_id = ANY(\(progress.pending.ids)::text[])")
+        let left = try connection.bookings(where: "request_id = ANY(\(progress.pending.ids)::text[])")
         if left.contains(where: { $0.status == .confirmed && address.matches($0.customer) }) { return }
-        try run("DELETE FROM customers WHERE email = \(address.key)")
-    }
-
-    /// - Returns: whether all bookings are scanned.
-    private func scanBookings(
-        for address: ErasedAddress, _ received: Received<CustomerForget>, _ progress: inout ErasureProgress
-    ) throws(PostgresError) -> Bool {
-        let last = try run(.lastBooking)[0].int("number")
-        let first = try run(.firstBooking(from: progress.lastBooking + 1))[0].optionalInt("number") ?? last
-        let end = min(last, first - 1 + Self.bookingsPerStep)
-        let traces = try traces(of: address, after: progress.lastBooking, upTo: end, isLocking: !received.isPreview)
-        progress.lastBooking = end
-        progress.add(emptied: traces.own.map(\.requestID))
-        progress.pending.add(traces.pending.map(\.requestID))
-        progress.upcoming.add(try upcoming(among: traces.own))
-        if !received.isPreview { try erase(traces, by: received.author) }
-        return end == last
-    }
-
-    /// The request ids of those that have a seat on a flight that has not left.
-    private func upcoming(among bookings: [StoredBooking]) throws(PostgresError) -> [String] {
-        if bookings.isEmpty { return [] }
-        let rows = try run(
-            """
-            SELECT b.request_id FROM bookings b JOIN flights f ON f.flight_id = b.flight_id COLLATE "C"
-            WHERE b.number = ANY(\(bookings.map(\.number))::bigint[]) AND b.status = 'confirmed'
-                AND f.departs_at > now()
-            ORDER BY b.number
-            """)
-        return try rows.map { row throws(PostgresError) in try row.string("request_id") }
+        try connection.run("DELETE FROM customers WHERE email = \(address.key)")
     }
 }
 

@@ -39,8 +39,8 @@ final class BookingCounters: Sendable {
     /// Counts bookings that were confirmed just now, even if a requested cancellation followed at once.
     func confirmed(_ bookings: [StoredBooking]) {
         for booking in bookings {
-            guard let settledAt = booking.settledAt else { continue }
-            duration.recordMilliseconds(max(0, settledAt.milliseconds - booking.acceptedAt.milliseconds))
+            guard let settledAt = booking.settlement?.at else { continue }
+            duration.recordMilliseconds(max(0, settledAt.milliseconds - booking.request.acceptedAt.milliseconds))
         }
         for (destination, sum) in Self.sums(of: bookings) {
             let counters = counters(of: destination)
@@ -69,7 +69,7 @@ final class BookingCounters: Sendable {
     private static func sums(of bookings: [StoredBooking]) -> [String: (count: Int, cents: Int)] {
         bookings.reduce(into: [:]) { sums, booking in
             let (count, cents) = sums[booking.destination ?? "", default: (0, 0)]
-            sums[booking.destination ?? ""] = (count + 1, cents + (booking.totalPrice ?? 0))
+            sums[booking.destination ?? ""] = (count + 1, cents + (booking.settlement?.totalPrice ?? 0))
         }
     }
 

@@ -1,5 +1,7 @@
 import CarameloContract
 import CarameloPostgres
+import Logging
+import Metrics
 
 /// The bookings of a batch of prices, as they are stored now.
 struct Settlements: Sendable {
@@ -12,13 +14,40 @@ struct Settlements: Sendable {
 }
 
 extension BookingStore {
-    /// Confirms the pending bookings in one statement. Then cancels those whose cancellation arrived while they were
+    /// Confirms the pending bookings. Then cancels those whose cancellation arrived while they were
     /// pending. If that second step fails, the redelivered price repeats it.
     func settle(_ prices: [BookingPriced], lockWait: Duration) async throws -> Settlements {
+        var settlements = try await confirm(prices, lockWait: lockWait)
+        let promised = prices.compactMap { promisedPrice(insteadOf: $0, settlements) }
+        let kept = try await confirm(promised, lockWait: lockWait)
+        settlements.bookings.merge(kept.bookings) { $1 }
+        settlements.replyAddresses.merge(kept.replyAddresses) { $1 }
+        settlements.confirmed += kept.confirmed
+        for booking in try await applyRequestedCancellations(Array(settlements.bookings.values), lockWait: lockWait) {
+            settlements.bookings[booking.number] = booking
+        }
+        return settlements
+    }
+
+    /// The price for a booking that has stayed pending because pricing differs from its promised total.
+    private func promisedPrice(insteadOf priced: BookingPriced, _ settlements: Settlements) -> BookingPriced? {
+        guard let booking = settlements.bookings[priced.bookingNumber], booking.status == .pending,
+            booking.requestID == priced.requestID, let price = booking.promisedPrice, price.total != priced.totalPrice
+        else { return nil }
+        Counter(label: "caramelo.price_mismatches").increment()
+        logger.warning(
+            "pricing differs from a promised total; the booking is confirmed as promised",
+            metadata: [
+                "request_id": "\(priced.requestID)", "promised": "\(price.total)", "priced": "\(priced.totalPrice)",
+            ])
+        return BookingPriced(booking.accepted, price: price)
+    }
+
+    private func confirm(_ prices: [BookingPriced], lockWait: Duration) async throws -> Settlements {
         if prices.isEmpty { return Settlements() }
         let distinct = Array(Dictionary(prices.map { ($0.bookingNumber, $0) }, uniquingKeysWith: { $1 }).values)
         let confirmation: PostgresStatement = distinct.count == 1 ? .confirmOne(distinct[0]) : .confirm(distinct)
-        var settlements = try await inStatements(lockWait: lockWait) { connection throws(PostgresError) in
+        return try await inStatements(lockWait: lockWait) { connection throws(PostgresError) in
             var settlements = Settlements()
             for booking in try connection.bookings(returnedBy: confirmation) {
                 settlements.bookings[booking.number] = booking
@@ -33,10 +62,6 @@ extension BookingStore {
             settlements.replyAddresses = try connection.replyAddresses(of: settlements.bookings.values)
             return settlements
         }
-        for booking in try await applyRequestedCancellations(Array(settlements.bookings.values), lockWait: lockWait) {
-            settlements.bookings[booking.number] = booking
-        }
-        return settlements
     }
 
     /// As ``warmUpForRequests()``.

@@ -51,10 +51,11 @@ extension GroupAnswer {
             groupID: groupID,
             bookings: bookings.map { booking in
                 var line = Line(
-                    requestID: booking.requestID, status: booking.status.line, totalPrice: booking.totalPrice,
+                    requestID: booking.requestID, status: booking.status.line,
+                    totalPrice: booking.settlement?.totalPrice,
                     reason: nil)
                 line.rawReason = booking.reason
-                line.currentTotal = booking.currentTotal
+                line.currentTotal = booking.settlement?.currentTotal
                 return line
             })
         if !names.isEmpty { ignored = UnknownFields.listed(names) }

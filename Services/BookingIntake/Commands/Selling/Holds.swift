@@ -17,9 +17,10 @@ struct Holds: Sendable {
     }
 
     private func hold(_ batch: [Received<SeatHold>], lockWait: Duration) async throws -> [Verdict?] {
+        let commands = batch.map { (key: HoldKey($0.message.holdID, in: $0), hold: $0.message) }
         let replies = try await store.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
-            var holds = try HoldBatch(batch, store.sale, on: connection)
-            let replies = batch.map { holds.decide($0) }
+            var holds = try connection.lock(commands, store.sale)
+            let replies = commands.map { holds.decide($0.hold, as: $0.key) }
             try connection.insert(holds: holds.new)
             return replies
         }

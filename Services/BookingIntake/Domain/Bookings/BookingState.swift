@@ -55,7 +55,7 @@ enum BookingState: Equatable, Sendable {
         case (.cancelled, _): .refused(.failed(.notConfirmed, "the booking is cancelled"))
 
         case (.rejected, .resend): .allowed
-        case (.rejected, _): .refused(.failed(.notConfirmed, "the booking was rejected"))
+        case (.rejected, _): .refused(Self.wasRejected)
 
         case (.erased, .changeName), (.erased, .changeAddress), (.erased, .comment), (.erased, .resend):
             .refused(.erased)
@@ -63,10 +63,11 @@ enum BookingState: Equatable, Sendable {
         }
     }
 
+    static let wasRejected = CommandReply.failed(.notConfirmed, "the booking was rejected")
     private static let departed = Permission.refused(.failed(.flightDeparted, "the booking's flight has left"))
 }
 
-extension StoredBooking {
+extension Booking {
     /// Its state, and ``BookingState/erased`` if it is that too. The first that refuses an action gives the reply.
     func states(hasDeparted: Bool) -> [BookingState] {
         let erased: [BookingState] = isErased ? [.erased] : []

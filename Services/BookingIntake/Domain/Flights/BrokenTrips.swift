@@ -1,5 +1,4 @@
 import CarameloContract
-import CarameloPostgres
 
 /// One flight of a trip.
 struct TripLeg: Hashable {
@@ -14,7 +13,7 @@ extension BrokenTrip {
     /// A trip with other flights breaks if it loses a flight, or if its flights can no longer be taken in the order in
     /// which they were sold. The current order would not do, because an earlier delay may have reversed it.
     /// - Parameter new: what replaces `flight`; nil if the group loses its seats.
-    init?(group: String, members: [StoredBooking], replacing flight: Flight, with new: TripLeg?) {
+    init?(group: String, members: [Booking], replacing flight: Flight, with new: TripLeg?) {
         let seated = members.filter { $0.status == .confirmed || $0.status == .pending }
         let soldDeparture = seated.first { $0.flightID == flight.flightID }?.confirmedDeparture ?? flight.departsAt
         var others: Set<TripLeg> = []
@@ -32,19 +31,6 @@ extension BrokenTrip {
         guard isBroken, !others.isEmpty else { return nil }
         let byDeparture = others.sorted { ($0.departsAt, $0.flightID) < ($1.departsAt, $1.flightID) }
         self.init(groupID: group, flights: byDeparture.map(\.flightID))
-    }
-}
-
-extension PostgresConnection {
-    /// The trips that break when a flight is cancelled or gets new times, by group id.
-    func brokenTrips(
-        on flight: Flight, moving: [StoredBooking], to new: TripLeg?, staying: [StoredBooking]
-    ) throws(PostgresError) -> [BrokenTrip] {
-        let stranded = Set(staying.compactMap(\.groupID))
-        let groups = try members(ofGroups: Array(stranded.union(moving.compactMap(\.groupID))))
-        return groups.sorted { $0.key < $1.key }.compactMap { id, members in
-            BrokenTrip(group: id, members: members, replacing: flight, with: stranded.contains(id) ? nil : new)
-        }
     }
 }
 

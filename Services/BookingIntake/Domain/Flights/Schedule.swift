@@ -6,6 +6,9 @@ struct Schedule: Sendable {
     let arrivesAt: Timestamp?
     let origin: String?
 
+}
+
+extension Schedule {
     init?(_ text: String?) {
         // Split bytes, because an origin that begins with a combining mark forms one character with the separator.
         let parts = text?.utf8.split(separator: UInt8(ascii: " "), maxSplits: 2, omittingEmptySubsequences: false)

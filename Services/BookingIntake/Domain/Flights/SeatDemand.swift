@@ -20,8 +20,6 @@ struct SeatDemand {
         if let origin, let actual = flight.stored.origin, origin != actual { return .wrongOrigin }
         if flight.hasDeparted { return .flightDeparted }
         if flight.isSaleClosed, !isHeld, !isByAirline { return .saleClosed }
-        // A held seat is checked too, because a replica of 0.4 ignores holds and may have sold the seat.
-        let available = isHeld ? flight.stored.seats - flight.taken : flight.free
-        return available >= seats ? nil : .flightFull
+        return isHeld || flight.free >= seats ? nil : .flightFull
     }
 }

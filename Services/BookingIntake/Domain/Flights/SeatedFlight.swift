@@ -1,60 +1,21 @@
 import CarameloContract
-import CarameloPostgres
 
 /// A flight with its seats and its fare. Searches, quotes, holds and bookings all read flights through this type.
 struct SeatedFlight {
     /// The flight as it was read, without the derived fields of ``reply``.
-    private(set) var stored: Flight
-    /// The flight's own amounts, or else those of its destination.
-    let fare: FareAmounts
-    let hasDeparted: Bool
-    let isSaleClosed: Bool
-    var taken: Int
-    var held: Int
+    var stored: Flight
+    var destinationFare: FareAmounts
+    var hasDeparted = false
+    var isSaleClosed = false
+    var taken = 0
+    var held = 0
     /// The time at which the holds of a locked flight were counted; nil if it has no holds.
     var heldAt: Timestamp?
 
+    var fare: FareAmounts { .chosen(destination: destinationFare, flight: stored, held: nil) }
     var isCancelled: Bool { stored.status == .cancelled }
     var departsAt: Timestamp { stored.departsAt }
     var free: Int { max(0, stored.seats - taken - held) }
-
-    /// The held seats of a flight `f`. A flight without recent holds needs no lookup. The time must follow the
-    /// statement's snapshot, or a hold that has just expired could be counted beside the booking that took its seat.
-    static let heldSeats: PostgresStatement =
-        "CASE WHEN f.held_until > now() THEN seats_held_on(f.flight_id, clock_timestamp()) ELSE 0 END"
-
-    /// Selects flights, and returns them in the order of their departures.
-    /// - Parameter condition: what follows `FROM flights f WHERE`, with any ORDER BY, LIMIT or locking clause.
-    static func select(where condition: PostgresStatement, held: PostgresStatement = heldSeats) -> PostgresStatement {
-        """
-        WITH f AS MATERIALIZED (SELECT * FROM flights f WHERE \(condition))
-        SELECT f.flight_id, f.origin, f.destination, f.seats, f.seats_taken, \(held) AS seats_held,
-            \(milliseconds: "f.departs_at") AS departs_ms, \(milliseconds: "f.arrives_at") AS arrives_ms,
-            \(milliseconds: "f.sale_ends_at") AS sale_ends_ms, f.departs_at <= now() AS has_departed,
-            f.cancelled_at IS NOT NULL AS is_cancelled, (f.sale_ends_at <= now()) IS TRUE AS is_sale_closed,
-            (f.held_until > now()) IS TRUE AS has_holds, f.base_fare AS own_fare, f.tax AS own_tax,
-            coalesce(f.base_fare, d.base_fare) AS base_fare, coalesce(f.tax, d.tax) AS tax, d.pet_tax
-        FROM f LEFT JOIN LATERAL (SELECT * FROM destinations WHERE destination = f.destination LIMIT 1) d ON true
-        ORDER BY f.departs_at, f.flight_id
-        """
-    }
-
-    init(_ row: PostgresRow) throws(PostgresError) {
-        fare = try FareAmounts(row)
-        hasDeparted = try row.bool("has_departed")
-        isSaleClosed = try row.bool("is_sale_closed")
-        taken = try row.int("seats_taken")
-        held = try row.int("seats_held")
-        stored = Flight(
-            flightID: try row.string("flight_id"), destination: try row.string("destination"),
-            departsAt: try row.time("departs_ms"), seats: try row.int("seats"), seatsTaken: taken,
-            status: try row.bool("is_cancelled") ? .cancelled : hasDeparted ? .departed : .scheduled)
-        stored.origin = try row.optionalString("origin")
-        stored.arrivesAt = try row.optionalTime("arrives_ms")
-        stored.baseFare = try row.optionalInt("own_fare")
-        stored.tax = try row.optionalInt("own_tax")
-        stored.saleEndsAt = try row.optionalTime("sale_ends_ms")
-    }
 
     /// The flight as queries show it.
     var reply: Flight {
@@ -63,11 +24,5 @@ struct SeatedFlight {
         flight.seatsFree = free
         flight.totalPrice = fare.price().total
         return flight
-    }
-}
-
-extension FareAmounts {
-    init(_ row: PostgresRow) throws(PostgresError) {
-        self.init(baseFare: try row.int("base_fare"), tax: try row.int("tax"), petTax: try row.int("pet_tax"))
     }
 }

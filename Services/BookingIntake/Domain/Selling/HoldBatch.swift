@@ -1,35 +1,19 @@
 import CarameloContract
-import CarameloPostgres
-import CarameloRuntime
 
 /// Decides the holds of one transaction in memory, in their order.
 struct HoldBatch {
-    private let settings: SaleSettings
-    private var flights: [StoredKey: SeatedFlight]
-    private var known: [HoldKey: StoredHold]
+    let settings: SaleSettings
+    var flights: [StoredKey: SeatedFlight]
+    var known: [HoldKey: Hold] = [:]
     /// The held seats by publisher.
-    private var held: [String: Int]
-    private let now: Timestamp
+    var held: [String: Int] = [:]
+    let now: Timestamp
     /// The holds to store, including refused ones. A redelivery must not hold seats that the sender was refused.
-    private(set) var new: [StoredHold] = []
+    private(set) var new: [Hold] = []
 
-    init(
-        _ commands: [Received<SeatHold>], _ settings: SaleSettings, on connection: isolated PostgresConnection
-    ) throws(PostgresError) {
-        self.settings = settings
-        let keys = commands.map { HoldKey($0.message.holdID, in: $0) }
-        let publishers = Set(keys.map(\.publisher)).sorted()
-        flights = try connection.lockFlights(Set(commands.flatMap(\.message.flights).map { StoredKey($0.flightID) }))
-        try connection.lockHolds(of: publishers)
-        known = try connection.holds(keys)
-        (held, now) = try connection.seatsHeld(by: publishers)
-    }
-
-    mutating func decide(_ command: Received<SeatHold>) -> Answer<HoldAnswer> {
-        let hold = command.message
-        let key = HoldKey(hold.holdID, in: command)
+    mutating func decide(_ hold: SeatHold, as key: HoldKey) -> Answer<HoldAnswer> {
         if let earlier = known[key] {
-            if [hold.contentHash, StoredHold.anyContents].contains(earlier.contentHash) { return earlier.reply }
+            if [hold.contentHash, Hold.anyContents].contains(earlier.contentHash) { return earlier.reply }
             return .failed(.failed(.requestIDReused, "another hold has used this hold_id before"))
         }
         let seconds = hold.seconds ?? min(SeatHold.defaultSeconds, settings.maxHoldSeconds)
@@ -38,7 +22,7 @@ struct HoldBatch {
             return .failed(.invalid([Problem(field: "seconds", problem: problem, code: .outOfRange)]))
         }
         let reply = take(hold.flights, for: key.publisher, until: now.advanced(bySeconds: seconds))
-        let stored = StoredHold(key: key, contentHash: hold.contentHash, reply: reply)
+        let stored = Hold(key: key, contentHash: hold.contentHash, reply: reply)
         known[key] = stored
         new.append(stored)
         return reply

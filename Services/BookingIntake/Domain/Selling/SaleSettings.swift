@@ -1,5 +1,4 @@
 import CarameloContract
-import CarameloRuntime
 
 /// The airline's rules for requests and holds.
 struct SaleSettings: Sendable {
@@ -8,15 +7,6 @@ struct SaleSettings: Sendable {
     var maxHoldSeconds = 1_800
     /// The most seats that one publisher may hold at a time.
     var maxHeldSeats = 2_000
-}
-
-extension SaleSettings {
-    init(_ settings: Settings) throws(WrongSetting) {
-        self.init()
-        requiresFlight = try settings.flag("REQUIRE_FLIGHT", default: requiresFlight)
-        maxHoldSeconds = try settings.integer("HOLD_MAX_SECONDS", default: maxHoldSeconds, in: SeatHold.durations)
-        maxHeldSeats = try settings.integer("HOLD_MAX_SEATS", default: maxHeldSeats, in: 0...1_000_000)
-    }
 
     /// A request with the problem of a missing flight, if these settings or the request's hold need a flight.
     func validated(_ request: ReceivedRequest) -> ReceivedRequest {

@@ -5,7 +5,7 @@ import CarameloRuntime
 extension OutgoingMessage {
     /// The copies of an event for our own services, in place of its bundle, if the passenger's mail is urgent.
     ///
-    /// The bindings would put the event behind notifier's backlog, and they cannot change while replicas of 0.4 declare
+    /// The bindings would put the event behind notifier's backlog, and they cannot change while older replicas declare
     /// them. So each copy is addressed to its queue, and has its origin in headers, like a retry.
     func urgentCopies(along route: Route) -> [OutgoingMessage] {
         var copy = onlyForUs.message

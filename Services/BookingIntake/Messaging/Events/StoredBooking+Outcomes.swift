@@ -4,99 +4,97 @@ import CarameloContract
 extension StoredBooking {
     /// The confirmation or rejection, then the cancellation if there is one. Empty while the booking is pending.
     var outcomes: [BookingOutcome] {
-        guard let settledAt else { return [] }
-        switch status {
+        switch booking.status {
         case .pending: return []
-        case .rejected: return [rejection(at: settledAt)]
-        case .confirmed: return [confirmation(at: settledAt)]
+        case .rejected: return [rejection]
+        case .confirmed: return [confirmation]
         case .cancelled:
-            var cancellation = current.cancelled(at: cancelledAt ?? settledAt).inEpoch(cancelledEpoch)
-            cancellation.rawReason = reason
-            cancellation.departsAt = cancelledDeparture
-            cancellation.setRoute(cancelledSchedule)
-            cancellation.phone = nil
-            return [confirmation(at: settledAt), cancellation]
+            let confirmation = confirmation
+            var cancelled = current.cancelled(at: cancellation?.at ?? confirmation.occurredAt)
+            cancelled.rawReason = booking.reason
+            cancelled.departsAt = cancellation?.departure
+            cancelled.setRoute(cancellation?.schedule)
+            return [confirmation, cancelled.inEpoch(cancellation?.epoch)]
         }
     }
 
     /// The confirmation, with all later changes applied.
     var current: BookingOutcome {
-        var outcome = confirmation(at: settledAt ?? acceptedAt)
-        outcome.passengerName = passengerName
-        outcome.email = email
-        outcome.flightID = flightID
-        outcome.departsAt = departsAt
-        outcome.setRoute(schedule)
-        outcome.language = language
-        outcome.phone = phone
+        var outcome = confirmation
+        outcome.set(PassengerField.published, from: booking.details)
+        outcome.departsAt = booking.departsAt
+        outcome.setRoute(booking.schedule)
         return outcome
     }
 
-    /// The reply to a query for the booking, or to a duplicate of its request.
-    var reply: BookingStatus {
-        guard var outcome = status == .confirmed ? current : outcomes.last else {
-            return .pending(requestID: requestID, bookingNumber: number)
+    /// The latest outcome, with the current schedule and the number of the latest change; nil while pending.
+    var latest: BookingOutcome? {
+        guard var outcome = booking.status == .confirmed ? current : outcomes.last else { return nil }
+        if booking.status == .cancelled {
+            outcome.departsAt = booking.departsAt
+            outcome.setRoute(booking.schedule)
         }
-        if status == .cancelled {
-            outcome.departsAt = departsAt
-            outcome.setRoute(schedule)
-        }
-        outcome.phone = phone
         outcome.change = latestChange
+        return outcome
+    }
+
+    /// The reply to a query for the booking, or to a duplicate of its request. Only replies have the unpublished fields.
+    var reply: BookingStatus {
+        guard var outcome = latest else { return .pending(requestID: booking.requestID, bookingNumber: booking.number) }
+        outcome.set(PassengerField.all.filter { !$0.isPublished }, from: booking.details)
         return .decided(outcome)
     }
 
-    private func confirmation(at time: Timestamp) -> BookingOutcome {
-        var outcome = commonFields(.confirmed, at: time)
-        outcome.baseFare = baseFare
-        outcome.discount = discount
-        outcome.tax = tax
-        outcome.petTax = petTax
-        outcome.totalPrice = totalPrice
+    /// The details with which the booking was decided. If that address is erased, the present address replaces it.
+    var originalDetails: PassengerDetails {
+        guard var details = settlement?.details else { return booking.details }
+        details.email = details.email ?? booking.email
+        return details
+    }
+
+    private var confirmation: BookingOutcome {
+        var outcome = commonFields(.confirmed)
+        outcome.baseFare = booking.fare?.baseFare
+        outcome.discount = settlement?.discount
+        outcome.tax = booking.fare?.tax
+        outcome.petTax = booking.fare?.petTax
+        outcome.totalPrice = settlement?.totalPrice
         outcome.currency = Contract.currency
-        outcome.loyaltyPoints = loyaltyPoints
-        outcome.firstBooking = firstBooking
-        if publisher != nil { outcome.departsAt = confirmedDeparture }
-        outcome.setRoute(confirmedSchedule)
-        outcome.movedFrom = movedFrom
-        if heldDeparture != confirmedDeparture { outcome.heldDepartsAt = heldDeparture }
-        if let confirmedAs {
-            outcome.language = confirmedAs.language
-            outcome.passengerName = confirmedAs.passengerName
-            // The first address may be erased.
-            outcome.email = confirmedAs.email ?? email
-            outcome.flightID = confirmedAs.flightID
-        }
+        outcome.loyaltyPoints = settlement?.loyaltyPoints
+        outcome.firstBooking = settlement?.isFirstBooking
+        if booking.publisher != nil { outcome.departsAt = booking.confirmedDeparture }
+        outcome.setRoute(settlement?.schedule)
+        outcome.movedFrom = settlement?.movedFrom
+        if let held = settlement?.heldDeparture, held != booking.confirmedDeparture { outcome.heldDepartsAt = held }
         return outcome
     }
 
-    private func rejection(at time: Timestamp) -> BookingOutcome {
-        var outcome = commonFields(.rejected, at: time)
-        outcome.rawReason = reason
-        outcome.currentTotal = currentTotal
-        outcome.problems = problems.flatMap(StoredProblems.read)
+    private var rejection: BookingOutcome {
+        var outcome = commonFields(.rejected)
+        outcome.rawReason = booking.reason
+        outcome.currentTotal = settlement?.currentTotal
+        outcome.problems = request.problems.flatMap(StoredProblems.read)
         return outcome
     }
 
-    private func commonFields(_ status: BookingOutcome.Status, at time: Timestamp) -> BookingOutcome {
-        var outcome = BookingOutcome(status: status, requestID: requestID, bookingNumber: number, occurredAt: time)
-        outcome.passengerName = passengerName
-        outcome.passengerAge = passengerAge
-        outcome.email = email
-        outcome.destination = destination
-        outcome.hasPet = hasPet
-        outcome.hasPromotion = hasPromotion
-        outcome.language = language
-        if let publisher {
-            outcome.publisher = publisher
-            outcome.flightID = flightID
-            outcome.groupID = groupID
-        }
-        return outcome.inEpoch(settledEpoch)
+    private func commonFields(_ status: BookingOutcome.Status) -> BookingOutcome {
+        var outcome = BookingOutcome(
+            status: status, requestID: booking.requestID, bookingNumber: booking.number,
+            occurredAt: settlement?.at ?? request.acceptedAt)
+        outcome.set(PassengerField.published, from: originalDetails)
+        outcome.passengerAge = booking.passengerAge
+        outcome.destination = booking.destination
+        outcome.hasPet = booking.hasPet
+        outcome.hasPromotion = booking.hasPromotion
+        outcome.publisher = booking.publisher
+        outcome.groupID = booking.groupID
+        // The outcomes of release 0.1 had no flight.
+        if booking.publisher == nil { outcome.flightID = nil }
+        return outcome.inEpoch(settlement?.epoch)
     }
 }
 
-extension StoredBooking.Status {
+extension Booking.Status {
     /// The status as lists and group replies show it.
     var line: BookingLine.Status {
         switch self {

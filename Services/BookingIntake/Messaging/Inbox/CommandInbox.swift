@@ -29,7 +29,7 @@ final class CommandInbox: MessageStore {
     /// Until when this replica counts as moving a backlog from the broker into the inbox.
     private let backlogEnd = Locked(ContinuousClock.now)
 
-    var keys: Set<String> { InboxCommand.keys }
+    let keys = Set(InboxCommand.types.keys)
 
     /// Whether this replica has appended commands within the last half second.
     var isInUse: Bool { lastAppend.withLock { $0.map { .now - $0 < .milliseconds(500) } ?? false } }
@@ -46,7 +46,7 @@ final class CommandInbox: MessageStore {
             switch InboxCommand(delivery, logins: logins) {
             case .refused(let verdict): return verdict
             case .unknown: return .unknown(delivery)
-            default: return nil
+            case .valid, .poison: return nil
             }
         }
         let admitted = zip(batch, refusals).compactMap { $1 == nil ? $0 : nil }

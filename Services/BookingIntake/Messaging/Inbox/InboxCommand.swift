@@ -1,104 +1,59 @@
 import CarameloContract
 import CarameloRuntime
 
-/// A command of the inbox: unpacked, valid, and with a vetted sender and `reply_to`.
+/// What a message in the inbox contains.
 enum InboxCommand: Sendable {
-    case cancel(Received<BookingCancel>)
-    case cancelGroup(Received<GroupCancel>)
-    case change(Received<BookingChange>)
-    case comment(Received<BookingComment>)
-    case setDestination(Received<DestinationSet>)
-    case schedule(Received<FlightSchedule>)
-    case cancelFlight(Received<FlightCancel>)
-    case forget(Received<CustomerForget>)
-    /// A command of a later release.
-    case unknown(Delivery, Subject?)
-    /// It can't be read, or is invalid.
+    case valid(any OrderedCommand)
+    /// A command of a later release, with its vetted `reply_to`.
+    case unknown(Delivery)
+    /// The message can't be read, or is invalid.
     case refused(Verdict)
-    /// It keeps ending the process, and is not read again.
+    /// The message keeps ending the process, and is not read again.
     case poison
 
-    private typealias Reader = @Sendable (Delivery, _ publisher: String?, Logins) -> InboxCommand
+    /// By routing key.
+    static let types = Dictionary(uniqueKeysWithValues: orderedCommands.map { ($0.key, $0) })
 
-    private static let readers = Dictionary(uniqueKeysWithValues: [
-        reader(\.bookingCancel) { .cancel($0) },
-        reader(\.bookingGroupCancel) { .cancelGroup($0) },
-        reader(\.bookingChange) { .change($0) },
-        reader(\.bookingComment) { .comment($0) },
-        reader(\.destinationSet) { .setDestination($0) },
-        reader(\.flightSchedule) { .schedule($0) },
-        reader(\.flightCancel) { .cancelFlight($0) },
-        reader(\.customerForget) { .forget($0) },
-    ])
-
-    /// The keys of its routes.
-    static let keys = Set(readers.keys)
-
-    init(_ delivery: Delivery, logins: Logins) {
-        guard let (route, publisher) = RouteTable.find(delivery.routingKey), let read = Self.readers[route.key] else {
+    init(_ delivery: Delivery, logins: Logins?) {
+        if let (route, publisher) = RouteTable.find(delivery.routingKey), let type = Self.types[route.key] {
+            self = type.read(delivery, publisher: publisher, logins: logins)
+        } else if delivery.routingKey.isEmpty {
             // A row with damaged properties has no routing key.
-            self =
-                delivery.routingKey.isEmpty
-                ? .refused(.unknown(delivery))
-                : .unknown(
-                    delivery.vetted(publisher: nil, logins: logins), Subject(ofUnknownCommand: delivery.unpackedBody))
-            return
-        }
-        self = read(delivery, publisher, logins)
-    }
-
-    private static func reader<Message>(
-        _ path: KeyPath<RouteTable, TypedRoute<Message>>, _ wrap: @escaping @Sendable (Received<Message>) -> Self
-    ) -> (String, Reader) {
-        let route = RouteTable.routes[keyPath: path]
-        let read: Reader = { delivery, publisher, logins in
-            switch route.receive(delivery, publisher: publisher, logins: logins) {
-            case .valid(let received): wrap(received)
-            case .refused(let verdict): .refused(verdict)
-            }
-        }
-        return (route.route.key, read)
-    }
-
-    /// What it is about; `nil` if it is refused.
-    var subject: Subject? {
-        switch self {
-        case .cancel(let command): .booking(command.message.requestID)
-        case .cancelGroup(let command): .group(command.message.groupID)
-        case .change(let command): .booking(command.message.requestID)
-        case .comment(let command): .booking(command.message.requestID)
-        case .setDestination(let command): .destination(command.message.destination)
-        case .schedule(let command): .flight(command.message.flightID)
-        case .cancelFlight: .flightCancellations
-        case .forget: .erasures
-        case .unknown(_, let subject): subject
-        case .refused, .poison: nil
+            self = .refused(.unknown(delivery))
+        } else {
+            self = .unknown(delivery.vetted(publisher: nil, logins: logins))
         }
     }
 
-    /// The further subjects whose later commands wait for it; at most two.
-    var affects: [Subject] {
-        switch self {
-        case .cancelFlight(let command):
-            [command.message.flightID, command.message.moveTo].compactMap(\.self).map(Subject.seats)
-        case .forget(let command): [.person(email: command.message.email)]
-        default: []
-        }
-    }
+    var valid: (any OrderedCommand)? { if case .valid(let command) = self { command } else { nil } }
 
     /// The message with its vetted `reply_to`; `nil` if it is refused.
-    var delivery: Delivery? {
-        switch self {
-        case .cancel(let command): command.delivery
-        case .cancelGroup(let command): command.delivery
-        case .change(let command): command.delivery
-        case .comment(let command): command.delivery
-        case .setDestination(let command): command.delivery
-        case .schedule(let command): command.delivery
-        case .cancelFlight(let command): command.delivery
-        case .forget(let command): command.delivery
-        case .unknown(let delivery, _): delivery
-        case .refused, .poison: nil
+    var delivery: Delivery? { if case .unknown(let delivery) = self { delivery } else { valid?.delivery } }
+
+    var footprint: Footprint {
+        valid?.footprint ?? Footprint(changes: delivery.map(Self.subjects) ?? [], seats: .untouched)
+    }
+
+    /// The subject of a command of a later release is the first of these fields that the command has.
+    private static func subjects(ofUnknown delivery: Delivery) -> [Subject] {
+        let fields: KeyValuePairs<String, (String) -> Subject> = [
+            "request_id": Subject.booking, "group_id": Subject.group, "flight_id": Subject.flight,
+            "destination": Subject.destination,
+        ]
+        let object = try? JSON.object(delivery.unpackedBody)
+        for (name, subject) in fields {
+            // The subject is stored in an indexed text column.
+            if let id = object?[name]?.string, id.utf8.count <= 400, !id.utf8.contains(0) { return [subject(id)] }
+        }
+        return []
+    }
+}
+
+extension OrderedCommand {
+    fileprivate static func read(_ delivery: Delivery, publisher: String?, logins: Logins?) -> InboxCommand {
+        switch route.receive(delivery, publisher: publisher, logins: logins) {
+        case .valid(let received): .valid(Self(received: received))
+        case .refused(let verdict): .refused(verdict)
         }
     }
 }

@@ -44,51 +44,21 @@ struct InboxEntry: Sendable {
         previous = try row.optionalInt("previous")
     }
 
-    /// Reads the command. The events of a command that has taken effect are published however often that takes.
-    func command(logins: Logins) -> InboxCommand {
-        starts > Self.maxStarts && result?.isFailure != false ? .poison : InboxCommand(delivery, logins: logins)
-    }
 }
 
 /// A claimed command.
-typealias Step = (entry: InboxEntry, command: InboxCommand)
+struct Step: Sendable {
+    let entry: InboxEntry
+    let command: InboxCommand
+    let footprint: Footprint
 
-/// What has become of a command in one execution.
-enum Execution: Sendable {
-    case done(CommandResult)
-    case waits(Wait)
-    /// It has done one step, and goes on with the next batch.
-    case continues
-
-    /// Done, with nothing to publish but the reply.
-    static func reply(_ reply: CommandReply) -> Execution { .done(CommandResult(reply)) }
-}
-
-/// What a command waits for. ``InboxWatch`` makes it due again.
-enum Wait: Sendable {
-    /// Its booking or group is not stored. It is not found once all requests up to that time are handled.
-    case request(until: Timestamp)
-    /// Its booking is pending.
-    case outcome
-    /// An earlier command that must take effect first.
-    case predecessor(Int)
-    /// The flights that were scheduled before that time. They come through another queue.
-    case schedules(until: Timestamp)
-    /// Its next attempt, after this error.
-    case retry(milliseconds: Int, error: String)
-    /// A replica that knows the command.
-    case newerReplica
-    /// A locked row, or earlier commands about other subjects. It is tried again soon, which is not an attempt.
-    case clearance
-
-    /// The value of the column `state`. Release 0.4 knows them all, and wakes the commands after a rollback.
-    var state: String {
-        switch self {
-        case .request: "request"
-        case .outcome: "outcome"
-        case .predecessor: "predecessor"
-        case .schedules: "schedules"
-        case .retry, .newerReplica, .clearance: "retry"
-        }
+    /// Reads the command. The events of a command that has taken effect are published however often that takes.
+    init(_ entry: InboxEntry, logins: Logins) {
+        self.entry = entry
+        let isPoison = entry.starts > InboxEntry.maxStarts && entry.result?.isFailure != false
+        command = isPoison ? .poison : InboxCommand(entry.delivery, logins: logins)
+        footprint = command.footprint
     }
+
+    var awaitsSchedules: Bool { footprint.followsSchedules && !entry.hasWaited }
 }

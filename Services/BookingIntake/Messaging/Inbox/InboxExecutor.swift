@@ -31,7 +31,7 @@ struct InboxExecutor: Sendable {
         try await inbox.claims.withBatch(takesSuspects: takesSuspects) { entries in
             var turns: [Turn] = []
             try await CrashPoints.within(CommandInbox.name, entries.map(\.delivery)) {
-                let steps: [Step] = entries.map { ($0, $0.command(logins: inbox.logins)) }
+                let steps = entries.map { Step($0, logins: inbox.logins) }
                 let unlabelled = steps.filter(\.entry.publisher.isEmpty)
                 if !unlabelled.isEmpty { turns = try await store.label(unlabelled) }
                 if unlabelled.count == steps.count { return }
@@ -46,7 +46,7 @@ struct InboxExecutor: Sendable {
         if steps.contains(where: { if case .poison = $0.command { false } else { true } }) {
             CrashPoints.pass(.received)
         }
-        var order = CommandOrder(steps)
+        var order = CommandOrder(finished: Set(steps.filter { $0.entry.result != nil }.map(\.entry.number)))
         var executions: [Int: Execution] = [:]
         for part in Self.transactions(of: steps.filter { $0.entry.result == nil }) {
             executions.merge(try await broker.watching { try await execute(part, &order) }) { $1 }
@@ -55,14 +55,20 @@ struct InboxExecutor: Sendable {
         var done: [(delivery: Delivery, verdict: Verdict)] = []
         var changes: [ChangeID] = []
         var turns: [Turn] = []
-        for (entry, command) in steps {
+        var awaited: Set<Int> = []
+        for step in steps {
+            let (entry, command) = (step.entry, step.command)
             var result = try await entry.result?.load(from: store)
             switch executions[entry.number] {
             case .done(let new):
                 result = new
                 count(new, of: entry.delivery)
             case .waits(let wait):
-                report(wait, of: entry, broker)
+                if case .predecessor(let number) = wait {
+                    awaited.insert(number)
+                } else {
+                    report(wait, of: entry, broker)
+                }
                 // The command may be woken before this batch ends, when this replica can't claim it yet.
                 fallthrough
             case .continues: turns.append(Turn(publisher: entry.publisher, first: entry.number))
@@ -76,7 +82,7 @@ struct InboxExecutor: Sendable {
         }
         if !done.isEmpty { try await broker.conclude(done, from: CommandInbox.name) }
         CrashPoints.pass(.confirmed)
-        return try await turns + delete(done.map(\.delivery.id), with: changes, awaited: order.awaited)
+        return try await turns + delete(done.map(\.delivery.id), with: changes, awaited: Array(awaited))
     }
 
     /// Consecutive commands about bookings and groups share a transaction.
@@ -84,7 +90,7 @@ struct InboxExecutor: Sendable {
         var parts: [[Step]] = []
         var isOpen = false
         for step in steps {
-            let isBatched = step.command.subject?.isBatched ?? true
+            let isBatched = step.footprint.isBatched
             if isOpen, isBatched { parts[parts.count - 1].append(step) } else { parts.append([step]) }
             isOpen = isBatched
         }
@@ -105,7 +111,8 @@ struct InboxExecutor: Sendable {
             order = committed.order
             executions.merge(committed.executions) { $1 }
         }
-        let results = try await store.locks.run(steps, key: \.command.lockKey) { part, lockWait in
+        let key = { (step: Step) in step.footprint.changes.first?.key ?? "" }
+        let results = try await store.locks.run(steps, key: key) { part, lockWait in
             do {
                 try await commit(part, lockWait: lockWait)
             } catch let error as PostgresError where part.count == 1 {
@@ -117,7 +124,7 @@ struct InboxExecutor: Sendable {
             return part.map { _ in () }
         }
         let locked = zip(steps, results).filter { $1 == nil }.map(\.0)
-        if !locked.isEmpty { try await commit(locked, lockWait: nil) { _ in .waits(.clearance) } }
+        if !locked.isEmpty { try await commit(locked, lockWait: nil) { _ in .waits(.lock) } }
         return executions
     }
 
@@ -142,17 +149,8 @@ struct InboxExecutor: Sendable {
     }
 
     private func report(_ wait: Wait, of entry: InboxEntry, _ broker: any StoreBroker) {
-        if case .predecessor = wait { return }
         if case .retry(_, let error) = wait { broker.noteRetry(of: entry.delivery, after: error) }
         if case .newerReplica = wait, !entry.hasWaited { entry.delivery.logAsUnknown(to: store.logger) }
         inbox.waiting.ring()
-    }
-}
-
-extension InboxCommand {
-    /// For ``LockIsolation``.
-    fileprivate var lockKey: String {
-        if case .cancelFlight(let command) = self { return Subject.flight(command.message.flightID).key }
-        return subject?.key ?? ""
     }
 }

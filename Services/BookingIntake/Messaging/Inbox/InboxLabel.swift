@@ -7,7 +7,8 @@ import CarameloRuntime
 struct InboxLabel: Sendable {
     private var publisher = ""
     private var subject: Subject?
-    private var affects: [Subject] = []
+    /// All subjects as a JSON array, unless ``subject`` is enough.
+    private var affects: String?
 
     static let missing = InboxLabel()
     /// The lowest number of a command without a label, or null.
@@ -21,18 +22,22 @@ struct InboxLabel: Sendable {
         [
             InputColumn("publisher", "text", .texts(labels.map(\.publisher))),
             InputColumn("subject", "text", .texts(labels.map(\.subject?.key))),
-            InputColumn("affected", "text", .texts(labels.map(\.affects.first?.key))),
-            InputColumn("also_affected", "text", .texts(labels.map { $0.affects.dropFirst().first?.key })),
+            InputColumn("affects", "json", .texts(labels.map(\.affects))),
         ]
     }
 
-    static let affects: PostgresStatement = "nullif(array_remove(ARRAY[affected, also_affected], NULL), '{}')"
+    static let affects: PostgresStatement =
+        "CASE WHEN r.affects IS NOT NULL THEN ARRAY(SELECT json_array_elements_text(r.affects)) END"
 }
 
 extension InboxLabel {
     init(_ command: InboxCommand, _ delivery: Delivery) {
         let name = RouteTable.find(delivery.routingKey)?.publisher.map(Delivery.publisher)
-        self.init(publisher: name ?? delivery.publisher, subject: command.subject, affects: command.affects)
+        let footprint = command.footprint
+        self.init(publisher: name ?? delivery.publisher, subject: footprint.changes.first)
+        if footprint.changes.count > 1 || footprint.followsSchedules {
+            affects = String(decoding: JSON.encode(footprint.changes.map(\.key)), as: UTF8.self)
+        }
     }
 }
 

@@ -18,41 +18,70 @@ struct InboxTransaction: Sendable {
     ) throws(PostgresError) -> (executions: [Int: Execution], order: CommandOrder) {
         var order = order
         let ownRows = lockOwnRows(on: connection)
-        let candidates = fallback == nil ? order.unheld(steps) : []
-        var locked = try LockedBookings(for: candidates.map(\.command), on: connection)
+        let candidates = candidates(after: order.finished)
+        var work = try UnitOfWork(locking: candidates.values.map(\.footprint), on: connection)
         let rows = try connection.rows(of: ownRows)
         let due = Set(try rows.map { row throws(PostgresError) in try row.optionalInt("due") })
         let drainedAt = try rows.first?.optionalTime("drained_ms")
-        let related = CommandOrder.lookUp(candidates, locked, on: connection)
-        let numbers = Set(candidates.map(\.entry.number))
+        let last = steps.last?.entry.number ?? 0
+        let lookup = connection.lookUpCommands(
+            about: candidates.values.flatMap { $0.footprint.dependencies(in: work.state) }, before: last)
+        var searchedFlights: Set<StoredKey> = []
         var executions: [Int: Execution] = [:]
-        for (index, steps) in InboxRound.split(steps.filter { due.contains($0.entry.number) }, locked).enumerated() {
-            var round = try InboxRound(steps.filter { numbers.contains($0.entry.number) }, locked, on: connection)
-            if index == 0, let related { try order.load(connection.rows(of: related)) }
-            for step in steps {
-                var execution = try obstacle(to: step, order, on: connection)
-                if execution == nil, let executed = try round.execute(step, &locked, on: connection) {
-                    let mustWait = try lacksSeatForNow(step, executed, order, on: connection)
-                    execution =
-                        mustWait ? .waits(.clearance) : limits.apply(to: executed, of: step, drainedAt: drainedAt)
+        for round in work.rounds(of: steps.filter { due.contains($0.entry.number) }, footprint: \.footprint) {
+            let edits = round.flatMap { candidates[$0.entry.number]?.command.valid?.edits ?? [] }
+            work.editLog = try EditLog(edits, on: connection)
+            // Read only now, so that both lookups share a round trip.
+            if executions.isEmpty { order.commands = try connection.commands(foundBy: lookup) }
+            for step in round {
+                let number = step.entry.number
+                let dependencies = candidates[number]?.footprint.dependencies(in: work.state) ?? []
+                // Whether a flight is full depends on the commands before, so its passengers are looked up on demand.
+                for case .passengers(let flight) in dependencies
+                where searchedFlights.insert(StoredKey(flight)).inserted {
+                    let lookup = connection.lookUpCommands(aboutPassengersOf: flight, before: last)
+                    order.commands.merge(try connection.commands(foundBy: lookup), uniquingKeysWith: +)
                 }
-                executions[step.entry.number] = execution
-                order.record(execution, of: step)
+                // The wait for schedules comes first, so that the waits of a backlog overlap and don't add up.
+                if step.awaitsSchedules {
+                    executions[number] = .waits(.schedules)
+                } else if let ahead = order.predecessor(
+                    of: number, dependingOn: dependencies, previous: step.entry.previous)
+                {
+                    executions[number] = .waits(.predecessor(ahead))
+                } else {
+                    let execution = try execute(step, in: &work, on: connection)
+                    executions[number] = limits.apply(to: execution, of: step, drainedAt: drainedAt)
+                }
+                guard let result = executions[number]?.result else { continue }
+                order.finished.insert(number)
+                if result.reply?.ok == true { order.recordMoves(of: step.footprint, in: work.state) }
             }
-            executions.merge(try round.store(after: executions, &locked, on: connection)) { $1 }
+            try work.storeRound(completing: &executions, on: connection)
         }
         store(executions, on: connection)
         // Last, so that other replicas wait for these flights as briefly as possible.
-        locked.flights.store(on: connection)
+        connection.store(work.state.seats)
         return (executions, order)
+    }
+
+    /// The commands whose footprints are locked, by number. A command that is known to wait is left out, because it
+    /// must not wait for the locks of its predecessor's executor.
+    private func candidates(after finished: Set<Int>) -> [Int: Step] {
+        var candidates: [Int: Step] = [:]
+        for step in steps where fallback == nil && !step.awaitsSchedules {
+            if let previous = step.entry.previous, !finished.contains(previous), candidates[previous] == nil {
+                continue
+            }
+            candidates[step.entry.number] = step
+        }
+        return candidates
     }
 
     /// The result names the commands that are still due. It also has the time up to which all requests are handled,
     /// which must be read before the bookings.
     private func lockOwnRows(on connection: isolated PostgresConnection) -> QueuedStatement {
-        // Release 0.4 does not lock the rows. It holds this lock exclusively instead. The number is arbitrary.
-        connection.enqueue("SELECT pg_advisory_xact_lock_shared(7236180942)")
-        if steps.first?.command.subject?.isBatched == false {
+        if steps.first?.footprint.isBatched == false {
             // With a very large flight, the work between two statements takes longer than the pool allows.
             connection.enqueue("SELECT set_config('idle_in_transaction_session_timeout', '25s', true)")
         }
@@ -64,34 +93,18 @@ struct InboxTransaction: Sendable {
             """)
     }
 
-    /// What becomes of a command that must not be executed now.
-    private func obstacle(
-        to step: Step, _ order: CommandOrder, on connection: isolated PostgresConnection
-    ) throws(PostgresError) -> Execution? {
-        // This comes before the wait for a predecessor, so that the waits of a backlog overlap and don't add up.
-        if case .cancelFlight = step.command, !step.entry.hasWaited {
-            return .waits(.schedules(until: step.entry.storedAt))
-        }
-        if let predecessor = order.predecessor(of: step) { return .waits(.predecessor(predecessor)) }
+    private func execute(
+        _ step: Step, in work: inout UnitOfWork, on connection: isolated PostgresConnection
+    ) throws(PostgresError) -> Execution {
         if let fallback { return fallback(step.entry) }
-        let isEarly =
-            switch step.command {
-            case .forget: try order.isAnyAhead(of: step, on: connection)
-            case .cancelFlight(let command):
-                try order.isAnyAhead(of: step, aboutPassengersOf: command.message.flightID, on: connection)
-            default: false
-            }
-        return isEarly ? .waits(.clearance) : nil
-    }
-
-    /// Whether a change was refused a seat that an earlier command in another batch may be about to free.
-    private func lacksSeatForNow(
-        _ step: Step, _ execution: Execution, _ order: CommandOrder, on connection: isolated PostgresConnection
-    ) throws(PostgresError) -> Bool {
-        guard case .change(let change) = step.command, case .done(let result) = execution,
-            result.reply?.code == .flightFull
-        else { return false }
-        return try order.isAnyAhead(of: step, aboutPassengersOf: change.message.flightID, on: connection)
+        switch step.command {
+        case .valid(let command): return try command.execute(in: &work, on: connection)
+        case .unknown: return .waits(.newerReplica)
+        case .refused: return .done(CommandResult())
+        case .poison:
+            let detail = "its consumer died or hung over it \(InboxEntry.maxStarts) times"
+            return .done(CommandResult(failure: DeadLetterReason.killedConsumer, detail))
+        }
     }
 
     /// Commands that are done stay claimed while their events are published.
@@ -100,8 +113,9 @@ struct InboxTransaction: Sendable {
         for entry in steps.map(\.entry) {
             switch executions[entry.number] {
             case .done(let result): results.append((entry.number, StoredResult(result).json))
-            case .waits(let wait): connection.enqueue(Self.keeping(entry, waitingFor: wait))
-            case .continues: connection.enqueue(Self.keeping(entry, waitingFor: nil))
+            case .waits(let wait): connection.enqueue(Self.release(entry, setting: wait.assignments(for: entry)))
+            // The command has made progress, so health counts its wait from now.
+            case .continues: connection.enqueue(Self.release(entry, setting: "not_before = now()"))
             case nil: break
             }
         }
@@ -115,30 +129,7 @@ struct InboxTransaction: Sendable {
             """)
     }
 
-    /// - Parameter wait: `nil` if the command stays due.
-    private static func keeping(_ entry: InboxEntry, waitingFor wait: Wait?) -> PostgresStatement {
-        var behind: Int?
-        var until: Timestamp?
-        var delay: Int?
-        var properties: String?
-        switch wait {
-        case .predecessor(let number): behind = number
-        case .request(let time), .schedules(let time): until = time
-        case .retry(let milliseconds, let error):
-            delay = milliseconds
-            properties = StoredMessage(entry.delivery, failedWith: error).properties
-        // With a fixed delay, the same replica could be the first to poll each time.
-        case .newerReplica: delay = .random(in: 500...1_500)
-        case .clearance: delay = min(max(entry.age / 8, 20), 3_000)
-        case .outcome: break
-        // The command has made progress, so health counts its wait from now.
-        case nil: delay = 0
-        }
-        return """
-            UPDATE inbox SET state = \(wait?.state ?? "due"), behind = \(behind),
-                not_before = coalesce(\(time: until), now() + \(delay)::int * interval '1 millisecond', not_before),
-                properties = coalesce(\(properties), properties), starts = 0, claimed_until = NULL
-            WHERE number = \(entry.number)
-            """
+    private static func release(_ entry: InboxEntry, setting assignments: PostgresStatement) -> PostgresStatement {
+        "UPDATE inbox SET \(assignments), starts = 0, claimed_until = NULL WHERE number = \(entry.number)"
     }
 }

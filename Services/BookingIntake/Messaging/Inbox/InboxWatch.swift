@@ -65,10 +65,10 @@ actor InboxWatch {
     /// Makes the commands due whose wait is over. The values of `state` are those of ``Wait``.
     private func wake() async throws -> [Turn] {
         let waits: PostgresStatement = "number >= \(floor) AND state NOT IN ('due', 'done')"
-        let id: PostgresStatement = "split_part(i.subject, ' ', 2)"
+        let id: PostgresStatement = "split_part(coalesce(i.awaits, i.subject), ' ', 2)"
         // Scalar subqueries, because PostgreSQL may answer EXISTS by hashing the whole table.
         let status: PostgresStatement = "(SELECT status FROM bookings WHERE request_id = \(id))"
-        // Once their queue has drained, the schedules that precede a `flight.cancel` are in the inbox. `behind` then
+        // Once their queue has drained, the schedules that precede a command are in the inbox. `behind` then
         // marks their end, so that later schedules don't delay it.
         let markSchedules: PostgresStatement = """
             UPDATE inbox SET behind = (SELECT last_value FROM inbox_number_seq) WHERE number = ANY(ARRAY(
@@ -84,7 +84,7 @@ actor InboxWatch {
                 where: """
                     \(waits) AND publisher <> '' AND CASE state
                         WHEN 'request' THEN not_before < \(.drainedAt(QueueDrain.requestQueues)) OR CASE
-                            WHEN subject LIKE 'group %' THEN (SELECT true FROM groups WHERE group_id = \(id))
+                            WHEN coalesce(awaits, subject) LIKE 'group %' THEN (SELECT true FROM groups WHERE group_id = \(id))
                             ELSE \(status) IS NOT NULL END
                         WHEN 'outcome' THEN \(status) IS DISTINCT FROM 'pending'
                         WHEN 'schedules' THEN behind IS NOT NULL AND (behind >= \(InboxLabel.firstMissing)) IS NOT TRUE

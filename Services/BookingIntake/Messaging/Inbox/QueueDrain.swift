@@ -9,7 +9,7 @@ import CarameloRuntime
 /// 2. Each replica that has been consuming since before that time handles what it holds, and confirms.
 /// 3. When as many have confirmed as there were consumers, the queue is drained up to that time.
 ///
-/// A replica that has died, is frozen, or is of 0.3 or earlier does not confirm. Then the check begins again.
+/// A replica that has died or is frozen does not confirm. Then the check begins again.
 struct QueueDrain: Sendable {
     /// The queues through which a booking can come.
     static let requestQueues = [QueueName.requests, QueueName.groups, QueueName.records]

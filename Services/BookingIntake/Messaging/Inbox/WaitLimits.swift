@@ -15,10 +15,11 @@ struct WaitLimits: Sendable {
         // A sender on another channel gets this long to send what is missing: 36 s, or a tenth with `FAST_RETRY`.
         let grace = retrySchedule.rungs.prefix(Self.maxRetriesOfRefusal).reduce(0) { $0 + $1.milliseconds }
         switch execution {
-        case .waits(.request(let storedAt)):
-            let deadline = Timestamp(milliseconds: storedAt.milliseconds + Int64(delivery.isReplay ? 0 : grace))
-            guard let drainedAt, drainedAt > deadline else { return .waits(.request(until: deadline)) }
-            return .reply(.notFound(step.command.subject))
+        case .waits(.request(let subject, _)):
+            let deadline = Timestamp(
+                milliseconds: step.entry.storedAt.milliseconds + Int64(delivery.isReplay ? 0 : grace))
+            guard let drainedAt, drainedAt > deadline else { return .waits(.request(subject, until: deadline)) }
+            return .reply(.notFound(subject))
         case .waits(.newerReplica)
         where delivery.isReplay || step.entry.age >= retrySchedule.unknownCommandMilliseconds:
             return .done(
@@ -41,16 +42,5 @@ struct WaitLimits: Sendable {
             return .done(CommandResult(failure: DeadLetterReason.exhausted, error))
         }
         return .waits(.retry(milliseconds: delay.milliseconds, error: error))
-    }
-}
-
-extension CommandReply {
-    /// The refusal of a command whose booking or group is not stored, or is another publisher's.
-    static func notFound(_ subject: Subject?) -> CommandReply {
-        switch subject {
-        case .booking(let id): .failed(.notFound, "no request \(id) is stored")
-        case .group(let id): .failed(.notFound, "no group \(id) is stored")
-        default: .failed(.notFound)
-        }
     }
 }

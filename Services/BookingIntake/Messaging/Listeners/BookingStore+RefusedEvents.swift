@@ -140,7 +140,8 @@ extension BookingStore {
 extension RefusedEvent {
     /// The number of the event's booking, if the event has personal data.
     fileprivate var bookingOfPerson: Int? {
-        guard let fields = try? JSON.object(Array(body.utf8)), fields["email"] != nil || fields["passenger_name"] != nil
+        guard let fields = try? JSON.object(Array(body.utf8)),
+            PassengerField.personal.contains(where: { fields[$0.name] != nil })
         else { return nil }
         return fields["booking_number"]?.integer.map(Int.init)
     }

@@ -19,10 +19,12 @@ struct ChangeID: Codable, Sendable {
 /// A change of a locked booking that has no number yet.
 struct NewChange {
     /// The booking after the change.
-    let booking: BookingOutcome
-    let departsAt: Timestamp?
-    let before: BookingChanged.Before
+    let booking: StoredBooking
+    /// The replaced values. An empty text stands for no value.
+    let before: PassengerDetails
     let author: String
+
+    fileprivate var hasEvent: Bool { booking.status == .confirmed && !booking.isRecord }
 }
 
 extension PostgresConnection {
@@ -44,26 +46,29 @@ extension PostgresConnection {
             """)
     }
 
-    /// Numbers changes of different bookings, and adds their events to the outbox.
+    /// Adds changes of different bookings to the history, and their events to the outbox.
     /// - Parameter lookup: ``nextChangeNumbers(of:)`` for these bookings, if the caller has queued it earlier.
-    func addToOutbox(
-        _ changes: [NewChange], reason: BookingChanged.Reason, numberedBy lookup: QueuedStatement? = nil
+    func record(
+        _ all: [NewChange], reason: BookingChanged.Reason, numberedBy lookup: QueuedStatement? = nil
     ) throws(PostgresError) -> [BookingChanged] {
+        try storeSilentChanges(all.filter { !$0.hasEvent }, reason: reason)
+        let changes = all.filter(\.hasEvent)
         if changes.isEmpty { return [] }
-        let numbers = changes.map(\.booking.bookingNumber)
+        let numbers = changes.map(\.booking.number)
         let rows = try rows(of: lookup ?? nextChangeNumbers(of: numbers))
         let (now, epoch) = (try rows[0].time("now_ms"), try rows[0].optionalInt("epoch"))
         var next: [Int: Int] = [:]
         for row in rows { next[try row.int("number")] = try row.int("change") }
         let events = changes.map { change in
             BookingChanged(
-                change.booking, at: now, departsAt: change.departsAt, change: next[change.booking.bookingNumber] ?? 1,
+                change.booking.current, at: now, departsAt: change.booking.departsAt,
+                change: next[change.booking.number] ?? 1,
                 reason: reason, before: change.before
             ).inEpoch(epoch)
         }
         let arrivals = PostgresBinding(.times(events.map(\.booking.arrivesAt)))
         let bodies = events.map { String(decoding: JSON.encode($0), as: UTF8.self) }
-        let details = changes.map { ChangeDetails(from: $0.before, to: $0.booking, departsAt: $0.departsAt).json }
+        let details = changes.map { ChangeDetails($0).json }
         enqueue(
             """
             INSERT INTO booking_changes (booking_number, change, event, details, by, reason, epoch, origin, arrives_ms)

@@ -23,14 +23,7 @@ extension BookingStore {
 
     /// The bookings of up to 20 batches that have been in the outbox for longer than `age`.
     func outcomesInOutbox(olderThan age: Duration) async throws -> [StoredBooking] {
-        // Replicas of schema 5 and earlier use the table `unannounced`, with a row for each booking. Adopt its rows.
-        try await run(
-            """
-            WITH late AS (DELETE FROM unannounced WHERE since < \(ago: age) RETURNING booking_number, since)
-            INSERT INTO announcements SELECT booking_number, ARRAY[booking_number], since FROM late
-            ON CONFLICT DO NOTHING
-            """)
-        return try await bookings(
+        try await bookings(
             where: """
                 number = ANY(ARRAY(
                     SELECT unnest(numbers) FROM (

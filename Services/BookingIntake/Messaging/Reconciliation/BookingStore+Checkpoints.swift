@@ -79,20 +79,17 @@ extension StoredBooking {
     /// The latest outcome, with only the fields that statistics need. A cancellation includes its confirmation.
     fileprivate var forStatistics: BookingOutcome? {
         guard var outcome = hasKnownDestination ? outcomes.last : outcomes.last?.withoutDestination else { return nil }
-        outcome.passengerName = nil
-        outcome.email = nil
+        outcome.set(PassengerField.all, from: PassengerDetails())
         outcome.problems = nil
         if outcome.status != .rejected { outcome.reason = nil }
         outcome.baseFare = nil
         outcome.currency = nil
-        outcome.flightID = nil
         outcome.departsAt = nil
         outcome.setRoute(nil)
-        outcome.language = nil
+        outcome.heldDepartsAt = nil
         outcome.movedFrom = nil
         outcome.currentTotal = nil
-        // In `forServices`, the group's id stands for the reason `group`.
-        if outcome.reason != .group { outcome.groupID = nil }
-        return outcome.forServices
+        outcome.groupID = nil
+        return outcome
     }
 }

@@ -48,8 +48,7 @@ final class Rebuilds: Sendable {
         return .done(messages)
     }
 
-    /// How many parts directly before one have no bookings; nil unless they are many. Releases up to 0.3 need a message
-    /// for each part.
+    /// How many parts directly before one have no bookings; nil unless they are many.
     private func emptyParts(before part: Int, from first: Int) async throws -> Int? {
         let previous = try await store.lastBooking(below: part * RebuildRequest.partSize)
         let count = part - max(first, previous.map { $0 / RebuildRequest.partSize + 1 } ?? 0)

@@ -49,7 +49,7 @@ extension PostgresConnection {
 
     /// Who waits for these bookings, by booking number.
     func replyAddresses(of bookings: some Sequence<StoredBooking>) throws(PostgresError) -> [Int: [ReplyAddress]] {
-        let numbers = bookings.filter(\.hasReplyAddresses).map(\.number)
+        let numbers = bookings.filter(\.request.hasReplyAddresses).map(\.number)
         if numbers.isEmpty { return [:] }
         let rows = try run(
             """

@@ -74,7 +74,7 @@ struct Republication: Sendable {
 extension StoredBooking {
     /// Whether no erasure has touched this one of its outcomes.
     fileprivate func keepsBytes(of outcome: BookingOutcome) -> Bool {
-        let hasLostFirstAddress = confirmedAs != nil && confirmedAs?.email == nil
-        return !isErased && !(outcome.status == .confirmed && hasLostFirstAddress)
+        let hasLostFirstAddress = settlement?.details != nil && settlement?.details?.email == nil
+        return !booking.isErased && !(outcome.status == .confirmed && hasLostFirstAddress)
     }
 }

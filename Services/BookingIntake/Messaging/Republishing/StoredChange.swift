@@ -26,9 +26,7 @@ struct StoredChange: Sendable {
     fileprivate var before: BookingChanged.Before? {
         guard let details, var before = details.before, let after = details.after else { return nil }
         guard (before.email == nil) == (after.email == nil) else { return nil }
-        if after.flightID != nil, before.flightID == nil { before.flightID = "" }
-        if after.phone != nil, before.phone == nil { before.phone = "" }
-        if after.language != nil, before.language == nil { before.language = "" }
+        for field in after.fields where before[field] == nil { before[field] = "" }
         return before.orNil
     }
 }
@@ -55,22 +53,21 @@ extension StoredBooking {
     /// at a change whose former values are unknown.
     /// - Parameter changes: oldest first, as are the events.
     func events(ofLatest changes: [StoredChange]) -> [BookingChanged] {
-        var booking = current
-        var departure = status == .cancelled ? cancelledDeparture : departsAt
-        guard !isErased, flightID == nil || departure != nil else { return [] }
+        var departure = booking.status == .cancelled ? cancellation?.departure : booking.departsAt
+        guard !booking.isErased, booking.flightID == nil || departure != nil else { return [] }
+        var outcome = current
         var events: [BookingChanged] = []
         for change in changes.reversed() {
             guard let before = change.before, let reason = change.reason else { break }
-            booking.origin = change.origin
-            booking.arrivesAt = change.arrivesAt
+            outcome.origin = change.origin
+            outcome.arrivesAt = change.arrivesAt
             let event = BookingChanged(
-                booking, at: change.changedAt, departsAt: departure, change: change.change, reason: reason,
+                outcome, at: change.changedAt, departsAt: departure, change: change.change, reason: reason,
                 before: before)
             events.append(event.inEpoch(change.epoch))
-            booking.passengerName = before.passengerName ?? booking.passengerName
-            booking.email = before.email ?? booking.email
-            booking.flightID = before.flightID == "" ? nil : before.flightID ?? booking.flightID
-            booking.language = before.language == "" ? nil : before.language ?? booking.language
+            for field in before.fields where field.isPublished {
+                outcome[keyPath: field.inOutcome] = before[field] == "" ? nil : before[field]
+            }
             departure = before.flightID == "" ? nil : before.departsAt ?? departure
         }
         return events.reversed()

@@ -10,10 +10,10 @@ extension BookingStore {
         return try await inTransaction { connection throws(PostgresError) in
             try connection.execute(script: "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ")
             guard let booking = try connection.bookings(where: "request_id = \(query.requestID)").first,
-                booking.isVisible(to: publisher)
+                booking.booking.isVisible(to: publisher)
             else { return nil }
-            let story = try connection.story(of: booking, limit: start + Self.maxPageSize + 1)
-            let rest = story.steps.dropFirst(start).map { $0.shown(to: publisher) }
+            let stored = try connection.history(of: booking, limit: start + Self.maxPageSize + 1)
+            let rest = stored.steps.dropFirst(start).map { $0.shown(to: publisher) }
             var history = BookingHistory(steps: Array(rest.prefix(Page.count(of: rest.prefix(Self.maxPageSize)))))
             if history.steps.count < rest.count { history.next = "\(start + history.steps.count)" }
             if booking.status == .pending { history.waitsFor = "price" }
@@ -27,7 +27,7 @@ extension BookingStore {
 
 extension PostgresConnection {
     /// - Parameter limit: how many of the first steps must be right.
-    fileprivate func story(of booking: StoredBooking, limit: Int) throws(PostgresError) -> Story {
+    fileprivate func history(of booking: StoredBooking, limit: Int) throws(PostgresError) -> StoredHistory {
         let row = try run(
             """
             SELECT cancelled_by, erased_by, (
@@ -35,13 +35,13 @@ extension PostgresConnection {
             ) AS commented_ms
             FROM bookings b WHERE number = \(booking.number)
             """)[0]
-        return Story(
+        return StoredHistory(
             booking: booking, cancelledBy: try row.optionalString("cancelled_by"),
             erasedBy: try row.optionalString("erased_by"), commentedAt: try row.optionalTime("commented_ms"),
             changes: try changes(of: booking, limit: limit), mails: try mails(of: booking, limit: limit))
     }
 
-    private func changes(of booking: StoredBooking, limit: Int) throws(PostgresError) -> [Story.Change] {
+    private func changes(of booking: StoredBooking, limit: Int) throws(PostgresError) -> [StoredHistory.Change] {
         let rows = try run(
             """
             SELECT change, (date_part('epoch', changed_at) * 1000)::bigint AS changed_ms, by, reason, details
@@ -55,7 +55,7 @@ extension PostgresConnection {
             let details = try row.optionalString("details").flatMap(ChangeDetails.init(json:))
             step.before = details?.before?.orNil
             step.after = details?.after?.orNil
-            return Story.Change(step: step, isPublished: try row.int("change") > 0)
+            return StoredHistory.Change(step: step, isPublished: try row.int("change") > 0)
         }
     }
 
@@ -76,19 +76,18 @@ extension PostgresConnection {
     /// The routing keys of the first 100 commands that wait for a booking or its group, without a publisher's name.
     /// Those with another publisher's name are left out: they will be refused.
     fileprivate func commands(waitingFor booking: StoredBooking) throws(PostgresError) -> [String] {
-        let subjects = [Subject.booking(booking.requestID)] + (booking.groupID.map { [Subject.group($0)] } ?? [])
-        // `+ 0` keeps PostgreSQL from scanning the whole inbox by its primary key.
         let rows = try run(
             """
-            SELECT queue, properties FROM inbox WHERE subject = ANY(\(subjects.map(\.key))::text[]) AND state <> 'done'
-            ORDER BY number + 0 LIMIT 100
+            SELECT queue, properties FROM inbox WHERE state <> 'done' AND number = ANY(ARRAY(
+                SELECT command FROM commands_about(\(booking.subjects.map(\.key))::text[], \(Int.max))))
+            ORDER BY number LIMIT 100
             """)
         var keys = booking.status == .pending && booking.cancelRequested ? [RoutingKey.bookingCancel] : []
         for row in rows {
             let message = StoredMessage(
                 queue: try row.string("queue"), properties: try row.string("properties"), body: "", isRepeat: false)
             guard let (route, sender) = RouteTable.find(message.delivery(id: 0).routingKey) else { continue }
-            if booking.isVisible(to: sender) { keys.append(route.key) }
+            if booking.booking.isVisible(to: sender) { keys.append(route.key) }
         }
         return keys
     }

@@ -23,11 +23,11 @@ extension HistoryStep {
         return later
     }
 
-    /// The same step without names and addresses.
+    /// The same step without personal data.
     var withoutPerson: HistoryStep {
         var step = self
-        step.before = before?.withoutPerson
-        step.after = after?.withoutPerson
+        step.before = before?.withoutPerson.orNil
+        step.after = after?.withoutPerson.orNil
         return step
     }
 
@@ -48,14 +48,4 @@ extension BookingChanged.Before {
         self.flightID = flightID
     }
 
-    /// `nil` if it has no value.
-    var orNil: Self? { self == Self() ? nil : self }
-
-    fileprivate var withoutPerson: Self? {
-        var details = self
-        details.passengerName = nil
-        details.email = nil
-        details.phone = nil
-        return details.orNil
-    }
 }

@@ -2,7 +2,7 @@ import CarameloContract
 
 /// What is stored about a booking's past. The request, the outcome and the cancellation are read from the booking's own
 /// row, so a plain booking writes nothing for its history.
-struct Story: Sendable {
+struct StoredHistory: Sendable {
     /// A row of `booking_changes`.
     struct Change: Sendable {
         var step: HistoryStep
@@ -24,7 +24,7 @@ struct Story: Sendable {
         if let commentedAt { steps.append(HistoryStep(.commented, at: commentedAt)) }
         if let erasedAt = booking.erasedAt { steps.append(HistoryStep(.erased, at: erasedAt, by: erasedBy)) }
         steps.sort { $0.at < $1.at }
-        // A replica of 0.3 erases a booking without the details of its changes.
+        // Release 0.3 erased a booking without the details of its changes.
         return booking.isErased ? steps.map(\.withoutPerson) : steps
     }
 
@@ -36,14 +36,14 @@ struct Story: Sendable {
         steps += changes.prefix(whilePending).map(\.step)
         if let decision { steps.append(decision) }
         steps += changes.dropFirst(whilePending).map(\.step)
-        if let time = booking.cancelledAt {
+        if let time = booking.cancellation?.at {
             steps.append(HistoryStep(.cancelled, at: time, by: cancelledBy, reason: booking.reason))
         }
         return steps
     }
 
     private var request: HistoryStep {
-        var step = HistoryStep(.requested, at: booking.acceptedAt, by: booking.publisher)
+        var step = HistoryStep(.requested, at: booking.request.acceptedAt, by: booking.publisher)
         var details = original
         details.flightID = flight(before: changes)
         step.after = details.orNil
@@ -51,7 +51,7 @@ struct Story: Sendable {
     }
 
     private var decision: HistoryStep? {
-        guard let time = booking.settledAt else { return nil }
+        guard let time = booking.settlement?.at else { return nil }
         if booking.status == .rejected { return HistoryStep(.rejected, at: time, reason: booking.reason) }
         if booking.isRecord { return HistoryStep(.confirmed, at: time, by: booking.publisher, reason: "recorded") }
         var step = HistoryStep(.confirmed, at: time)
@@ -64,7 +64,7 @@ struct Story: Sendable {
 
     /// The name, address and flight with which it was decided.
     private var original: HistoryStep.Details {
-        guard let confirmed = booking.confirmedAs else {
+        guard let confirmed = booking.settlement?.details else {
             return HistoryStep.Details(booking.passengerName, booking.email, booking.flightID)
         }
         // The first correction has no former address if that was erased.
@@ -78,7 +78,7 @@ struct Story: Sendable {
         let move = changes.first { $0.step.after == nil || $0.step.after?.flightID != nil }
         guard let move else { return original.flightID }
         if move.step.after != nil { return move.step.before?.flightID }
-        return booking.isErased && booking.confirmedAs == nil ? nil : original.flightID
+        return booking.isErased && booking.settlement?.details == nil ? nil : original.flightID
     }
 
     /// Releases up to 0.3 store only the time of a change. If it is the only one, the booking tells what it was.
@@ -100,7 +100,7 @@ struct Story: Sendable {
     /// A mail with its address, if that is certain: no earlier change can have set another one.
     private func addressed(_ mail: HistoryStep) -> HistoryStep {
         // The time is notifier's, whose clock may be behind.
-        var mail = mail.notBefore(booking.settledAt ?? booking.acceptedAt)
+        var mail = mail.notBefore(booking.settlement?.at ?? booking.request.acceptedAt)
         let isUncertain = changes.map(\.step).contains { change in
             change.at <= mail.at && (change.after == nil || change.changesAddress)
         }

@@ -31,5 +31,5 @@ extension BookingStore {
 
 extension StoredBooking {
     /// Whether this is its present address, in any letter case.
-    func has(address: String) -> Bool { email?.lowercased() == address.lowercased() }
+    func has(address: String) -> Bool { booking.email?.lowercased() == address.lowercased() }
 }

@@ -26,10 +26,20 @@ extension PostgresConnection {
     /// - Returns: the bookings as they are stored now.
     func cancel(_ confirmed: [StoredBooking], by author: String?) throws(PostgresError) -> [StoredBooking] {
         takePointsBack(of: confirmed)
-        var flights = try LockedFlights([], on: self)
-        for booking in confirmed { flights.freeSeat(on: booking.flightID) }
-        flights.store(on: self)
+        var seats = SeatInventory()
+        for booking in confirmed { seats.freeSeat(on: booking.flightID) }
+        store(seats)
         return try markCancelled(confirmed.map { ($0, author) })
+    }
+
+    /// Remembers the cancellation of pending bookings until they are confirmed.
+    func requestCancellation(of pending: [Booking], by author: String) {
+        if pending.isEmpty { return }
+        enqueue(
+            """
+            UPDATE bookings SET cancel_requested = true, cancelled_by = coalesce(cancelled_by, \(author))
+            WHERE number = ANY(\(pending.map(\.number))::bigint[])
+            """)
     }
 
     /// The part of ``cancel(_:by:)`` that changes the bookings themselves.
@@ -55,7 +65,7 @@ extension PostgresConnection {
         for booking in bookings {
             guard let customer = booking.customer.map(StoredKey.init) else { continue }
             // A record has earned no points.
-            let points = booking.isRecord ? 0 : Loyalty.points(forTotal: booking.totalPrice ?? 0)
+            let points = booking.isRecord ? 0 : Loyalty.points(forTotal: booking.settlement?.totalPrice ?? 0)
             customers[customer, default: (0, 0)].points += points
             customers[customer, default: (0, 0)].bookings += 1
         }

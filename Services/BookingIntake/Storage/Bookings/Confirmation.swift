@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloPostgres
 
 /// The statements that confirm pending bookings. Each also awards the points, registers new customers and adds the
-/// bookings to the outbox. It returns the confirmed bookings.
+/// bookings to the outbox. It returns the confirmed bookings, and skips those that were promised another total.
 ///
 /// A new customer gets a bonus. `xmax = 0` is true for a row that the statement inserted, and false for one it updated.
 ///
@@ -24,13 +24,14 @@ extension PostgresStatement {
         let points = prices.map { Loyalty.points(forTotal: $0.totalPrice) }
         return """
             WITH locked AS (
-                SELECT number, request_id, flight_id, coalesce(customer, email) AS customer FROM bookings
+                SELECT number, request_id, flight_id, promised_total, coalesce(customer, email) AS customer FROM bookings
                 WHERE number = ANY(\(numbers)::bigint[]) AND status = 'pending' ORDER BY number FOR UPDATE
             ), open AS (
                 SELECT * FROM locked JOIN
                     unnest(\(numbers)::bigint[], \(prices.map(\.requestID))::text[],
                         \(prices.map(\.discount))::bigint[], \(prices.map(\.totalPrice))::bigint[], \(points)::bigint[])
                     AS p(number, request_id, discount, total_price, points) USING (number, request_id)
+                WHERE (promised_total <> total_price) IS NOT TRUE
             ), earned AS (
                 SELECT customer, min(number) AS first, count(*) AS bookings, sum(points) AS points,
                     array_agg(number) AS numbers
@@ -70,6 +71,7 @@ extension PostgresStatement {
             WITH open AS (
                 SELECT number, coalesce(customer, email) AS customer FROM bookings
                 WHERE number = \(number)::bigint AND request_id = \(price?.requestID)::text AND status = 'pending'
+                    AND (promised_total <> \(price?.totalPrice)::bigint) IS NOT TRUE
                 FOR UPDATE
             ), served AS (
                 INSERT INTO customers AS c (email, points, bookings, latest)

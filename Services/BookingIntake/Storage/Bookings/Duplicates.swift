@@ -28,23 +28,24 @@ extension PostgresConnection {
 extension ReceivedRequest: BookingSource {
     func matches(_ booking: StoredBooking) -> Bool {
         if booking.isRecord { return false }
-        let stored = booking.contentHash
-        return stored == contentHash || stored == contentHash(expiringAt: booking.expiresAt)
-            || !booking.readsSpellings && stored == literalHash || booking.publisher == nil && stored == formerHash
+        let stored = booking.request.contentHash
+        return stored == contentHash || stored == contentHash(expiringAt: booking.request.expiresAt)
+            || !booking.request.readsSpellings && stored == literalHash
+            || booking.publisher == nil && stored == formerHash
             || matchesColumns(of: booking)
     }
 
     /// Compares without the hash. The hash may be erased, or contain a deadline that is not stored: an invalid
     /// deadline, or any deadline that a release up to 0.4 has received.
     private func matchesColumns(of booking: StoredBooking) -> Bool {
-        let invalid = Set((booking.problems.flatMap(StoredProblems.read) ?? []).map(\.field))
+        let invalid = Set((booking.request.problems.flatMap(StoredProblems.read) ?? []).map(\.field))
         if !booking.hasErasedHash {
             // The columns lack invalid values, so the hash decides about those wherever it can.
             guard invalid.isEmpty || invalid.contains("expires_at") else { return false }
-            let email = booking.confirmedAs?.email ?? booking.email
+            let email = booking.originalDetails.email
             guard isSame(email?.lowercased(), contents.email?.lowercased()) else { return false }
         }
-        let flight = if let first = booking.confirmedAs { first.flightID } else { booking.flightID }
+        let flight = booking.originalDetails.flightID
         return booking.agrees(name: contents.passengerName, age: contents.passengerAge, to: contents.destination)
             && booking.hasPet == contents.hasPet && booking.hasPromotion == contents.hasPromotion
             && isSame(flight, contents.flightID)
@@ -57,15 +58,15 @@ extension BookingRecord: BookingSource {
         guard booking.isRecord else { return false }
         if booking.hasErasedHash {
             return booking.agrees(name: request.passengerName, age: request.passengerAge, to: request.destination)
-                && booking.settledAt == confirmedAt && booking.totalPrice == price.total
+                && booking.settlement?.at == confirmedAt && booking.settlement?.totalPrice == price.total
         }
         var original = request
-        original.expiresAt = booking.expiresAt
+        original.expiresAt = booking.request.expiresAt
         let hashes = [
             contentHash, BookingRecord(request: original, confirmedAt: confirmedAt, price: price).contentHash,
         ]
-        if booking.readsSpellings { return problems.isEmpty && hashes.contains(booking.contentHash) }
-        return hashes.contains(booking.contentHash) || booking.contentHash == literalHash
+        if booking.request.readsSpellings { return problems.isEmpty && hashes.contains(booking.request.contentHash) }
+        return hashes.contains(booking.request.contentHash) || booking.request.contentHash == literalHash
     }
 }
 
@@ -74,12 +75,13 @@ extension StoredBooking {
     /// and address. A duplicate is then recognised by the fields that are left.
     static let erasedHash = 0
 
-    fileprivate var hasErasedHash: Bool { contentHash == Self.erasedHash }
+    fileprivate var hasErasedHash: Bool { request.contentHash == Self.erasedHash }
 
     /// Compares the values of the request. A name that is erased agrees with any name.
     fileprivate func agrees(name: String?, age: Int?, to destination: String?) -> Bool {
-        let requested = confirmedAs?.passengerName ?? passengerName
-        return (requested == nil || isSame(requested, name)) && passengerAge == age && self.destination == destination
+        let requested = originalDetails.passengerName
+        return (requested == nil || isSame(requested, name)) && booking.passengerAge == age
+            && booking.destination == destination
     }
 }
 

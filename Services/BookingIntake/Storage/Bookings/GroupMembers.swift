@@ -1,3 +1,4 @@
+import CarameloContract
 import CarameloPostgres
 
 /// The column `groups.members`: the numbers of a group's bookings, in the order of its requests.
@@ -39,6 +40,18 @@ extension PostgresConnection {
             ORDER BY number FOR UPDATE
             """)
         return try members(ofGroups: [groupID])[groupID] ?? []
+    }
+
+    /// The trips that break when a flight is cancelled or gets new times, by group id.
+    func brokenTrips(
+        on flight: Flight, moving: [Booking], to new: TripLeg?, staying: [Booking]
+    ) throws(PostgresError) -> [BrokenTrip] {
+        let stranded = Set(staying.compactMap(\.groupID))
+        let groups = try members(ofGroups: Array(stranded.union(moving.compactMap(\.groupID))))
+        return groups.sorted { $0.key < $1.key }.compactMap { id, members in
+            BrokenTrip(
+                group: id, members: members.map(\.booking), replacing: flight, with: stranded.contains(id) ? nil : new)
+        }
     }
 }
 

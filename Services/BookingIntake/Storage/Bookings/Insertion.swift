@@ -41,25 +41,22 @@ extension BookingStore {
     fileprivate static func insertion(_ bookings: [NewBooking], isSingle: Bool) -> PostgresStatement {
         let requests = bookings.map(\.request)
         let contents = requests.map(\.contents)
-        let stored = [
+        var stored = [
             InputColumn("request_id", "text", .texts(requests.map(\.requestID))),
             InputColumn("content_hash", "bigint", .ints(requests.map(\.contentHash))),
-            InputColumn("passenger_name", "text", .texts(contents.map(\.passengerName))),
             InputColumn("passenger_age", "smallint", .ints(contents.map(\.passengerAge))),
-            InputColumn("email", "text", .texts(contents.map(\.email))),
             InputColumn("customer", "text", .texts(contents.map(\.customer))),
             InputColumn("destination", "text", .texts(contents.map(\.destination))),
             InputColumn("has_pet", "boolean", .bools(contents.map(\.hasPet))),
             InputColumn("has_promotion", "boolean", .bools(contents.map(\.hasPromotion))),
-            InputColumn("flight_id", "text", .texts(contents.map(\.flightID))),
             InputColumn("problems", "jsonb", .texts(requests.map(\.problems).map(StoredProblems.json))),
             InputColumn("publisher", "text", .texts(bookings.map(\.publisher))),
             InputColumn("group_id", "text", .texts(bookings.map(\.groupID))),
             InputColumn("has_askers", "boolean", .bools(bookings.map(\.hasReplyAddress))),
             InputColumn("expires_ms", "bigint", .times(contents.map(\.expiresAt))),
-            InputColumn("phone", "text", .texts(contents.map(\.phone))),
-            InputColumn("language", "text", .texts(contents.map(\.language))),
+            InputColumn("promised_total", "bigint", .ints(contents.map(\.expectedTotal))),
         ]
+        stored += PassengerField.all.map { InputColumn($0.column, "text", .texts(contents.map($0.inRequest))) }
         return """
             INSERT INTO bookings AS b (\(stored.names), base_fare, tax, pet_tax,
                 accepted_at, status, reason, settled_at, reads_spellings, accepted_epoch, settled_epoch)

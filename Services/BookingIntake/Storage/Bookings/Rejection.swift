@@ -1,17 +1,6 @@
 import CarameloContract
 import CarameloPostgres
 
-/// What is stored when a booking is rejected.
-struct Rejection {
-    let reason: String?
-    var currentTotal: Int?
-    var isUnmailed = false
-}
-
-extension Rejection {
-    init(_ refusal: SaleRefusal) { self.init(reason: refusal.rawValue) }
-}
-
 extension PostgresConnection {
     /// Rejects bookings that the transaction has locked or inserted.
     /// - Parameter rejections: by booking number.

@@ -1,67 +1,57 @@
 import CarameloContract
 import CarameloPostgres
-import CarameloRuntime
 
 extension PostgresConnection {
-    /// Stores changes of different bookings, except for their seats, and adds their events to the outbox.
-    /// - Returns: their results, by the commands' numbers.
-    func store(_ amendments: [Amendment], _ locked: inout LockedBookings) throws(PostgresError) -> [Int: CommandResult]
-    {
-        if amendments.isEmpty { return [:] }
-        markApplied(amendments)
-        let numbers = nextChangeNumbers(of: amendments.map(\.booking.number))
-        locked.update(try updateBookings(amendments))
-        let events = try addToOutbox(changes(by: amendments, locked), reason: .requested, numberedBy: numbers)
-        let byBooking = Dictionary(grouping: events, by: \.booking.bookingNumber)
-        var results: [Int: CommandResult] = [:]
-        for amendment in amendments {
-            var result = CommandResult(amendment.reply)
-            result.changes = byBooking[amendment.booking.number] ?? []
-            results[amendment.command.delivery.id] = result
-        }
-        return results
-    }
-
-    /// A booking keeps its customer, so the points stay with the address that earned them.
+    /// Stores the values and revisions of changes. A booking keeps its customer, so the points stay with the address
+    /// that earned them.
     /// - Returns: the bookings as they are stored now.
-    private func updateBookings(_ amendments: [Amendment]) throws(PostgresError) -> [StoredBooking] {
-        let numbers = amendments.map(\.booking.number)
-        let names = amendments.map { $0.change.passengerName ?? $0.booking.passengerName }
-        let input = [
-            InputColumn("number", "bigint", .ints(numbers)),
-            InputColumn("new_name", "text", .texts(names)),
-            InputColumn("new_email", "text", .texts(amendments.map { $0.change.email ?? $0.booking.email })),
-            InputColumn("new_flight", "text", .texts(amendments.map { $0.change.flightID ?? $0.booking.flightID })),
-            InputColumn("new_phone", "text", .texts(amendments.map(\.change.phone))),
-            InputColumn("new_language", "text", .texts(amendments.map(\.change.language))),
-            InputColumn("customer", "text", .texts(amendments.map(\.booking.customer))),
-        ]
+    func apply(_ changes: [Change]) throws(PostgresError) -> [StoredBooking] {
+        let numbers = changes.map(\.booking.number)
+        var values = [InputColumn("revision", "bigint", .ints(changes.map(\.revisions.combined)))]
+        for field in PassengerField.all {
+            let name = field.name
+            values.append(InputColumn(field.column, "text", .texts(changes.map { $0.values[field] })))
+            values.append(InputColumn(field.revisionColumn, "bigint", .ints(changes.map { $0.revisions.values[name] })))
+        }
         return try bookings(
             returnedBy: """
-                UPDATE bookings b SET passenger_name = r.new_name, email = r.new_email, flight_id = r.new_flight,
-                    phone = coalesce(r.new_phone, b.phone), language = coalesce(r.new_language, b.language),
-                    customer = nullif(r.customer, r.new_email), \(Revisions.assignments),
-                    confirmed_as = \(ConfirmedAs.preserved)
-                FROM \((input + Revisions.input(amendments.map(\.revisions))).allRows)
+                UPDATE bookings b SET \(values.list { "\(sql: $0.name) = coalesce(r.\(sql: $0.name), b.\(sql: $0.name))" }),
+                    customer = nullif(coalesce(b.customer, b.email), coalesce(r.email, b.email)),
+                    confirmed_as = \(StoredBooking.preservedDetails)
+                FROM \((values + [InputColumn("number", "bigint", .ints(numbers))]).allRows)
                 WHERE b.number = r.number AND b.number = ANY(\(numbers)::bigint[])
                 RETURNING \(StoredBooking.columns)
                 """)
     }
 
-    /// The changes that get an event. A record of another system has no events, so its change is only stored.
-    /// - Parameter locked: has the bookings as they are after the changes.
-    private func changes(by amendments: [Amendment], _ locked: LockedBookings) throws(PostgresError) -> [NewChange] {
-        var published: [NewChange] = []
-        for amendment in amendments where amendment.before != BookingChanged.Before() {
-            guard let changed = locked[amendment.booking.requestID] else { continue }
-            let (before, author) = (amendment.before, amendment.command.author)
-            if changed.isRecord {
-                try storeSilentChanges(of: [changed], from: before, reason: .requested, by: author)
-            } else {
-                published.append(
-                    NewChange(booking: changed.current, departsAt: changed.departsAt, before: before, author: author))
+    /// - Returns: by request id.
+    func revisions(of requestIDs: [String]) throws(PostgresError) -> [String: Revisions] {
+        if requestIDs.isEmpty { return [:] }
+        let rows = try run(
+            """
+            SELECT request_id, revision, \(PassengerField.all.list { "\(sql: $0.revisionColumn)" })
+            FROM bookings WHERE request_id = ANY(\(requestIDs)::text[])
+            """)
+        var found: [String: Revisions] = [:]
+        for row in rows {
+            var revisions = Revisions()
+            for field in PassengerField.all {
+                revisions.values[field.name] = try row.optionalInt(field.revisionColumn.description)
             }
+            let combined = try row.optionalInt("revision")
+            if combined != revisions.combined {
+                for name in Revisions.combinedFields { revisions.values[name] = combined }
+            }
+            found[try row.string("request_id")] = revisions
         }
-        return published
+        return found
     }
+}
+
+/// Release 0.3 stored one revision for its three fields, in the column `revision`. Later releases store the greatest of
+/// the three revisions there, so any other value is from 0.3, and counts for all three fields.
+extension Revisions {
+    fileprivate static let combinedFields = ["passenger_name", "email", "flight_id"]
+
+    fileprivate var combined: Int? { Self.combinedFields.compactMap { values[$0] }.max() }
 }

@@ -2,137 +2,119 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// Keeps a comment or a refused change that is published again from undoing a later command.
+/// Keeps a change or comment that is published again from undoing a later command, for 30 days.
 ///
-/// Such a command is executed again, because the reason for a refusal may be gone. But it keeps the position of its
-/// first copy, and does not set a field that a later command has set. The table `repeatable_commands` has these
-/// commands for 30 days. ``ChangeKeys`` recognises changes that have been applied.
-struct RepeatableCommands {
-    /// The raw values are stored.
-    enum Field: String {
-        case name = "passenger_name"
-        case email
-        case flight = "flight_id"
-        case phone, language, comment
-    }
-
-    /// One field of one command.
+/// - The table `commands` has the applied changes. Their duplicates are not executed.
+/// - The table `repeatable_commands` has comments and refused changes. Their duplicates are executed, because the reason
+///   for a refusal may be gone. But they keep the position of the first copy, and skip what a later command has set.
+struct EditLog {
+    /// One field of one edit.
     private struct Entry {
-        let number: Int
-        let identity: String
-        let requestID: String
-        let revision: Int?
-        let field: Field
-        /// The number of the command's first copy; nil if this is the first.
+        let edit: Edit
+        let field: String
+        /// The number of the command's first copy; nil if this is the first copy.
         var arrival: Int?
-        var isSuperseded = false
-        /// Whether the table has a command that could still set this field of the booking.
+        /// Whether a repeatable command could still set this field of the booking.
         var isContested = false
     }
 
-    /// By the commands' numbers.
-    private var entries: [Int: [Entry]] = [:]
-    private var lookup: (entries: [Entry], statement: QueuedStatement)?
+    private var entries: [Entry] = []
+    /// By request id.
+    private var earlier: [String: EarlierEdits] = [:]
 
-    /// Queues the lookup of the changes and comments among commands about different bookings. Call ``load(on:)`` next.
-    init(_ commands: [InboxCommand], on connection: isolated PostgresConnection) {
-        let all = commands.flatMap(Self.entries)
-        if all.isEmpty { return }
-        let statement = connection.enqueue(
+    init() {}
+
+    /// Looks up edits of different bookings.
+    init(_ edits: [Edit], on connection: isolated PostgresConnection) throws(PostgresError) {
+        entries = edits.flatMap { edit in edit.fields.map { Entry(edit: edit, field: $0) } }
+        if entries.isEmpty { return }
+        // Release 0.3 stored a hash of the body instead.
+        let bodies = entries.map { $0.edit.delivery.identity(with: $0.edit.delivery.body) }
+        let lookup = connection.enqueue(
             """
-            SELECT own.arrival, own.is_superseded, other.is_contested
-            FROM unnest(\(all.map(\.identity))::text[], \(all.map(\.requestID))::text[],
-                \(all.map(\.field.rawValue))::text[]) WITH ORDINALITY AS c(identity, request_id, field, place)
+            SELECT own.arrival, own.is_superseded, other.is_contested, (
+                SELECT count(*) FROM commands WHERE command = ANY(ARRAY[md5(c.identity)::uuid, md5(c.body)::uuid])
+            ) > 0 AS is_applied
+            FROM unnest(\(entries.map(\.edit.identity))::text[], \(bodies)::text[], \(entries.map(\.edit.requestID))::text[],
+                \(entries.map(\.field))::text[]) WITH ORDINALITY AS c(identity, body, request_id, field, place)
             LEFT JOIN LATERAL (SELECT arrival, is_superseded FROM repeatable_commands
                 WHERE command = md5(c.identity)::uuid AND field = c.field LIMIT 1) own ON true
             LEFT JOIN LATERAL (SELECT true AS is_contested FROM repeatable_commands
                 WHERE request_id = c.request_id AND field = c.field AND NOT is_superseded LIMIT 1) other ON true
             ORDER BY c.place
             """)
-        lookup = (all, statement)
-    }
-
-    mutating func load(on connection: isolated PostgresConnection) throws(PostgresError) {
-        guard let lookup else { return }
-        for (var entry, row) in zip(lookup.entries, try connection.rows(of: lookup.statement)) {
-            entry.arrival = try row.optionalInt("arrival")
-            entry.isSuperseded = try row.optionalBool("is_superseded") ?? false
-            entry.isContested = try row.optionalBool("is_contested") ?? false
-            entries[entry.number, default: []].append(entry)
+        let revised = edits.filter { $0.revision != nil }.map(\.requestID)
+        earlier = try connection.revisions(of: revised).mapValues { EarlierEdits(revisions: $0) }
+        for (index, row) in try connection.rows(of: lookup).enumerated() {
+            let (id, field) = (entries[index].edit.requestID, entries[index].field)
+            entries[index].arrival = try row.optionalInt("arrival")
+            entries[index].isContested = try row.optionalBool("is_contested") ?? false
+            if try row.bool("is_applied") { earlier[id, default: .init()].isApplied = true }
+            if try row.optionalBool("is_superseded") == true { earlier[id, default: .init()].superseded.insert(field) }
         }
     }
 
-    /// The fields of a command that a later command has set.
-    func supersededFields(of number: Int) -> [Field] { entries[number]?.filter(\.isSuperseded).map(\.field) ?? [] }
+    subscript(booking: Booking) -> EarlierEdits { earlier[booking.requestID] ?? EarlierEdits() }
 
-    /// Records that a command has set these fields. Where both commands have a revision, the revisions tell the order.
-    func supersede(_ fields: [Field], by number: Int, on connection: isolated PostgresConnection) throws(PostgresError)
-    {
-        for entry in entries[number] ?? [] where entry.isContested && fields.contains(entry.field) {
-            try connection.run(
-                """
-                UPDATE repeatable_commands SET is_superseded = true
-                WHERE request_id = \(entry.requestID) AND field = \(entry.field.rawValue) AND NOT is_superseded
-                    AND arrival < \(entry.arrival ?? .max) AND (revision IS NULL OR \(entry.revision == nil)::boolean)
-                """)
-        }
-    }
-
-    /// Stores the comments and the refused changes among the executed commands.
+    /// Records the edits whose commands are done.
+    /// - Parameter executions: by the commands' numbers.
     func store(
-        _ executions: [Int: Execution], _ locked: LockedBookings, on connection: isolated PostgresConnection
-    ) throws(PostgresError) {
-        var new: [Entry] = []
-        for (number, own) in entries {
-            guard case .done(let result) = executions[number], let reply = result.reply else { continue }
-            // An erased booking always refuses personal data, and no hash of such data may be stored.
-            if own.contains(where: { $0.field != .flight && locked[$0.requestID]?.isErased == true }) { continue }
-            if reply.ok, reply.superseded != true { try supersede([.comment], by: number, on: connection) }
-            new += own.filter { $0.arrival == nil && (!reply.ok || $0.field == .comment) }
+        _ executions: [Int: Execution], changes: [Change], _ state: Reservations,
+        on connection: isolated PostgresConnection
+    ) {
+        let outdated = Dictionary(changes.map { ($0.booking.requestID, $0.outdated) }, uniquingKeysWith: +)
+        var applied: [Edit] = []
+        var repeatable: [Entry] = []
+        for entry in entries {
+            let edit = entry.edit
+            guard let reply = executions[edit.delivery.id]?.result?.reply else { continue }
+            if let skipped = outdated[edit.requestID] {
+                if entry.field == edit.fields.first { applied.append(edit) }
+                if !skipped.contains(entry.field) { supersedeOthers(by: entry, on: connection) }
+            } else if !reply.ok || entry.field == Edit.comment {
+                if reply.ok, reply.superseded != true { supersedeOthers(by: entry, on: connection) }
+                // An erased booking always refuses personal data, and no hash of such data may be stored.
+                let isErased = edit.isPersonal && state.bookings[edit.requestID]?.isErased == true
+                if entry.arrival == nil, !isErased { repeatable.append(entry) }
+            }
         }
-        if new.isEmpty { return }
-        try connection.run(
+        insert(applied: applied, on: connection)
+        insert(repeatable: repeatable, on: connection)
+    }
+
+    /// Records that a command has set a field. Where both commands have a revision, the revisions tell the order.
+    private func supersedeOthers(by entry: Entry, on connection: isolated PostgresConnection) {
+        guard entry.isContested else { return }
+        connection.enqueue(
             """
-            INSERT INTO repeatable_commands (command, field, request_id, arrival, revision)
-            SELECT md5(identity)::uuid, field, request_id, arrival, revision
-            FROM unnest(\(new.map(\.identity))::text[], \(new.map(\.field.rawValue))::text[],
-                \(new.map(\.requestID))::text[], \(new.map(\.number))::bigint[], \(new.map(\.revision))::bigint[])
-                AS c(identity, field, request_id, arrival, revision)
+            UPDATE repeatable_commands SET is_superseded = true
+            WHERE request_id = \(entry.edit.requestID) AND field = \(entry.field) AND NOT is_superseded
+                AND arrival < \(entry.arrival ?? .max) AND (revision IS NULL OR \(entry.edit.revision == nil)::boolean)
+            """)
+    }
+
+    private func insert(applied edits: [Edit], on connection: isolated PostgresConnection) {
+        if edits.isEmpty { return }
+        let erasable = edits.map { $0.isPersonal ? $0.requestID : nil }
+        connection.enqueue(
+            """
+            INSERT INTO commands (command, request_id) SELECT md5(identity)::uuid, request_id
+            FROM unnest(\(edits.map(\.identity))::text[], \(erasable)::text[]) AS c(identity, request_id)
             ON CONFLICT DO NOTHING
             """)
     }
 
-    private static func entries(of command: InboxCommand) -> [Entry] {
-        guard let delivery = command.delivery, case .booking(let id) = command.subject else { return [] }
-        func make(_ message: some Encodable, _ fields: [Field], revision: Int? = nil) -> [Entry] {
-            let identity = delivery.identity(with: JSON.encode(message))
-            return fields.map {
-                Entry(number: delivery.id, identity: identity, requestID: id, revision: revision, field: $0)
-            }
-        }
-        switch command {
-        case .change(let change):
-            return make(change.message, change.message.givenFields, revision: change.message.revision)
-        case .comment(let comment): return make(comment.message, [.comment])
-        default: return []
-        }
-    }
-}
-
-extension BookingChange {
-    var givenFields: [RepeatableCommands.Field] {
-        zip([.name, .email, .flight, .phone, .language], [passengerName, email, flightID, phone, language]).compactMap {
-            $1 == nil ? nil : $0
-        }
-    }
-
-    func without(_ fields: [RepeatableCommands.Field]) -> BookingChange {
-        var change = self
-        if fields.contains(.name) { change.passengerName = nil }
-        if fields.contains(.email) { change.email = nil }
-        if fields.contains(.flight) { change.flightID = nil }
-        if fields.contains(.phone) { change.phone = nil }
-        if fields.contains(.language) { change.language = nil }
-        return change
+    private func insert(repeatable entries: [Entry], on connection: isolated PostgresConnection) {
+        if entries.isEmpty { return }
+        let edits = entries.map(\.edit)
+        connection.enqueue(
+            """
+            INSERT INTO repeatable_commands (command, field, request_id, arrival, revision)
+            SELECT md5(identity)::uuid, field, request_id, arrival, revision
+            FROM unnest(\(edits.map(\.identity))::text[], \(entries.map(\.field))::text[], \(edits.map(\.requestID))::text[],
+                \(edits.map(\.delivery.id))::bigint[], \(edits.map(\.revision))::bigint[])
+                AS c(identity, field, request_id, arrival, revision)
+            ON CONFLICT DO NOTHING
+            """)
     }
 }

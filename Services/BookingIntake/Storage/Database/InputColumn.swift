@@ -3,7 +3,7 @@ import CarameloPostgres
 /// One column of a batch of rows that a statement gets. An array of them generates the lists of names, types and
 /// parameters, so that these can't get out of step.
 struct InputColumn: Sendable {
-    fileprivate let name: StaticString
+    let name: StaticString
     fileprivate let type: StaticString
     fileprivate let values: PostgresParameter
 
@@ -34,7 +34,9 @@ extension [InputColumn] {
         return "(SELECT \(values)) AS r"
     }
 
-    private func list(_ element: (InputColumn) -> PostgresStatement) -> PostgresStatement {
-        PostgresStatement(list: map(element))
-    }
+}
+
+extension Array {
+    /// The SQL for each element, separated by commas.
+    func list(_ sql: (Element) -> PostgresStatement) -> PostgresStatement { PostgresStatement(list: map(sql)) }
 }

@@ -1,9 +1,8 @@
 import CarameloContract
 import CarameloPostgres
-import CarameloRuntime
 
 /// Where an address is stored in a range of bookings.
-struct Traces {
+struct AddressMatches {
     /// The decided bookings whose present address it is.
     var own: [StoredBooking] = []
     /// The bookings that had it before a change. They are somebody else's.
@@ -16,12 +15,11 @@ struct Traces {
 }
 
 extension PostgresConnection {
-    private static let commandsPerStep = 2_000
 
     /// - Parameter isLocking: whether to lock the groups that are found, and then the bookings.
-    func traces(
+    func matches(
         of address: ErasedAddress, after start: Int, upTo end: Int, isLocking: Bool
-    ) throws(PostgresError) -> Traces {
+    ) throws(PostgresError) -> AddressMatches {
         var numbers: Set<Int> = []
         var spellings: Set<StoredKey> = []
         var unfinished: Set<Int> = []
@@ -32,22 +30,22 @@ extension PostgresConnection {
             numbers.insert(number)
             spellings.insert(StoredKey(email))
         }
-        var traces = Traces(spellings: spellings.map(\.text))
-        for booking in try tracedBookings(Array(numbers.union(unfinished)), isLocking: isLocking) {
+        var matches = AddressMatches(spellings: spellings.map(\.text))
+        for booking in try matchingBookings(Array(numbers.union(unfinished)), isLocking: isLocking) {
             if unfinished.contains(booking.number) {
-                traces.unfinished.append(booking)
+                matches.unfinished.append(booking)
             } else if !address.matches(booking.email) {
-                traces.former.append(booking)
+                matches.former.append(booking)
             } else if booking.status == .pending {
-                traces.pending.append(booking)
+                matches.pending.append(booking)
             } else {
-                traces.own.append(booking)
+                matches.own.append(booking)
             }
         }
-        return traces
+        return matches
     }
 
-    private func tracedBookings(_ numbers: [Int], isLocking: Bool) throws(PostgresError) -> [StoredBooking] {
+    private func matchingBookings(_ numbers: [Int], isLocking: Bool) throws(PostgresError) -> [StoredBooking] {
         if numbers.isEmpty { return [] }
         let found: PostgresStatement = "number = ANY(\(numbers)::bigint[])"
         guard isLocking else { return try bookings(where: "\(found) ORDER BY number") }
@@ -81,28 +79,4 @@ extension PostgresConnection {
             """
     }
 
-    /// Adds the bookings to `pending` to which an earlier, waiting `booking.change` will give the address. Like a
-    /// pending request, it stays: it was confirmed to its sender.
-    /// - Parameter own: the number of the erasure in the inbox.
-    /// - Returns: whether all commands are scanned.
-    func scanInbox(
-        for address: ErasedAddress, before own: Int, _ progress: inout ErasureProgress
-    ) throws(PostgresError) -> Bool {
-        guard let start = progress.lastCommand else { return true }
-        let rows = try run(
-            """
-            SELECT \(InboxEntry.columns) FROM inbox i
-            WHERE number > \(start) AND number < \(own) AND state <> 'done'
-            ORDER BY number LIMIT \(constant: Self.commandsPerStep)
-            """)
-        let entries = try rows.map { row throws(PostgresError) in try InboxEntry(row) }
-        let route = RouteTable.routes.bookingChange
-        for delivery in entries.map(\.delivery) where RouteTable.find(delivery.routingKey)?.route.key == route.route.key
-        {
-            guard case .valid(let change) = route.receive(delivery, publisher: nil, logins: nil) else { continue }
-            if address.matches(change.message.email) { progress.pending.add([change.message.requestID]) }
-        }
-        progress.lastCommand = entries.count < Self.commandsPerStep ? nil : entries.last?.number
-        return progress.lastCommand == nil
-    }
 }

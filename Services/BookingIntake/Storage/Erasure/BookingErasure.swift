@@ -3,31 +3,29 @@ import CarameloPostgres
 
 /// The statements that remove a person's data. Their groups and bookings are locked.
 extension PostgresConnection {
-    func erase(_ traces: Traces, by author: String) throws(PostgresError) {
-        try empty(traces.own, by: author)
-        try empty(traces.unfinished, by: nil)
-        try remove(traces.spellings, from: traces.former)
-        try detachFromCustomers(traces.own)
+    func erase(_ matches: AddressMatches, by author: String) throws(PostgresError) {
+        try removePerson(from: matches.own, by: author)
+        try removePerson(from: matches.unfinished, by: nil)
+        try remove(matches.spellings, from: matches.former)
+        try detachFromCustomers(matches.own)
     }
 
-    /// Removes all names, addresses and phone numbers of bookings, the former ones too.
+    /// Removes the personal fields of bookings, including their former values.
     /// - Parameter author: `nil` if an earlier release has erased them.
-    private func empty(_ bookings: [StoredBooking], by author: String?) throws(PostgresError) {
+    private func removePerson(from bookings: [StoredBooking], by author: String?) throws(PostgresError) {
         if bookings.isEmpty { return }
         let numbers = PostgresBinding(.ints(bookings.map(\.number)))
         try run(
             """
-            UPDATE bookings SET passenger_name = NULL, email = NULL, customer = NULL, phone = NULL,
-                confirmed_as = confirmed_as - 'passenger_name' - 'email',
+            UPDATE bookings SET \(PassengerField.personal.list { "\(sql: $0.column) = NULL" }), customer = NULL,
+                confirmed_as = \(.withoutPerson("confirmed_as")),
                 erased_at = CASE WHEN \(author != nil)::boolean THEN now() END, erased_by = \(author)
             WHERE number = ANY(\(numbers)::bigint[])
             """)
         try removePerson(fromEventsOf: bookings.map(\.number))
         try run(
             """
-            UPDATE booking_changes SET
-                details = details #- '{before,passenger_name}' #- '{before,email}' #- '{before,phone}'
-                    #- '{after,passenger_name}' #- '{after,email}' #- '{after,phone}'
+            UPDATE booking_changes SET details = \(.withoutPerson("details"))
             WHERE booking_number = ANY(\(numbers)::bigint[])
             """)
         try run("DELETE FROM comments WHERE booking_number = ANY(\(numbers)::bigint[])")
@@ -36,7 +34,7 @@ extension PostgresConnection {
         try run(
             """
             DELETE FROM repeatable_commands WHERE command = ANY(ARRAY(SELECT command FROM repeatable_commands
-                WHERE request_id = ANY(\(bookings.map(\.requestID))::text[]) AND field <> 'flight_id'))
+                WHERE request_id = ANY(\(bookings.map(\.requestID))::text[]) AND field = ANY(\(Edit.personalFields)::text[])))
             """)
         try eraseHashes(of: bookings)
     }
@@ -97,5 +95,14 @@ extension PostgresConnection {
             DELETE FROM customers
             WHERE email = ANY(\(emails)::text[]) AND 0 = ALL(latest) AND bookings <= cardinality(latest)
             """)
+    }
+}
+
+extension PostgresStatement {
+    /// A JSON object without the personal fields, also within its members `before` and `after`.
+    static func withoutPerson(_ json: PostgresStatement) -> PostgresStatement {
+        PassengerField.personal.map(\.column).reduce(json) { json, name in
+            "\(json) #- '{\(sql: name)}' #- '{before,\(sql: name)}' #- '{after,\(sql: name)}'"
+        }
     }
 }

@@ -8,7 +8,7 @@ extension PostgresConnection {
     ]
     private static let isAboutCustomer: PostgresStatement = "body::jsonb -> 'status' IS NULL"
 
-    /// Removes all names and addresses.
+    /// Removes all personal fields.
     func removePerson(fromEventsOf numbers: [Int]) throws(PostgresError) {
         if numbers.isEmpty { return }
         let own: PostgresStatement = "booking_number = ANY(\(numbers)::bigint[])"
@@ -16,8 +16,7 @@ extension PostgresConnection {
         for (table, event) in Self.eventColumns {
             try run(
                 """
-                UPDATE \(table) SET \(event) = (\(event)::jsonb #- '{passenger_name}' #- '{email}'
-                    #- '{before,passenger_name}' #- '{before,email}')::text
+                UPDATE \(table) SET \(event) = (\(.withoutPerson("\(event)::jsonb")))::text
                 WHERE \(own) AND \(event) IS NOT NULL
                 """)
         }

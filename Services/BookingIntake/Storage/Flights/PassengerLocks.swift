@@ -1,15 +1,15 @@
 import CarameloPostgres
 
 extension PostgresConnection {
-    /// Locks the bookings with a seat on a flight, then their customers, then the flight and an optional other one.
+    /// Locks the bookings with a seat on a flight, then their customers, then the flight and any other flights.
     /// - Returns: the bookings in the order of their numbers, and the flights that exist.
     func lockWithPassengers(
-        _ id: StoredKey, and other: StoredKey? = nil
+        _ id: StoredKey, and others: [StoredKey]
     ) throws(PostgresError) -> (seated: [StoredBooking], flights: [StoredKey: SeatedFlight]) {
         try execute(script: "SAVEPOINT unlocked")
         while true {
             _ = try seated(on: id, lock: "FOR UPDATE")
-            let flights = try lockFlights([id, other ?? id])
+            let flights = try lockFlights(Set([id] + others))
             // More bookings may have got a seat meanwhile. A transaction that has locked one of them may be waiting
             // for the flight, so waiting for it would deadlock. If any row is skipped, release all locks and retry.
             let locked = try seated(on: id, lock: "FOR UPDATE SKIP LOCKED")

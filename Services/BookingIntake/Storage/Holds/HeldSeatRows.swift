@@ -3,51 +3,35 @@ import CarameloPostgres
 import Logging
 import Metrics
 
-/// The valid holds that new bookings name. Their flights are locked, so no other transaction changes them.
-struct HeldSeats {
-    private struct Key: Hashable {
-        let hold: HoldKey
-        let flight: StoredKey
-    }
-
-    private var holds: [Key: (fare: FareAmounts, departsAt: Timestamp?, seats: Int, used: Int)] = [:]
-
-    init(
-        for bookings: [StoredBooking], _ flights: LockedFlights, on connection: isolated PostgresConnection
-    ) throws(PostgresError) {
-        let keys = Array(Set(bookings.compactMap(Self.key)))
-        if keys.isEmpty { return }
-        let rows = try connection.run(
+extension PostgresConnection {
+    /// The valid holds among those that new bookings name. Their flights are locked, so no other transaction changes them.
+    func heldSeats(_ named: [HeldSeats.Key], on flights: SeatInventory) throws(PostgresError) -> [HeldSeats.Key:
+        HeldSeats]
+    {
+        let keys = Array(Set(named))
+        if keys.isEmpty { return [:] }
+        var holds: [HeldSeats.Key: HeldSeats] = [:]
+        let rows = try run(
             """
             SELECT h.publisher, h.hold_id, h.flight_id, h.seats, h.base_fare, h.tax, h.pet_tax, h.departs_ms,
                 \(milliseconds: "h.expires_at") AS expires_ms
             FROM \(Self.input(keys).allRows), LATERAL (SELECT * FROM held_seats h WHERE \(Self.isNamed) LIMIT 1) h
             """)
         for row in rows {
-            let key = Key(hold: try HoldKey(row), flight: StoredKey(try row.string("flight_id")))
+            let key = HeldSeats.Key(hold: try HoldKey(row), flight: StoredKey(try row.string("flight_id")))
             // A hold is valid exactly if its flight counts its seats as held.
             guard let now = flights[key.flight.text]?.heldAt, try row.time("expires_ms") > now else { continue }
-            holds[key] = (try FareAmounts(row), try row.optionalTime("departs_ms"), try row.int("seats"), 0)
+            holds[key] = HeldSeats(
+                fare: try FareAmounts(row), departsAt: try row.optionalTime("departs_ms"), seats: try row.int("seats"))
         }
+        return holds
     }
 
-    /// The held fare; nil unless the booking's hold has a seat left on the booking's flight.
-    func fare(for booking: StoredBooking) -> FareAmounts? {
-        guard let key = Self.key(of: booking), let hold = holds[key], hold.used < hold.seats else { return nil }
-        return hold.fare
-    }
-
-    /// The departure at the time of the booking's hold.
-    func departure(for booking: StoredBooking) -> Timestamp? { Self.key(of: booking).flatMap { holds[$0]?.departsAt } }
-
-    /// Counts and logs the bookings whose publishers have no such hold. The usual cause is a request without `user_id`,
+    /// Counts and logs the requests whose publishers have no such hold. The usual cause is a request without `user_id`,
     /// which otherwise goes unnoticed until the request is refused the last seat by its own hold.
-    func reportUnknown(
-        among bookings: [StoredBooking], to logger: Logger, on connection: isolated PostgresConnection
-    ) throws(PostgresError) {
-        let invalid = bookings.compactMap(Self.key).filter { holds[$0] == nil }.map(\.hold)
+    func reportUnknown(holds invalid: [HoldKey], to logger: Logger) throws(PostgresError) {
         if invalid.isEmpty { return }
-        let known = try connection.holds(invalid)
+        let known = try holds(invalid)
         let unknown = invalid.filter { known[$0] == nil }
         guard let first = unknown.first else { return }
         Counter(label: "caramelo.unknown_holds").increment(by: unknown.count)
@@ -56,21 +40,13 @@ struct HeldSeats {
             metadata: ["count": "\(unknown.count)", "publisher": "\(first.publisher)", "hold_id": "\(first.id)"])
     }
 
-    mutating func useSeat(for booking: StoredBooking) {
-        if let key = Self.key(of: booking) { holds[key]?.used += 1 }
-    }
-
-    mutating func returnSeat(of booking: StoredBooking) {
-        if let key = Self.key(of: booking) { holds[key]?.used -= 1 }
-    }
-
     /// Stores the remaining seats, and deletes the rows that have none.
-    func store(on connection: isolated PostgresConnection) throws(PostgresError) {
+    func store(_ holds: [HeldSeats.Key: HeldSeats]) throws(PostgresError) {
         let used = holds.filter { $0.value.used > 0 }
         if used.isEmpty { return }
-        let remaining = InputColumn("remaining", "int", .ints(used.map { $0.value.seats - $0.value.used }))
+        let remaining = InputColumn("remaining", "int", .ints(used.map(\.value.remaining)))
         // The subquery forces one index lookup for each row, whatever size PostgreSQL expects of the table.
-        try connection.run(
+        try run(
             """
             WITH used AS MATERIALIZED (
                 SELECT (SELECT h.ctid FROM held_seats h WHERE \(Self.isNamed)) AS place, r.remaining
@@ -83,14 +59,8 @@ struct HeldSeats {
 
     private static let isNamed: PostgresStatement = "\(HoldKey.isNamed) AND h.flight_id = r.flight_id"
 
-    private static func input(_ keys: [Key]) -> [InputColumn] {
+    private static func input(_ keys: [HeldSeats.Key]) -> [InputColumn] {
         HoldKey.input(keys.map(\.hold)) + [InputColumn("flight_id", "text", .texts(keys.map(\.flight.text)))]
     }
 
-    private static func key(of booking: StoredBooking) -> Key? {
-        guard let id = booking.holdID, let publisher = booking.publisher, let flight = booking.flightID else {
-            return nil
-        }
-        return Key(hold: HoldKey(publisher: publisher, id: id), flight: StoredKey(flight))
-    }
 }

@@ -1,15 +1,7 @@
 import CarameloContract
 import CarameloPostgres
 
-/// A row of the table `holds`.
-struct StoredHold {
-    /// The ``contentHash`` of a hold that was released before its command arrived.
-    static let anyContents = 0
-
-    let key: HoldKey
-    let contentHash: Int
-    let reply: Answer<HoldAnswer>
-
+extension Hold {
     fileprivate var granted: HoldAnswer? { if case .answered(let hold) = reply { hold } else { nil } }
 
     fileprivate var json: String {
@@ -27,18 +19,29 @@ extension PostgresConnection {
         try run("SELECT pg_advisory_xact_lock(hashtextextended(name, 2)) FROM unnest(\(publishers)::text[]) AS name")
     }
 
-    func holds(_ keys: [HoldKey]) throws(PostgresError) -> [HoldKey: StoredHold] {
+    /// Locks the flights and the publishers of holds, and reads what the decisions need.
+    func lock(_ commands: [(key: HoldKey, hold: SeatHold)], _ settings: SaleSettings) throws(PostgresError) -> HoldBatch
+    {
+        let publishers = Set(commands.map(\.key.publisher)).sorted()
+        let flights = try lockFlights(Set(commands.flatMap(\.hold.flights).map { StoredKey($0.flightID) }))
+        try lockHolds(of: publishers)
+        let known = try holds(commands.map(\.key))
+        let (held, now) = try seatsHeld(by: publishers)
+        return HoldBatch(settings: settings, flights: flights, known: known, held: held, now: now)
+    }
+
+    func holds(_ keys: [HoldKey]) throws(PostgresError) -> [HoldKey: Hold] {
         let rows = try run(
             """
             SELECT h.publisher, h.hold_id, h.content_hash, h.reply
             FROM \(HoldKey.input(keys).allRows), LATERAL (SELECT * FROM holds h WHERE \(HoldKey.isNamed) LIMIT 1) h
             """)
-        var holds: [HoldKey: StoredHold] = [:]
+        var holds: [HoldKey: Hold] = [:]
         for row in rows {
             let key = try HoldKey(row)
             let json = Array(try row.string("reply").utf8)
             let reply = try? JSON.decode(Answer<HoldAnswer>.self, from: json)
-            holds[key] = StoredHold(
+            holds[key] = Hold(
                 key: key, contentHash: try row.int("content_hash"),
                 reply: reply ?? .failed(.failed(.requestIDReused, "the stored reply to this hold_id can't be read")))
         }
@@ -59,7 +62,7 @@ extension PostgresConnection {
     }
 
     /// Stores new holds and their seats. Their flights and publishers are locked.
-    func insert(holds: [StoredHold]) throws(PostgresError) {
+    func insert(holds: [Hold]) throws(PostgresError) {
         if holds.isEmpty { return }
         let replies: [InputColumn] = [
             InputColumn("content_hash", "bigint", .ints(holds.map(\.contentHash))),
@@ -101,7 +104,7 @@ extension PostgresConnection {
         let refusal = CommandReply.failed(.requestIDReused, "this hold_id has been released")
         let unknown = Set(keys).subtracting(try holds(keys).keys)
         try insert(
-            holds: unknown.map { StoredHold(key: $0, contentHash: StoredHold.anyContents, reply: .failed(refusal)) })
+            holds: unknown.map { Hold(key: $0, contentHash: Hold.anyContents, reply: .failed(refusal)) })
     }
 
     /// Frees the unused seats of stored holds. Their replies stay, so a duplicate holds nothing again.

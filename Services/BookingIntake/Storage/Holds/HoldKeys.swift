@@ -1,11 +1,8 @@
+import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// Identifies a hold. Each publisher has its own ids.
-struct HoldKey: Hashable, Sendable {
-    let publisher: String
-    let id: String
-
+extension HoldKey {
     /// Matches a row `h` of `holds` or `held_seats` with a row `r` of ``input(_:)``.
     static let isNamed: PostgresStatement = "h.hold_id = r.hold_id AND h.publisher = r.publisher"
 
@@ -15,9 +12,7 @@ struct HoldKey: Hashable, Sendable {
             InputColumn("hold_id", "text", .texts(keys.map(\.id))),
         ]
     }
-}
 
-extension HoldKey {
     init<Message>(_ id: String, in command: Received<Message>) {
         self.init(publisher: command.publisher ?? command.sender, id: id)
     }

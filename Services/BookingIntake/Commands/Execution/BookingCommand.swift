@@ -1,0 +1,32 @@
+import CarameloContract
+import CarameloPostgres
+import CarameloRuntime
+
+/// An ordered command that acts on all of the bookings that it names, or on none. The command is decided in memory,
+/// and ``UnitOfWork`` stores the decisions of many commands together.
+protocol BookingCommand: OrderedCommand {
+    /// - Parameter bookings: those of the footprint. They are all stored, and visible to the sender.
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision
+}
+
+/// The reply to a ``BookingCommand``, and what has to be stored.
+struct Decision {
+    let reply: CommandReply
+    var changes: [Change] = []
+    var cancellations: [Booking] = []
+    var comments: [(booking: Booking, comment: BookingComment)] = []
+}
+
+extension BookingCommand {
+    func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) -> Execution {
+        let seats = work.state.seats
+        do throws(Obstacle) {
+            let decision = try decide(on: work.state.find(footprint.changes, for: received.publisher), in: &work)
+            work.decided.append((delivery, received.author, decision))
+            return .reply(decision.reply)
+        } catch {
+            work.state.seats = seats
+            return Execution(error)
+        }
+    }
+}

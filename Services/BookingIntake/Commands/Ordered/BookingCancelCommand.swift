@@ -1,0 +1,15 @@
+import CarameloContract
+import CarameloRuntime
+
+/// `booking.cancel`: cancels a confirmed booking at once, and a pending booking as soon as it is confirmed.
+struct BookingCancelCommand: BookingCommand {
+    static let route = RouteTable.routes.bookingCancel
+    let received: Received<BookingCancel>
+
+    var footprint: Footprint { Footprint(changes: [.booking(message.requestID)], seats: .freed) }
+
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
+        try work.state.cancel(bookings, by: received.publisher)
+        return Decision(reply: done, cancellations: bookings)
+    }
+}

@@ -1,0 +1,26 @@
+import CarameloContract
+
+extension FlightSchedule {
+    /// Why the command can't be applied to the stored flight; nil if it can.
+    func refusal(by flight: SeatedFlight?, isDestinationKnown: Bool, now: Timestamp) -> CommandReply? {
+        if flight?.isCancelled == true {
+            return .failed(.flightCancelled, "the flight was cancelled: schedule another one")
+        }
+        if !isDestinationKnown { return .failed(.unknownDestination, "'\(destination)' is not registered") }
+        guard let flight else { return nil }
+        let taken = flight.taken + flight.held
+        let state = flight.held > 0 ? "taken or held" : "taken"
+        if seats < taken { return .failed(.seatsBelowTaken, "\(taken) seats are \(state)") }
+        if taken > 0, flight.stored.destination != destination {
+            return .failed(.seatsTaken, "seats to '\(flight.stored.destination)' are \(state): \(taken)")
+        }
+        if taken > 0, let origin = flight.stored.origin, replacesOrigin(of: flight.stored) {
+            return .failed(.seatsTaken, "seats from '\(origin)' are \(state): \(taken)")
+        }
+        guard flight.taken > 0, force != true else { return nil }
+        guard needsForce(from: flight.departsAt, now: now) else { return nil }
+        let move = flight.hasDeparted ? "has left: only force moves it" : "has not left: only force moves it back"
+        return .failed(.flightDeparted, "\(flightID) has passengers and \(move) by more than a day")
+    }
+
+}

@@ -1,0 +1,63 @@
+import CarameloContract
+
+/// What an ordered command touches. The command's place in the order and its locks both follow from this declaration.
+struct Footprint: Sendable {
+    /// What a command does with seats.
+    enum Seats: Sendable {
+        case untouched
+        /// The command cancels its bookings.
+        case freed
+        /// The command moves its bookings to a flight.
+        case moved(to: String)
+        /// The command sets a flight's terms. Another departure changes all bookings of the flight.
+        case scheduled(flight: String, departure: Timestamp)
+        /// The command moves the passengers of a flight to other flights, or cancels their bookings.
+        case vacated(flight: String, to: [String])
+    }
+
+    /// Later commands that depend on one of these subjects wait for the command.
+    var changes: [Subject]
+    /// Further subjects on which the command depends.
+    var reads: [Subject] = []
+    var seats: Seats
+    /// Whether the command follows the earlier schedules of the flights whose seats it changes. Those schedules arrive
+    /// through another queue.
+    var followsSchedules = false
+
+    /// Whether the command changes only bookings that it names, so that it can share a transaction with others.
+    var isBatched: Bool {
+        changes.allSatisfy { subject in
+            switch subject {
+            case .booking, .group: true
+            case .destination, .flight, .seats, .passengers, .person, .erasures: false
+            }
+        }
+    }
+
+    /// The subjects whose earlier commands must take effect first.
+    ///
+    /// A command that needs seats depends on a flight's passengers only while too few seats are free. Otherwise one
+    /// passenger's waiting command would delay every move to that flight.
+    func dependencies(in state: Reservations) -> [Subject] {
+        let bookings = state.bookings(of: changes)
+        let own = changes + reads + bookings.flatMap(\.subjects) + bookings.compactMap(\.email).map(Subject.person)
+        func needing(_ count: Int, on flight: String) -> [Subject] {
+            let isShort = state.seats[flight].map { $0.free < count } ?? false
+            return [.seats(flight: flight)] + (isShort ? [.passengers(flight: flight)] : [])
+        }
+        switch seats {
+        case .untouched, .freed, .scheduled:
+            return own
+        case .moved(let target):
+            return own + needing(bookings.count { !$0.isOnFlight(target) }, on: target)
+        case .vacated(let flight, let targets):
+            let count = state.seats[flight]?.taken ?? 0
+            return own + [.passengers(flight: flight)] + targets.flatMap { needing(count, on: $0) }
+        }
+    }
+}
+
+extension Booking {
+    /// The subjects by which commands name the booking.
+    var subjects: [Subject] { [.booking(requestID)] + (groupID.map { [.group($0)] } ?? []) }
+}

@@ -1,0 +1,25 @@
+import CarameloContract
+
+extension FareAmounts {
+    /// The amounts at which a seat is offered and sold. Held amounts come first. Otherwise each amount that the flight
+    /// has replaces the destination's amount.
+    static func chosen(destination: FareAmounts, flight: Flight?, held: FareAmounts?) -> FareAmounts {
+        held
+            ?? FareAmounts(
+                baseFare: flight?.baseFare ?? destination.baseFare, tax: flight?.tax ?? destination.tax,
+                petTax: destination.petTax)
+    }
+}
+
+extension Booking {
+    func price(at fare: FareAmounts) -> Price {
+        fare.price(hasPet: hasPet ?? false, hasPromotion: hasPromotion ?? false)
+    }
+
+    /// The price at which the booking must be confirmed, whatever pricing calculates; nil without a promised total.
+    var promisedPrice: Price? {
+        guard let promisedTotal, let fare else { return nil }
+        let discount = fare.baseFare + fare.tax + fare.petTax - promisedTotal
+        return Price(baseFare: fare.baseFare, discount: discount, tax: fare.tax, petTax: fare.petTax)
+    }
+}

@@ -1,0 +1,34 @@
+import CarameloContract
+
+/// Identifies a hold. Each publisher has its own ids.
+struct HoldKey: Hashable, Sendable {
+    let publisher: String
+    let id: String
+}
+
+/// A granted or refused hold, with the reply that its duplicates get.
+struct Hold {
+    /// The ``contentHash`` of a hold that was released before its command arrived.
+    static let anyContents = 0
+
+    let key: HoldKey
+    let contentHash: Int
+    let reply: Answer<HoldAnswer>
+
+}
+
+/// The seats of a valid hold on one flight.
+struct HeldSeats {
+    struct Key: Hashable {
+        let hold: HoldKey
+        let flight: StoredKey
+    }
+
+    let fare: FareAmounts
+    /// The departure at the time of the hold.
+    let departsAt: Timestamp?
+    let seats: Int
+    var used = 0
+
+    var remaining: Int { seats - used }
+}

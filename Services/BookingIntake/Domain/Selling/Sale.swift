@@ -1,0 +1,78 @@
+import CarameloContract
+
+/// What is stored when a booking is rejected.
+struct Rejection {
+    let reason: String?
+    var currentTotal: Int?
+    var isUnmailed = false
+}
+
+extension Rejection {
+    init(_ refusal: SaleRefusal) { self.init(reason: refusal.rawValue) }
+}
+
+/// Gives new bookings their seats and fares.
+struct Sale {
+    /// A booking that was just inserted, with its destination's fare and with `expected_total` as its promised total.
+    struct Request {
+        let booking: Booking
+        var holdID: String?
+
+        var hold: HeldSeats.Key? {
+            guard let holdID, let publisher = booking.publisher, let flight = booking.flightID else { return nil }
+            return HeldSeats.Key(hold: HoldKey(publisher: publisher, id: holdID), flight: StoredKey(flight))
+        }
+    }
+
+    var seats: SeatInventory
+    /// The valid holds that the requests name.
+    var holds: [HeldSeats.Key: HeldSeats] = [:]
+    /// By booking number.
+    private(set) var rejections: [Int: Rejection] = [:]
+    /// The prices that are held or differ from the destination's price, by booking number.
+    private(set) var prices: [Int: (price: Price, hold: HeldSeats?)] = [:]
+
+    /// Books a party as a whole or not at all.
+    /// - Parameter party: the members of a group, or a single request.
+    mutating func decide(_ party: [Request]) {
+        var seated: [Request] = []
+        for request in party where request.booking.status == .pending {
+            if let rejection = takeSeat(for: request) {
+                rejections[request.booking.number] = rejection
+            } else {
+                seated.append(request)
+            }
+        }
+        if seated.count == party.count { return }
+        for request in seated {
+            let isHeld = prices.removeValue(forKey: request.booking.number)?.hold != nil
+            seats.freeSeat(on: request.booking.flightID, isHeld: isHeld)
+            if isHeld, let key = request.hold { holds[key]?.used -= 1 }
+            rejections[request.booking.number] = Rejection(reason: BookingOutcome.Reason.group.rawValue)
+        }
+        // The shop shows the new price to the customer, so a mail about the rejection would only confuse.
+        guard party.contains(where: { rejections[$0.booking.number]?.currentTotal != nil }) else { return }
+        for booking in party.map(\.booking) {
+            rejections[booking.number, default: Rejection(reason: booking.reason)].isUnmailed = true
+        }
+    }
+
+    private mutating func takeSeat(for request: Request) -> Rejection? {
+        let booking = request.booking
+        guard let usual = booking.fare else {
+            return Rejection(reason: BookingOutcome.Reason.unknownDestination.rawValue)
+        }
+        let flight = seats[booking.flightID]
+        let hold = request.hold.flatMap { holds[$0] }.flatMap { $0.remaining > 0 ? $0 : nil }
+        let demand = SeatDemand(destination: booking.destination, isHeld: hold != nil)
+        if booking.flightID != nil, let refusal = demand.refusal(by: flight) { return Rejection(refusal) }
+        let price = booking.price(at: .chosen(destination: usual, flight: flight?.stored, held: hold?.fare))
+        if let expected = booking.promisedTotal, expected != price.total {
+            return Rejection(reason: SaleRefusal.priceChanged.rawValue, currentTotal: price.total)
+        }
+        seats.takeSeat(on: booking.flightID, isHeld: demand.isHeld)
+        if demand.isHeld, let key = request.hold { holds[key]?.used += 1 }
+        if demand.isHeld || price != booking.price(at: usual) { prices[booking.number] = (price, hold) }
+        return nil
+    }
+}

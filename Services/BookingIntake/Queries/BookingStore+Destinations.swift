@@ -1,0 +1,29 @@
+import CarameloContract
+import CarameloPostgres
+
+extension BookingStore {
+    /// A destination's fare and taxes; `nil` if it is not registered.
+    func destination(_ name: String) async throws -> Destination? {
+        try await destinations(where: "destination = \(name)").first
+    }
+
+    /// Destinations by name; all of them by default.
+    func destinations(after name: String = "", limit: Int? = nil) async throws -> [Destination] {
+        try await destinations(where: "destination > \(name) ORDER BY destination LIMIT \(limit)")
+    }
+
+    /// A page of destinations, by name.
+    func destinationPage(after name: String) async throws -> DestinationList {
+        let found = try await destinations(after: name, limit: Self.maxPageSize + 1)
+        let page = Array(found.prefix(Page.count(of: found.prefix(Self.maxPageSize))))
+        return DestinationList(destinations: page, next: page.count < found.count ? page.last?.destination : nil)
+    }
+
+    private func destinations(where condition: PostgresStatement) async throws -> [Destination] {
+        try await run("SELECT destination, base_fare, tax, pet_tax FROM destinations WHERE \(condition)").map { row in
+            Destination(
+                destination: try row.string("destination"), baseFare: try row.int("base_fare"),
+                tax: try row.int("tax"), petTax: try row.int("pet_tax"))
+        }
+    }
+}

@@ -1,0 +1,136 @@
+import CarameloContract
+import CarameloPostgres
+
+extension StoredBooking {
+    /// What ``init(_:)`` reads, from the table `bookings` with the alias `b`.
+    static let columns = columns(schedule: "schedule_of(b.flight_id)")
+
+    /// The double of `date_part` is exact enough for milliseconds, and cheaper than the numeric of `extract`.
+    /// - Parameter schedule: the expression for the current schedule of the booking's flight.
+    static func columns(schedule: PostgresStatement) -> PostgresStatement {
+        """
+        b.number, b.request_id, b.content_hash, b.expires_ms, b.status,
+        (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,
+        (date_part('epoch', b.settled_at) * 1000)::bigint AS settled_ms,
+        (date_part('epoch', b.cancelled_at) * 1000)::bigint AS cancelled_ms,
+        b.cancel_requested, b.has_askers, b.reason, b.customer, \(PassengerField.all.list { "b.\(sql: $0.column)" }),
+        b.passenger_age, b.destination, b.has_pet, b.has_promotion, b.base_fare, b.tax, b.pet_tax, b.discount,
+        b.total_price, b.loyalty_points, b.first_booking, b.problems, b.is_record, b.publisher, b.group_id,
+        b.confirmed_as, b.reads_spellings, b.accepted_epoch, b.settled_epoch, b.cancelled_epoch,
+        b.promised_total, b.current_total, b.is_unmailed, b.moved_from, \(latestChange) AS latest_change,
+        \(schedule) AS schedule, b.confirmed_schedule, b.cancelled_schedule, b.held_departure_ms,
+        (date_part('epoch', b.confirmed_departure) * 1000)::bigint AS confirmed_departure_ms,
+        (date_part('epoch', b.cancelled_departure) * 1000)::bigint AS cancelled_departure_ms,
+        (date_part('epoch', b.erased_at) * 1000)::bigint AS erased_ms
+        """
+    }
+
+    /// A booking without a flight has `confirmed_as` from its first change on, so most plain bookings need no lookup.
+    static let latestChange: PostgresStatement = """
+        CASE WHEN b.flight_id IS NOT NULL OR b.confirmed_as IS NOT NULL THEN (
+            SELECT change FROM booking_changes WHERE booking_number = b.number AND change > 0
+            ORDER BY change DESC LIMIT 1) END
+        """
+
+    /// What the server adds to a request when it inserts it. Returning all ``columns`` would be slower.
+    static let generatedColumns: PostgresStatement = """
+        b.request_id, b.number, b.status, (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,
+        (date_part('epoch', b.settled_at) * 1000)::bigint AS settled_ms, b.reason, b.base_fare, b.tax, b.pet_tax,
+        b.accepted_epoch
+        """
+
+    /// The new value of `confirmed_as` in an UPDATE of `bookings b` that changes the passenger's details.
+    static let preservedDetails: PostgresStatement = """
+        coalesce(b.confirmed_as,
+            jsonb_build_object(\(PassengerField.published.list { "'\(sql: $0.column)', b.\(sql: $0.column)" })))
+        """
+}
+
+extension Booking {
+    init(_ row: PostgresRow) throws(PostgresError) {
+        try self.init(generated: row)
+        publisher = try row.optionalString("publisher")
+        groupID = try row.optionalString("group_id")
+        details = try PassengerDetails { field throws(PostgresError) in try row.optionalString(field.name) }
+        passengerAge = try row.optionalInt("passenger_age")
+        destination = try row.optionalString("destination")
+        hasPet = try row.optionalBool("has_pet")
+        hasPromotion = try row.optionalBool("has_promotion")
+        promisedTotal = try row.optionalInt("promised_total")
+        schedule = Schedule(try row.optionalString("schedule"))
+        confirmedDeparture = try row.optionalTime("confirmed_departure_ms")
+        cancelRequested = try row.bool("cancel_requested")
+        isRecord = try row.bool("is_record")
+        // Releases up to 0.3 stored no time of erasure. Otherwise only an invalid request lacks a name.
+        let (erasedAt, problems) = (try row.optionalTime("erased_ms"), try row.optionalString("problems"))
+        isErased = erasedAt != nil || passengerName == nil && problems == nil
+        // An erasure by an earlier release leaves the fields which that release does not know.
+        if isErased { details = details.withoutPerson }
+    }
+
+    init(_ new: NewBooking, _ row: PostgresRow) throws(PostgresError) {
+        try self.init(generated: row)
+        let contents = new.request.contents
+        publisher = new.publisher
+        groupID = new.groupID
+        details = PassengerDetails { $0.inRequest(contents) }
+        passengerAge = contents.passengerAge
+        destination = contents.destination
+        hasPet = contents.hasPet
+        hasPromotion = contents.hasPromotion
+        promisedTotal = contents.expectedTotal
+    }
+
+    private init(generated row: PostgresRow) throws(PostgresError) {
+        // The table's check constraint allows the same four statuses.
+        self.init(
+            number: try row.int("number"), requestID: try row.string("request_id"),
+            status: Status(rawValue: try row.string("status")) ?? .pending, reason: try row.optionalString("reason"))
+        if try row.optionalInt("base_fare") != nil { fare = try FareAmounts(row) }
+    }
+}
+
+extension StoredBooking.Request {
+    init(_ row: PostgresRow) throws(PostgresError) {
+        acceptedAt = try row.time("accepted_ms")
+        epoch = try row.optionalInt("accepted_epoch")
+        contentHash = try row.int("content_hash")
+        expiresAt = try row.optionalTime("expires_ms")
+        readsSpellings = try row.optionalBool("reads_spellings") ?? false
+        problems = try row.optionalString("problems")
+        hasReplyAddresses = try row.bool("has_askers")
+    }
+}
+
+extension StoredBooking.Settlement {
+    init?(_ row: PostgresRow) throws(PostgresError) {
+        guard let time = try row.optionalTime("settled_ms") else { return nil }
+        self.init(at: time, epoch: try row.optionalInt("settled_epoch"))
+        schedule = Schedule(try row.optionalString("confirmed_schedule"))
+        discount = try row.optionalInt("discount")
+        totalPrice = try row.optionalInt("total_price")
+        loyaltyPoints = try row.optionalInt("loyalty_points")
+        isFirstBooking = try row.optionalBool("first_booking")
+        details = try row.details("confirmed_as")
+        movedFrom = try row.details("moved_from")
+        heldDeparture = try row.optionalTime("held_departure_ms")
+        currentTotal = try row.optionalInt("current_total")
+        isUnmailed = try row.optionalBool("is_unmailed") ?? false
+    }
+}
+
+extension StoredBooking.Cancellation {
+    init?(_ row: PostgresRow) throws(PostgresError) {
+        guard let time = try row.optionalTime("cancelled_ms") else { return nil }
+        at = time
+        epoch = try row.optionalInt("cancelled_epoch")
+        departure = try row.optionalTime("cancelled_departure_ms")
+        schedule = Schedule(try row.optionalString("cancelled_schedule"))
+    }
+}
+
+extension PostgresRow {
+    fileprivate func details(_ name: String) throws(PostgresError) -> PassengerDetails? {
+        try optionalString(name).flatMap { try? JSON.decode(PassengerDetails.self, from: Array($0.utf8)) }
+    }
+}
