@@ -141,8 +141,8 @@ let package = Package(
             "Presentation/CommandLine",
             ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloContract", arguments]),
         shared("Drivers/HTTP", ["CarameloCCurl", "CarameloConnections"]),
-        shared(
-            "Presentation/Languages", ["CarameloClient", "CarameloCommandLine", "CarameloContract", "CarameloTime"]),
+        shared("Presentation/Languages", ["CarameloCommandLine", "CarameloContract", "CarameloTime"]),
+        shared("Presentation/Health", ["CarameloClient", "CarameloContract", "CarameloLanguages"]),
         shared("Presentation/Story", ["CarameloClient", "CarameloContract", "CarameloLanguages", "CarameloTime"]),
         shared(
             "Runtime",
@@ -168,8 +168,8 @@ let package = Package(
         service(
             "Stats",
             [
-                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloLanguages", "CarameloRedis",
-                "CarameloStory", "CarameloWebPages", "CarameloWorkbook",
+                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloHealth", "CarameloStory",
+                "CarameloLanguages", "CarameloRedis", "CarameloWebPages", "CarameloWorkbook",
             ], hasFiles: true),
         service(
             "Assistant",
@@ -189,8 +189,8 @@ let package = Package(
         .executableTarget(
             name: "CarameloBookings",
             dependencies: [
-                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloContract", "CarameloLanguages",
-                "CarameloStory", "CarameloTime", "CarameloWorkbook", arguments, signals,
+                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloContract", "CarameloHealth",
+                "CarameloStory", "CarameloLanguages", "CarameloTime", "CarameloWorkbook", arguments, signals,
             ], path: "Services/Bookings", swiftSettings: strict),
 
         testing("Fakes/MailServer", ["CarameloSupport"], except: ["server.py"]),
@@ -263,8 +263,8 @@ let package = Package(
         tests(
             "Bookings",
             [
-                "CarameloClient", "CarameloCWorkbook", "CarameloContract", "CarameloLanguages", "CarameloStory",
-                "CarameloTime", "CarameloWorkbook",
+                "CarameloClient", "CarameloCWorkbook", "CarameloContract", "CarameloHealth", "CarameloStory",
+                "CarameloLanguages", "CarameloTime", "CarameloWorkbook",
             ]),
         tests(
             "Model", in: "System",

@@ -1,3 +1,4 @@
+import CarameloHealth
 import ArgumentParser
 import CarameloClient
 import CarameloCommandLine

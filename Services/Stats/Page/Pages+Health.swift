@@ -1,3 +1,4 @@
+import CarameloHealth
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime

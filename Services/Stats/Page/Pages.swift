@@ -1,3 +1,4 @@
+import CarameloHealth
 import CarameloClient
 import CarameloContract
 import CarameloLanguages

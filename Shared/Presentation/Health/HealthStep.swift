@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloLanguages
 
 /// The steps of a booking's way, in order, and the assistant beside them.
 package enum HealthStep: String, Encodable, Sendable, CaseIterable {

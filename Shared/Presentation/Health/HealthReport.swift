@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloLanguages
 
 /// Whether all is well, and what to do if not. `bookings health` and the page `/health` show it, and it encodes as the
 /// command's `--json`. A number that is unknown is nil.

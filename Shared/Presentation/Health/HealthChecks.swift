@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloLanguages
 
 /// Judges the services' replies. This file has the states of steps and servers; its extensions have the findings.
 struct HealthChecks {

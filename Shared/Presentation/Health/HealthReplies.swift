@@ -1,5 +1,6 @@
 import CarameloClient
 import CarameloContract
+import CarameloLanguages
 
 /// What the services have replied to `query.health.SERVICE`, or why they have not.
 package struct HealthReplies: Sendable {

@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloLanguages
 
 /// The words that the command and the page share.
 extension HealthReport {

@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloLanguages
 
 /// Pending bookings, commands, dead letters, quarantines and retries, and the findings about them.
 extension HealthChecks {

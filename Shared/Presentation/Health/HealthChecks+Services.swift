@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloLanguages
 
 /// Findings about services and their queues' consumers.
 extension HealthChecks {
