@@ -143,7 +143,7 @@ let package = Package(
         shared("Drivers/HTTP", ["CarameloCCurl", "CarameloConnections"]),
         shared("Presentation/Languages", ["CarameloCommandLine", "CarameloContract", "CarameloTime"]),
         shared("Presentation/Health", ["CarameloClient", "CarameloContract", "CarameloLanguages"]),
-        shared("Presentation/Story", ["CarameloClient", "CarameloContract", "CarameloLanguages", "CarameloTime"]),
+        shared("Presentation/History", ["CarameloClient", "CarameloContract", "CarameloLanguages", "CarameloTime"]),
         shared(
             "Runtime",
             [
@@ -168,7 +168,7 @@ let package = Package(
         service(
             "Stats",
             [
-                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloHealth", "CarameloStory",
+                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloHealth", "CarameloHistory",
                 "CarameloLanguages", "CarameloRedis", "CarameloWebPages", "CarameloWorkbook",
             ], hasFiles: true),
         service(
@@ -190,7 +190,7 @@ let package = Package(
             name: "CarameloBookings",
             dependencies: [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloContract", "CarameloHealth",
-                "CarameloStory", "CarameloLanguages", "CarameloTime", "CarameloWorkbook", arguments, signals,
+                "CarameloHistory", "CarameloLanguages", "CarameloTime", "CarameloWorkbook", arguments, signals,
             ], path: "Services/Bookings", swiftSettings: strict),
 
         testing("Fakes/MailServer", ["CarameloSupport"], except: ["server.py"]),
@@ -245,7 +245,7 @@ let package = Package(
             "Stats",
             [
                 "CarameloContract", "CarameloLanguages", "CarameloRedis", "CarameloRuntime", "CarameloSupport",
-                "CarameloStory", "CarameloTime", "CarameloWebPages", log,
+                "CarameloHistory", "CarameloTime", "CarameloWebPages", log,
             ]),
         tests("Assistant", ["CarameloContract", "CarameloLanguages"], except: ["questions.txt"]),
         tests(
@@ -263,7 +263,7 @@ let package = Package(
         tests(
             "Bookings",
             [
-                "CarameloClient", "CarameloCWorkbook", "CarameloContract", "CarameloHealth", "CarameloStory",
+                "CarameloClient", "CarameloCWorkbook", "CarameloContract", "CarameloHealth", "CarameloHistory",
                 "CarameloLanguages", "CarameloTime", "CarameloWorkbook",
             ]),
         tests(

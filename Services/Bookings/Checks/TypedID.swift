@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
-import CarameloStory
+import CarameloHistory
 
 extension QueryClient {
     /// The booking that a text names although it is not its id: by its number, or by its id as pasted from a mail.

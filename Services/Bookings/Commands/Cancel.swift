@@ -2,7 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
-import CarameloStory
+import CarameloHistory
 
 /// `bookings cancel`
 struct Cancel: AsyncParsableCommand {

@@ -2,7 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
-import CarameloStory
+import CarameloHistory
 
 /// `bookings change`
 struct Change: AsyncParsableCommand {
@@ -43,7 +43,7 @@ struct Change: AsyncParsableCommand {
             Output.standard.line("\(booking?.title ?? "The booking") is changed.")
             booking?.writeFacts()
             guard let before, let booking else { return }
-            let changes = StoryWords.terminal.details(from: before.details, to: booking.details)
+            let changes = HistoryWords.terminal.details(from: before.details, to: booking.details)
             for line in changes { Output.standard.line(line.printable) }
         }
     }

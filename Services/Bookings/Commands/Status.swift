@@ -2,7 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
-import CarameloStory
+import CarameloHistory
 
 /// `bookings status`
 struct Status: AsyncParsableCommand {
@@ -30,7 +30,7 @@ struct Status: AsyncParsableCommand {
             switch answer {
             case .answered(let booking) where !broker.json: await show(booking, queries)
             case .answered(let booking) where story:
-                Output.standard.line(JSON.encode(StoryDocument(story: await fetchStory(of: booking, queries))))
+                Output.standard.line(JSON.encode(HistoryDocument(story: await fetchHistory(of: booking, queries))))
             case .failed(let reply) where !broker.json:
                 broker.explain(reply)
                 Output.error.line(await hint(queries))
@@ -40,12 +40,12 @@ struct Status: AsyncParsableCommand {
         }
     }
 
-    private func fetchStory(of booking: BookingStatus, _ queries: QueryClient) async -> BookingStory {
-        await BookingStory(of: booking.id, known: booking, readsAllPages: true, queries)
+    private func fetchHistory(of booking: BookingStatus, _ queries: QueryClient) async -> BookingWithHistory {
+        await BookingWithHistory(of: booking.id, known: booking, readsAllPages: true, queries)
     }
 
     private func show(_ booking: BookingStatus, _ queries: QueryClient) async {
-        async let found = fetchStory(of: booking, queries)
+        async let found = fetchHistory(of: booking, queries)
         await queries.summary(of: booking).show()
         let story = await found
         story.write(relatives: await queries.summaries(of: story.otherMembers))

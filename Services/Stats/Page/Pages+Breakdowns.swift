@@ -2,7 +2,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
-import CarameloStory
+import CarameloHistory
 import CarameloWebPages
 import CarameloWorkbook
 
@@ -76,7 +76,7 @@ extension Pages {
     }
 
     private func rejectionTable(_ now: Report, _ choice: TimeChoice, _ visit: Visit) -> PageTable {
-        let words = StoryWords(language: visit.language, clock: forecasts.clock)
+        let words = HistoryWords(language: visit.language, clock: forecasts.clock)
         let rows: [[Spreadsheet.Cell]] = now.rejectionsByCount.map { line in
             let text =
                 line.reason == Report.unknownReason

@@ -1,6 +1,6 @@
 import CarameloContract
 import CarameloLanguages
-import CarameloStory
+import CarameloHistory
 import CarameloTime
 import Testing
 
@@ -18,7 +18,7 @@ import Testing
         var after = HistoryStep.Details()
         after.language = "en"
         after.phone = "300 555 0101"
-        let words = StoryWords(language: .english, clock: try LocalClock(timeZone: "America/Bogota"))
+        let words = HistoryWords(language: .english, clock: try LocalClock(timeZone: "America/Bogota"))
         #expect(words.details(from: before, to: after) == ["Phone: 300 555 0101", "Language: Spanish → English"])
     }
 }

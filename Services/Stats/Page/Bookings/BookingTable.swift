@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
-import CarameloStory
+import CarameloHistory
 import CarameloTime
 import CarameloWebPages
 

@@ -1,13 +1,13 @@
 import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
-import CarameloStory
+import CarameloHistory
 import CarameloTime
 import CarameloWebPages
 
 /// The parts of a booking's page. A part whose query got no reply says so.
 struct BookingView {
-    let story: BookingStory
+    let story: BookingWithHistory
     /// Nil if the booking has no flight or the query has failed.
     let bookedFlight: Flight?
     let clock: LocalClock
@@ -15,7 +15,7 @@ struct BookingView {
     let lettersAddress: String?
     let visit: Visit
 
-    var words: StoryWords { StoryWords(language: visit.language, clock: clock) }
+    var words: HistoryWords { HistoryWords(language: visit.language, clock: clock) }
 
     /// The booking as it is now.
     @HTMLBuilder var present: HTML {

@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloContract
 import CarameloRuntime
-import CarameloStory
+import CarameloHistory
 import CarameloWebPages
 import Logging
 
@@ -12,7 +12,7 @@ extension Pages {
         guard (try? BookingQuery.read(JSON.encode(BookingQuery(requestID: id)))) != nil else {
             return unknownBooking(id, visit) {}
         }
-        let story = await BookingStory(of: id, queries)
+        let story = await BookingWithHistory(of: id, queries)
         var flight: Flight?
         if let flightID = story.flightID { flight = await queries.read(FlightQuery(flightID: flightID)) }
         let view = BookingView(

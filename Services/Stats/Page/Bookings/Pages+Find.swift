@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloContract
 import CarameloRuntime
-import CarameloStory
+import CarameloHistory
 import CarameloWebPages
 
 /// The search for bookings.

@@ -3,7 +3,7 @@ import CarameloLanguages
 import CarameloTime
 
 /// The words for a booking's history. A step or reason of a later release is shown as it is on the wire.
-package struct StoryWords {
+package struct HistoryWords {
     private let language: Language
     private let clock: LocalClock
 

@@ -1,19 +1,19 @@
 import CarameloContract
 import CarameloLanguages
-import CarameloStory
+import CarameloHistory
 import CarameloTime
 import Testing
 
-@Suite("The words of a booking's story") struct StoryWordsTests {
-    private let english: StoryWords
-    private let spanish: StoryWords
+@Suite("The words of a booking's story") struct HistoryWordsTests {
+    private let english: HistoryWords
+    private let spanish: HistoryWords
     /// 31 December, 21:00 in Bogotá.
     private let time: Timestamp
 
     init() throws {
         let clock = try LocalClock(timeZone: "America/Bogota")
-        english = StoryWords(language: .english, clock: clock)
-        spanish = StoryWords(language: .spanish, clock: clock)
+        english = HistoryWords(language: .english, clock: clock)
+        spanish = HistoryWords(language: .spanish, clock: clock)
         time = try #require(Timestamp("2027-01-01T02:00:00Z"))
     }
 

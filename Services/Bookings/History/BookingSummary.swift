@@ -2,7 +2,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
-import CarameloStory
+import CarameloHistory
 import CarameloTime
 
 /// The values that identify a booking in a sentence or a table row.
@@ -74,7 +74,7 @@ struct BookingSummary: Sendable {
     func addContact(to facts: inout Table) {
         if let phone = details.phone, !phone.isEmpty { facts.add(["Phone", .init(phone)]) }
         if let language = details.language {
-            facts.add(["Language", .init(StoryWords.terminal.languageName(language))])
+            facts.add(["Language", .init(HistoryWords.terminal.languageName(language))])
         }
     }
 

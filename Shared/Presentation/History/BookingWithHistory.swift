@@ -2,7 +2,7 @@ import CarameloClient
 import CarameloContract
 
 /// What the services know about one booking. `bookings status` and the booking's page both show it.
-package struct BookingStory: Sendable {
+package struct BookingWithHistory: Sendable {
     package let requestID: String
     package let status: Result<BookingStatus, QueryFailure>
     /// The steps that could be read. ``BookingHistory/next`` is set if later steps are missing.

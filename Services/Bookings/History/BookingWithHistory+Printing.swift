@@ -1,19 +1,19 @@
 import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
-import CarameloStory
+import CarameloHistory
 import CarameloTime
 
-extension StoryWords {
-    static var terminal: StoryWords { StoryWords(language: .english, clock: .shown) }
+extension HistoryWords {
+    static var terminal: HistoryWords { HistoryWords(language: .english, clock: .shown) }
 }
 
-extension BookingStory {
+extension BookingWithHistory {
     /// Writes what follows the booking's own facts.
     /// - Parameter relatives: ``otherMembers`` with names and flights.
     func write(relatives: [BookingSummary]) {
         let output = Output.standard
-        let words = StoryWords.terminal
+        let words = HistoryWords.terminal
         func heading(_ text: String) { output.line("\n" + output.styled(text, .bold)) }
         for line in waitingLines(words) { output.line("    " + line.printable) }
         if let steps = history?.steps, !steps.isEmpty {
@@ -39,7 +39,7 @@ extension BookingStory {
     }
 
     /// Since when a pending booking waits and for what, and which commands wait for its outcome.
-    private func waitingLines(_ words: StoryWords) -> [String] {
+    private func waitingLines(_ words: HistoryWords) -> [String] {
         var lines: [String] = []
         if booking?.outcome == nil, let since = history?.request?.at {
             let length = Self.length(seconds: (Timestamp.now.milliseconds - since.milliseconds) / 1000)
@@ -71,7 +71,7 @@ extension BookingStory {
     }
 }
 
-extension BookingStory.MissingPart {
+extension BookingWithHistory.MissingPart {
     var sentence: String {
         let what =
             switch part {

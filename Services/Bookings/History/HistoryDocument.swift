@@ -1,10 +1,10 @@
 import CarameloClient
 import CarameloContract
-import CarameloStory
+import CarameloHistory
 
 /// The output of `bookings status --json --story`.
-struct StoryDocument: Encodable {
-    let story: BookingStory
+struct HistoryDocument: Encodable {
+    let story: BookingWithHistory
 
     private enum CodingKeys: String, CodingKey {
         case booking, steps, family, missing
@@ -25,7 +25,7 @@ struct StoryDocument: Encodable {
     }
 }
 
-extension BookingStory {
+extension BookingWithHistory {
     /// A part of the story whose query has failed.
     struct MissingPart: Encodable {
         enum Part: String, Encodable {

@@ -1,6 +1,6 @@
 import CarameloContract
 import CarameloRuntime
-import CarameloStory
+import CarameloHistory
 import CarameloTime
 import CarameloWebPages
 
