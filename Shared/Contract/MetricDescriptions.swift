@@ -60,6 +60,7 @@ package enum MetricDescriptions {
         "caramelo.expected.bookings": "Bookings that are expected today, and the bounds of four of five cases.",
         "caramelo.missing_parts": "Parts of the report that are being replayed, because they differ from the bookings.",
         "caramelo.unknown_holds": "Requests with a hold_id that their publisher has not used for a hold.",
+        "caramelo.price_mismatches": "Prices from pricing that differed from a firm or held total.",
         "caramelo.stuck_bookings": "Bookings that stay pending although nothing waits for them.",
 
         "caramelo.dead_letters": "Dead letters stored.",
