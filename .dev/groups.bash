@@ -17,7 +17,7 @@ kubernetes       change  the chart in a real cluster
 tools            change  the benchmark, and whether the chaos command notices broken consumers
 chaos            night   600 s of all faults
 cluster          night   three nodes of RabbitMQ: restarted in turn, killed, cut off and without power
-updates          night   rollouts at up to 1,000 commands a second; from each release to this version and back
+updates          night   rollouts at up to 1,000 commands a second; from the previous release and back
 users            night   all tests of the services with the least permissions at the broker
 servers          night   all tests of the services with the oldest and the newest supported servers
 kubernetes-long  night   the chart's policies; drains, lost nodes and rollbacks in a real cluster

@@ -7,7 +7,7 @@ import CarameloRuntime
 /// A replica would hold up to 32 mails with each bundle, while other replicas idle. And if it gave the bundle back, the
 /// mails that it had sent would be sent again. Lone events take the same way, so that the queue keeps its order.
 extension Delivery {
-    /// Marks the copy of a redelivered event. A replica up to 0.3 may have mailed it.
+    /// Marks the copy of a redelivered event. Another replica may have mailed it.
     private static let redeliveredHeader = "caramelo-redelivered"
 
     /// Whether it may share its message with other events.

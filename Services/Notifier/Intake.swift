@@ -33,7 +33,7 @@ extension Intake {
 final class RemoteIntake: Intake {
     private let queries: QueryClient
     private let breaker: CircuitBreaker
-    /// Reports have their own connection, because a broker with the permissions of 0.3 closes their channel.
+    /// Reports have their own connection, because the broker closes the channel if it refuses a report.
     private let reports: BookingClient
     private let logger: Logger
     private let reportsPausedUntil = Locked(ContinuousClock.now)

@@ -110,7 +110,7 @@ struct Notifications: Sendable {
         if notification.isOlder(than: Self.freshSeconds) { return true }
         if notification.kind == .welcome { return false }
         let booking = notification.booking
-        // Replicas of booking-intake up to 0.3 leave the departure out.
+        // Events that 0.3 or earlier has queued or stored lack the departure.
         let lacksDeparture = booking.status == .confirmed && booking.flightID != nil && booking.departsAt == nil
         return notification.kind != .outcome || booking.status == .cancelled || lacksDeparture
             || lastMails.hasMail(about: booking.requestID)

@@ -46,10 +46,7 @@ struct ErasureReport: Decodable, Sendable {
     }
 
     private func writeUpcoming(asking client: BookingClient) async {
-        guard let upcoming = reply.upcoming else {
-            return Output.standard.line("dead-letter is of 0.3 or earlier, and does not say which flights are to come.")
-        }
-        if upcoming.isEmpty { return }
+        guard let upcoming = reply.upcoming, !upcoming.isEmpty else { return }
         Output.standard.line("Their flight is still to come:")
         var table = Table([.text("REQUEST"), .text("PASSENGER"), .text("FLIGHT"), .text("DEPARTS")])
         var isAnswering = true

@@ -43,9 +43,6 @@ extension Flights {
             var flights: [Flight] = []
             try await broker.askPages(query, next: \.next) { flights += $0.flights }
             if broker.json { return }
-            if origin != nil || seats != nil, flights.contains(where: { $0.seatsFree == nil }) {
-                Output.error.line("--origin and --seats had no effect: the services are of an earlier version.")
-            }
             if let output { return try Spreadsheet(timetable: flights).save(to: output) }
             Self.table(of: flights).write(to: .standard)
             guard flights.isEmpty else { return }

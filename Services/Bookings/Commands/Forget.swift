@@ -21,18 +21,6 @@ struct Forget: AsyncParsableCommand {
     var yes = false
     @OptionGroup var broker: Broker
 
-    /// A `customer.forget` that only previews. booking-intake 0.3 ignores `preview`, and would erase. But it does not
-    /// read other spellings, so it refuses this one for lacking `email`.
-    private struct Preview: Encodable {
-        let email: String
-        let preview = true
-
-        private enum CodingKeys: String, CodingKey {
-            case email = "Email"
-            case preview
-        }
-    }
-
     func run() async throws {
         var broker = broker
         broker.options.timeout = broker.options.timeout ?? 900
@@ -40,9 +28,8 @@ struct Forget: AsyncParsableCommand {
         let asks = !preview && !yes && broker.canAsk
         var isAgreed = yes
         if preview || asks {
-            let report = try await send(JSON.encode(Preview(email: email)), isPreview: true, by: broker)
+            let report = try await send(isPreview: true, by: broker)
             if preview {
-                guard report != nil else { throw ExitCode(1) }
                 if !broker.json { Output.standard.line("Nothing has happened yet: leave out --preview.") }
                 return
             }
@@ -51,13 +38,13 @@ struct Forget: AsyncParsableCommand {
                 isAgreed = true
             }
         }
-        let report = try await send(JSON.encode(CustomerForget(email: email)), isPreview: false, by: broker)
+        let report = try await send(isPreview: false, by: broker)
         if !isAgreed { report?.warnOfFlights() }
     }
 
     /// Sends the command and prints its reply.
-    /// - Returns: `nil` if booking-intake is too old for a preview.
-    private func send(_ body: [UInt8], isPreview: Bool, by broker: Broker) async throws -> ErasureReport? {
+    private func send(isPreview: Bool, by broker: Broker) async throws -> ErasureReport? {
+        let body = JSON.encode(CustomerForget(email: email, preview: isPreview ? true : nil))
         var report: ErasureReport?
         try await broker.connected { client throws(ClientError) in
             let answer: [UInt8]
@@ -72,8 +59,6 @@ struct Forget: AsyncParsableCommand {
             case .answered(let answered):
                 report = answered
                 if !broker.json { await answered.write(isPreview: isPreview, asking: client) }
-            case .failed(let reply) where isPreview && reply.problems?.first?.code == .missing:
-                Output.error.line("booking-intake is of 0.3 or earlier, and has no preview. Nothing was erased.")
             case .failed(let reply):
                 if !broker.json { broker.explain(reply) }
                 return ExitCode(1)

@@ -27,6 +27,6 @@ struct QuoteCommand: AsyncParsableCommand {
 
     private static func answer(_ quote: Quote) -> String {
         if let reason = quote.rawReason { return "can't be booked: " + BookingOutcome.Reason.sentence(for: reason) }
-        return quote.flightID == nil ? "was left out: the services are of an earlier version" : "can be booked now"
+        return "can be booked now"
     }
 }

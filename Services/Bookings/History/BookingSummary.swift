@@ -36,7 +36,7 @@ struct BookingSummary: Sendable {
         isFlightCancelled = outcome.reason == .flightCancelled
     }
 
-    /// Adds what only the flight knows: a later cancellation, and the departure where earlier versions omit it.
+    /// Adds what only the flight knows: a later cancellation, and the current route and times.
     mutating func complete(from flights: [String: Flight]) {
         guard let flight = details.flightID.flatMap({ flights[$0] }) else { return }
         details.departsAt = flight.departsAt

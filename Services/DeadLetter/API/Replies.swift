@@ -52,7 +52,7 @@ struct LetterAction: Codable, Sendable {
     /// The id that `undo` takes.
     let action: String
     let letters: Int
-    /// True for a purge. An earlier release only discards, and leaves this out.
+    /// True for a purge. The commands of 0.4 and 0.5 require this field.
     var purged: Bool?
 }
 

@@ -51,11 +51,6 @@ struct Discard: AsyncParsableCommand {
         var request = author.request(letters.selection)
         request.purge = true
         let action = try await api.call(.discard, request, as: LetterAction.self)
-        guard action.purged == true else {
-            Output.error.line(
-                "✘ dead-letter is of 0.3 or earlier, and has only discarded them. Purge after the update.")
-            return ExitCode(1)
-        }
         report(action.letters, "purged", action: nil)
         let left = Set(letters.ids).count - action.letters
         if left <= 0 { return .success }

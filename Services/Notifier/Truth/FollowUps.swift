@@ -2,7 +2,7 @@ import CarameloContract
 
 /// From notifier to itself: a mail was outdated when it had been sent, so another is to follow it.
 struct FollowUp: Codable, Sendable, Equatable {
-    /// On the default exchange. Replicas up to 0.3 don't consume this queue.
+    /// On the default exchange.
     static let routingKey = QueueName.urgentMails
 
     let id: String

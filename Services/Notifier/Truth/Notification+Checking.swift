@@ -20,7 +20,7 @@ extension Notification {
         present.language = checked.booking.language
         // No mail shows the phone number, so follow-ups must not carry it.
         present.phone = nil
-        // Replicas of booking-intake up to 0.3 leave the departure out, of events and of replies.
+        // Events that 0.3 or earlier has queued or stored lack the departure.
         if present.flightID == booking.flightID {
             checked.booking.departsAt = booking.departsAt ?? present.departsAt
             present.departsAt = present.departsAt ?? booking.departsAt

@@ -4,9 +4,7 @@
 /// `./dev generate` also derives the AsyncAPI documents, the broker's permissions and the manual's message pages.
 ///
 /// A new command can use an existing queue, because a replica that does not know a command leaves it for a newer
-/// replica (docs/internals/compatibility.md#unknown-commands). Replicas of 0.4 and earlier dead-letter the command
-/// instead. While upgrades from those releases are supported, do not route a new command to a queue that they consume,
-/// or through the inbox.
+/// replica (docs/internals/compatibility.md#unknown-commands).
 @dynamicMemberLookup
 package struct RouteTable: Sendable {
     package static let routes = RouteTable()

@@ -51,10 +51,9 @@ extension HealthChecks {
         return Finding(
             level: .problem, code: "nobody_replies", service: nil,
             text: say(
-                "the broker works, but no service replies: they are stopped, wait for a server at their start, "
-                    + "or run version 0.3 or earlier",
-                "el broker funciona, pero ningún servicio responde: están detenidos, esperan un servidor al arrancar "
-                    + "o son de la versión 0.3 o anterior"),
+                "the broker works, but no service replies: they are stopped, or wait for a server at their start",
+                "el broker funciona, pero ningún servicio responde: están detenidos "
+                    + "o esperan un servidor al arrancar"),
             fix: say(
                 "start the services; if they run, their `/readyz` and logs tell what they wait for",
                 "inicie los servicios; si ya corren, su `/readyz` y sus registros dicen qué esperan"))

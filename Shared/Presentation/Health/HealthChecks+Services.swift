@@ -45,15 +45,6 @@ extension HealthChecks {
     private func silent(_ reporter: HealthReporter, isConsuming: Bool) -> Finding {
         let service = reporter.rawValue
         if let cause = replies.failures[reporter].flatMap({ cause(of: $0, service: service) }) { return cause }
-        if isConsuming, queues[QueueName.health(of: reporter)]?.consumers == 0 {
-            let text = say(
-                "\(service) consumes its queues, but does not answer health queries: it runs version 0.3 or earlier",
-                "\(service) consume sus colas, pero no atiende consultas de estado: es de la versión 0.3 o anterior")
-            let fix = say(
-                "finish the upgrade; until then its `/readyz` shows its state",
-                "termine la actualización; mientras tanto, su `/readyz` dice cómo está")
-            return Finding(level: .problem, code: "older_release", service: service, text: text, fix: fix)
-        }
         let why = say(
             ", although its queues have consumers: it is frozen or overloaded",
             ", aunque sus colas tienen consumidores: está congelado o sobrecargado")

@@ -17,7 +17,7 @@ struct HealthChecks {
     }
 
     func step(_ step: HealthStep) -> HealthReport.Step {
-        let names = expectedQueues(of: step)
+        let names = step.queues
         let counts = names.map { queues[$0]?.consumers }
         // One queue without a consumer stops the step, whatever the others have.
         let consumers = counts.contains(0) || !counts.contains(nil) ? counts.compactMap(\.self).min() : nil
@@ -31,11 +31,6 @@ struct HealthChecks {
             }
         return HealthReport.Step(
             step: step, service: step.service, state: state, consumers: consumers, messages: messages)
-    }
-
-    /// Services of 0.4 do not report the queues of holds and welcome mails, and are healthy without them.
-    private func expectedQueues(of step: HealthStep) -> [String] {
-        step.queues.filter { ![QueueName.holds, QueueName.welcomes].contains($0) || queues[$0] != nil }
     }
 
     /// The first dependency in a reply is the service's own server.
@@ -70,7 +65,7 @@ struct HealthChecks {
     /// The queues that a running service always consumes, without the one in which it is asked how it is.
     func workQueues(of service: String) -> [String] {
         let others = Set(quarantines + HealthReporter.allCases.map(QueueName.health))
-        let ofSteps = HealthStep.allCases.flatMap(expectedQueues(of:))
+        let ofSteps = HealthStep.allCases.flatMap(\.queues)
         let all = Set(ofSteps + queues.keys).subtracting(others)
         return all.filter { HealthStep.service(consuming: $0) == service }.sorted()
     }

@@ -227,8 +227,8 @@ struct ConsumerStateMachine {
         return [.openChannel, .subscribe(prefetch: prefetchLimit, priority: Self.maxPriority - Int64(term.number))]
     }
 
-    /// The broker has reported the counts of the queue. The consumer stops if it is stale or not alone: a replica of
-    /// 0.3 or earlier ignores the lease, and must then receive all messages.
+    /// The broker has reported the counts of the queue. The consumer stops if it is stale or not alone: two consumers
+    /// would handle the messages out of order.
     /// - Returns: the event for the ``LeaseStateMachine``, and the actions to perform first.
     mutating func inspected(
         _ counts: QueueCounts, isWithdrawn: Bool, at now: Instant

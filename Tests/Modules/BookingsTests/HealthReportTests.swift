@@ -94,11 +94,6 @@ private let cases: [Case] = [
         $0.set("booking-intake.", consumers: 0)
     },
     Case("stats is frozen", .problem, ["no_reply stats"], "although its queues have consumers") { $0.silence(.stats) },
-    Case("notifier is older", .problem, ["older_release notifier"]) {
-        $0.silence(.notifier)
-        $0.set(QueueName.health(of: .notifier), consumers: 0)
-        $0.set(QueueName.resends, consumers: 0)
-    },
     Case("a queue of queries has no consumer", .problem, ["no_consumer booking-intake"], QueueName.searches) {
         $0.set(QueueName.searches, consumers: 0)
     },
@@ -208,19 +203,11 @@ private struct HealthReportTests {
         #expect(steps[0].consumers == 2 && steps[0].messages == 9)
     }
 
-    @Test("counts holds as requests, and accepts services of 0.4, which have no queues for holds and welcomes")
+    @Test("counts holds as requests")
     func holds() {
         var situation = Situation()
         situation.set(QueueName.holds, consumers: 0)
         #expect(HealthReport(situation.replies, in: .english).steps[0].state == .stopped)
-        for reporter in HealthReporter.allCases {
-            let queues = situation.replies.answers[reporter]?.queues ?? []
-            situation.replies.answers[reporter]?.queues = queues.filter {
-                !$0.queue.hasPrefix(QueueName.holds) && !$0.queue.hasPrefix(QueueName.welcomes)
-            }
-        }
-        let report = HealthReport(situation.replies, in: .english)
-        #expect(report.steps[0].state == .ok && report.findings.isEmpty)
     }
 
     @Test("leaves unknown numbers out of its JSON")

@@ -89,11 +89,9 @@ struct CheckerTests {
         #expect(run.judged.findings.isEmpty, "\(run.judged.findings)")
         run.history.load[run.history.load.count - 1].order.after = "c"
         #expect(Set(run.judged.findings.map(\.kind)) == ["lost", "bystander"])
-        run.history.excuseOrder(during: [0...1])
-        #expect(run.judged.findings.isEmpty, "\(run.judged.findings)")
     }
 
-    @Test("finds and counts a chain out of order, unless an earlier release may have handled it")
+    @Test("finds and counts a chain out of order")
     func chain() {
         let links = [1, 2].map { seats in
             let change = FlightChange("K", to: "Isla", departs: "2099-05-01T10:00:00Z", seats: seats)
@@ -101,15 +99,11 @@ struct CheckerTests {
         }
         var sent = SentChain(Chain("K", links))
         sent.replies = [0: .done, 1: .done]
-        sent.times = 10...20
         var run = SampleRun()
         run.history.chains = [sent]
         run.observed.flights["K"] = .init(.init(destination: "Isla", departs: 4_081_312_800_000, seats: 1), taken: 0)
-        run.history.excuseOrder(during: [0...9, 21...30])
         #expect(run.judged.findings.map(\.kind) == ["misordered"])
         #expect(run.judged.counts.chains == 1 && run.judged.counts.misordered == 1)
-        run.history.excuseOrder(during: [20...30])
-        #expect(run.judged.findings.isEmpty && run.judged.counts.chainsUnordered == 1)
         run.observed.flights["K"]?.scheduled.seats = 3
         #expect(run.judged.findings.map(\.kind) == ["lost"])
     }

@@ -63,7 +63,7 @@ struct Chaos: LongRun {
     var amqpURL: String?
     @Flag(help: "With --amqp-url: confirm that it may make bookings there.")
     var yes = false
-    @Flag(help: "With --amqp-url: also hold seats and book at firm prices. No replica of 0.4 or earlier may run there.")
+    @Flag(help: "With --amqp-url: also hold seats and book at firm prices.")
     var checkouts = false
     @Option(
         help: ArgumentHelp("Run another executable as a service.", valueName: "service=path", visibility: .hidden))
@@ -97,7 +97,7 @@ struct Chaos: LongRun {
         guard amqpURL != nil || !yes else { throw ValidationError("--yes belongs to --amqp-url.") }
         guard amqpURL != nil || !checkouts else {
             throw ValidationError(
-                "--checkouts belongs to --amqp-url. Other runs include checkouts, except with --from.")
+                "--checkouts belongs to --amqp-url. Other runs include checkouts.")
         }
     }
 
@@ -126,7 +126,7 @@ struct Chaos: LongRun {
         let setup = Verdict.Setup(
             seed: seed, seconds: seconds, replicas: replicas, rate: rate, faults: Fault.names(chosen),
             deployment: amqpURL.map(withoutCredentials), rollout: rollout.setup, cluster: cluster, soak: soak,
-            checkouts: amqpURL == nil ? rollout.from == nil : checkouts)
+            checkouts: amqpURL == nil || checkouts)
         if let deployment = setup.deployment, !yes {
             Output.error.line(
                 """

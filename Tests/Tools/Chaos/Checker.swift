@@ -99,7 +99,6 @@ struct Checker {
         counts.unknown += sent.chain.links.count - sent.confirmed
         counts.chains += 1
         if sent.resentFrom != nil { counts.chainsResent += 1 }
-        if !sent.isOrdered { counts.chainsUnordered += 1 }
     }
 
     private mutating func count(_ checkouts: [Checkout]) {

@@ -10,8 +10,8 @@ struct Generator: Sendable {
     let count: Int
     /// The prefix of all ids, destinations, flights and addresses.
     let prefix: String
-    /// Some commands become dead letters. That is left out where others' letters are or earlier versions run, and so
-    /// are records and groups, which earlier versions don't know.
+    /// Some commands become dead letters. Rollouts and runs against an existing installation have no such commands,
+    /// and neither records nor groups.
     let hasDeadLetters: Bool
     private var random: Seeded
     private var chains: ChainMaker
@@ -332,7 +332,6 @@ struct Generator: Sendable {
     private mutating func growth() -> Order {
         revision += 1
         if random.happens(50) {
-            // Earlier versions of the services change the destination of booked flights, and may be running in updates.
             let isMoved = hasDeadLetters && random.happens(40)
             var order = schedule(
                 growing, to: destinations[isMoved ? 1 : 0], seats: 5 * revision,

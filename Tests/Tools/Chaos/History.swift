@@ -46,17 +46,13 @@ struct History: Sendable {
         var reply: Reply?
         /// The command was published several times, each time as another message.
         var isRepeated = false
-        /// No release that promises no order can have handled it.
-        var isOrdered = true
-        /// When it was sent and when it was confirmed or answered, in milliseconds since 1970.
-        var times = 0...0
 
         /// The entry as the oracle takes it.
         var issued: Issued {
             var issued = Issued(order.command, reply: reply, wantsReply: order.wantsReply)
             issued.isCertain = isCertain
             issued.isRepeated = isRepeated
-            issued.mayPrecedeRequest = order.after == nil || !isOrdered
+            issued.mayPrecedeRequest = order.after == nil
             return issued
         }
     }
@@ -75,19 +71,4 @@ struct History: Sendable {
     var checkouts: [Checkout] = []
 
     var all: [Entry] { setup.flatMap(\.self) + load }
-
-    /// Demands no order of what may have been handled while a booking-intake of an earlier release ran.
-    /// - Parameter periods: in milliseconds since 1970.
-    mutating func excuseOrder(during periods: [ClosedRange<Int>]) {
-        func isOrdered(_ times: ClosedRange<Int>, isAnswered: Bool) -> Bool {
-            // Only an answer tells when a command was handled.
-            !periods.contains { $0.overlaps(isAnswered ? times : times.lowerBound...Int.max) }
-        }
-        for (index, entry) in load.enumerated() {
-            load[index].isOrdered = isOrdered(entry.times, isAnswered: entry.reply != nil)
-        }
-        for (index, chain) in chains.enumerated() {
-            chains[index].isOrdered = isOrdered(chain.times, isAnswered: chain.isAnswered)
-        }
-    }
 }

@@ -24,8 +24,6 @@ final class Load: Sendable {
         var unknown: Set<String> = []
         /// Requests that the broker has confirmed.
         var published: Set<String> = []
-        /// When a booking-intake of an earlier release ran, in milliseconds since 1970.
-        var earlierRelease: [ClosedRange<Int>] = []
         /// Commands that wait for a confirm or an outcome.
         var waiting: [Order] = []
         /// No more commands are made.
@@ -129,12 +127,6 @@ final class Load: Sendable {
         chains.stop()
     }
 
-    /// When a booking-intake of an earlier release ran, in milliseconds since 1970.
-    var earlierRelease: [ClosedRange<Int>] {
-        get { state.withLock(\.earlierRelease) }
-        set { state.withLock { $0.earlierRelease = newValue } }
-    }
-
     private var isStopped: Bool { isOver.withLock { $0 } || Task.isCancelled }
 
     var entries: [History.Entry] { state.withLock { $0.entries } }
@@ -161,9 +153,7 @@ final class Load: Sendable {
             state.sent += 1
             if !state.isComplete { state.sentAtRate += 1 }
         }
-        let begins = Session.now
-        var entry = await send(order)
-        entry.times = begins...max(begins, Session.now)
+        let entry = await send(order)
         if entry.isCertain { timeline.note { $0.confirmed += 1 } }
         state.withLock { state in
             state.entries.append(entry)

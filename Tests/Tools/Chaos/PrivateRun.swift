@@ -46,7 +46,7 @@ struct PrivateRun {
 
     private func run(on stage: Stage) async throws -> Verdict {
         let zone = stage.environment["REPORT_TIME_ZONE"] ?? "America/Bogota"
-        let scope = try await rollout.scopeOfChains()
+        let scope: ChainMaker.Scope = rollout.way == nil ? .everything : .answered
         let session = try await Session(
             setup, amqpURL: stage.amqpURL, prefix: "c\(setup.seed)", zone: zone, timeout: timeout, scope: scope)
         let stored = StoredBookings(stage.databaseURL, session.translator)
@@ -57,7 +57,7 @@ struct PrivateRun {
         let holdings = Task { setup.soak ? await stage.recordHoldings() : [] }
         defer { holdings.cancel() }
         let health = Task {
-            // Not every earlier release answers health queries.
+            // A replica that is being replaced may leave a health query unanswered.
             guard rollout.way == nil else { return HealthSamples() }
             return try await HealthSamples.record(stage, session, hasFaults: !faults.isEmpty)
         }
@@ -131,7 +131,6 @@ struct PrivateRun {
     private func disturb(_ stage: Stage, _ session: Session) async throws -> NemesisTally {
         if let way = rollout.way {
             let done = try await rollout.run(by: way, on: stage, session.timeline)
-            session.load.earlierRelease = done.earlierRelease
             guard session.load.enough() else {
                 throw TestFailure("the load ended before all replicas were replaced: raise --seconds")
             }
@@ -182,8 +181,7 @@ struct PrivateRun {
         let filters: [Observations.Filter] =
             [.init(), .init(days: today...today), .init(days: yesterday...yesterday)]
             + session.generator.destinations.map { .init($0, days: yesterday...today) }
-            // Earlier versions don't know publishers.
-            + (session.generator.hasDeadLetters ? Publishers.names.map { .init(publisher: $0) } : [])
+            + Publishers.names.map { .init(publisher: $0) }
         var observed = try await session.observe(filters)
         observed.bookings = try await stored.all()
         // The command must have the version of the running service, because their messages may have changed.

@@ -47,10 +47,9 @@ final class Session: Sendable {
         clients = Publishers.names.map { BookingClient(addresses: addresses, name: $0) }
         queries = BookingClient(addresses: addresses, name: "caramelo-chaos-questions")
         for client in clients { try await client.connect(timeout: .seconds(60)) }
-        let hasEarlierRelease = setup.rollout?.from != nil || setup.deployment != nil
         probe = try await Probe(
             amqpURL, name: "\(Self.queues)-\(prefix)", to: [.notifications, .customers, .candies, .loyalty],
-            SeenEvents(translator, hasEarlierRelease: hasEarlierRelease) { $0.hasPrefix(prefix + "-") },
+            SeenEvents(translator) { $0.hasPrefix(prefix + "-") },
             onOutcome: { [latencies, timeline] requestID in
                 latencies.end(requestID)
                 timeline.note { $0.outcomes += 1 }
@@ -151,13 +150,11 @@ final class Session: Sendable {
         history.chains = load.chains.sent
         let isUndisturbed = setup.faults.isEmpty && setup.rollout == nil && setup.deployment == nil
         for index in history.chains.indices { history.chains[index].isUndisturbed = isUndisturbed }
-        history.excuseOrder(during: load.earlierRelease)
         return history
     }
 
     /// Asks for everything that has this run's names, except bookings.
     func observe(_ more: [Observations.Filter] = []) async throws -> Observations {
-        // Earlier versions count rejections under the names of unknown destinations.
         let names = destinations + (generator.hasDeadLetters ? [generator.nowhere, generator.past] : [])
         let flights =
             generator.roomy + generator.scarce + [generator.growing, generator.departed]

@@ -14,23 +14,16 @@ struct StoredBookings: Sendable {
         self.translator = translator
     }
 
-    /// Counts the pending bookings, and the commands that wait in the inbox. Earlier releases have none.
+    /// Counts the pending bookings, and the commands that wait in the inbox.
     func pending() async throws -> Int {
-        let commands = try await has("inbox") ? "(SELECT count(*) FROM inbox)" : "0"
-        return try await database.query("SELECT count(*) + \(commands) FROM bookings WHERE status = 'pending'")[0].int(
-            0)
-    }
-
-    private func has(_ table: String) async throws -> Bool {
-        try await database.query("SELECT to_regclass('\(table)') IS NOT NULL")[0].bool(0)
+        let sql = "SELECT count(*) + (SELECT count(*) FROM inbox) FROM bookings WHERE status = 'pending'"
+        return try await database.query(sql)[0].int(0)
     }
 
     /// All bookings by request id.
     func all() async throws -> [String: Observations.Booking] {
         var bookings: [String: Observations.Booking] = [:]
         var last = 0
-        let comment = try await has("comments") ? "(SELECT text FROM comments WHERE booking_number = b.number)" : "NULL"
-        let currentTotal = try await has("holds") ? "current_total" : "NULL::bigint"
         while true {
             // In parts, because a statement may take 30 s at most.
             let rows = try await database.query(
@@ -38,7 +31,7 @@ struct StoredBookings: Sendable {
                 SELECT number, request_id, status, (extract(epoch FROM settled_at) * 1000)::bigint, reason, problems,
                     passenger_name, passenger_age, email, destination, has_pet, has_promotion,
                     base_fare, discount, tax, pet_tax, total_price, loyalty_points, first_booking,
-                    flight_id, \(comment), \(currentTotal)
+                    flight_id, (SELECT text FROM comments WHERE booking_number = b.number), current_total
                 FROM bookings b WHERE number > $1 ORDER BY number LIMIT 10000
                 """, [.int(last)])
             for row in rows {

@@ -49,8 +49,6 @@ struct Verdict: Codable, Sendable {
         var chains = 0
         /// Chains that were published again on another channel, in whole or in part.
         var chainsResent = 0
-        /// Chains of which no order is demanded, because an earlier release ran.
-        var chainsUnordered = 0
         /// Chains that took effect in another order, and cancellations that overtook their requests.
         var misordered = 0
         /// Outcomes by status or reason.

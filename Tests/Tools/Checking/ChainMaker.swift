@@ -5,11 +5,8 @@ package struct ChainMaker: Sendable {
     /// What the system under test can take.
     package enum Scope: Sendable {
         case everything
-        /// Every command has an id and a `reply_to`, so none becomes a dead letter. No destination is made. Changes of
-        /// bookings have no revision, which 0.3 counts for all fields together.
+        /// Every command has an id and a `reply_to`, so none becomes a dead letter. No destination is made.
         case answered
-        /// As ``answered``, with only the keys that releases before 0.3 know.
-        case earliest
     }
 
     private var random: Seeded
@@ -63,8 +60,8 @@ package struct ChainMaker: Sendable {
         request.fields["passenger_name"] = .text("Ana")
         request.fields["email"] = .text(email)
         if random.happens(5) { request.fields["expires_at"] = .text("2020-01-01T00:00:00Z") }
-        let hasRevisions = scope == .everything && random.happens(40)
-        let count = scope == .earliest || random.happens(15) ? 0 : random.number(2...5)
+        let hasRevisions = random.happens(40)
+        let count = random.happens(15) ? 0 : random.number(2...5)
         var commands = (0..<count).map { index -> Command in
             if random.happens(20) { return .comment(id, text: random.one(of: ["Bien.", "Mal.", "Regular."]) ?? "") }
             return .change(SentChange(id, details(email: email), revision: hasRevisions ? revision(at: index) : nil))
@@ -76,11 +73,10 @@ package struct ChainMaker: Sendable {
         // Its answer would be its outcome, which is compared anyway.
         links[0].wantsReply = false
         // The same message once more, which must not undo the later ones.
-        if count > 0, case .change(let change) = links[1].command, links[1].wantsReply, random.happens(30) {
-            // Releases up to 0.4 don't recognise a change that they have refused.
-            if scope == .everything || change.details.flight.map(roomy.contains) != false { links.append(links[1]) }
+        if count > 0, case .change = links[1].command, links[1].wantsReply, random.happens(30) {
+            links.append(links[1])
         }
-        return Chain(id, links, isNamed: scope != .earliest && random.happens(60))
+        return Chain(id, links, isNamed: random.happens(60))
     }
 
     /// Picks one or two fields from so few values that a booking often returns to an earlier one.

@@ -19,7 +19,6 @@ package final class ChainSender: Sendable {
     private let isOver = Locked(false)
 
     private static let replyTo = "amq.rabbitmq.reply-to"
-    private static var now: Int { Int(Timestamp.now.milliseconds) }
 
     /// The broker has not taken a message.
     private struct NotTaken: Error {}
@@ -54,8 +53,6 @@ package final class ChainSender: Sendable {
     package func send(_ chain: Chain) {
         var sent = SentChain(chain)
         sent.confirmed = 0
-        let now = Self.now
-        sent.times = now...now
         chains.withLock { $0.append(sent) }
     }
 
@@ -157,8 +154,6 @@ package final class ChainSender: Sendable {
             guard chains[chain].replies[link] == nil else { return }
             let reply = try? translator.reply(answer.body, to: chains[chain].chain.links[link].command)
             chains[chain].replies[link] = reply ?? .refused("an unreadable answer")
-            let begins = chains[chain].times.lowerBound
-            chains[chain].times = begins...max(begins, Self.now)
         }
     }
 }

@@ -13,13 +13,7 @@ package struct SeenEvents: Sendable {
         package func string(_ name: String) -> String? { (try? JSON.object(body))?[name]?.string }
     }
 
-    /// The fields of today's outcomes that earlier releases leave out, also when they publish an event again.
-    private static let unknownFields = [
-        "0.1": ["publisher", "flight_id", "group_id", "departs_at"], "0.2 and 0.3": ["departs_at"],
-    ]
-
     private let translator: Translator
-    private let hasEarlierRelease: Bool
     private let isOurs: @Sendable (String) -> Bool
     /// By event id.
     package private(set) var events: [String: SeenEvent] = [:]
@@ -36,15 +30,9 @@ package struct SeenEvents: Sendable {
     /// The violations of the contract.
     package private(set) var differences: [Difference] = []
 
-    /// - Parameters:
-    ///   - hasEarlierRelease: replicas of a release up to 0.3 may run. Their outcomes have fewer fields.
-    ///   - isOurs: selects the request ids to watch; others are ignored.
-    package init(
-        _ translator: Translator, hasEarlierRelease: Bool = false,
-        isOurs: @escaping @Sendable (String) -> Bool = { _ in true }
-    ) {
+    /// - Parameter isOurs: selects the request ids to watch; others are ignored.
+    package init(_ translator: Translator, isOurs: @escaping @Sendable (String) -> Bool = { _ in true }) {
         self.translator = translator
-        self.hasEarlierRelease = hasEarlierRelease
         self.isOurs = isOurs
     }
 
@@ -70,7 +58,7 @@ package struct SeenEvents: Sendable {
         let id = message.messageID ?? ""
         if let known = events[id] {
             if !isRedelivered { events[id]?.copies += 1 }
-            if !isRepetition(message.body, of: known.body) {
+            if message.body != known.body {
                 let bodies = [known.body, message.body].map { String(decoding: $0, as: UTF8.self) }
                 fault(
                     known.string("request_id") ?? id,
@@ -110,30 +98,11 @@ package struct SeenEvents: Sendable {
         guard let outcome = try? JSON.decode(BookingOutcome.self, from: message.body),
             name == "booking.\(outcome.status.rawValue)"
         else { return nil }
-        if outcome.status == .confirmed, !hasEarlierRelease, (outcome.departsAt == nil) != (outcome.flightID == nil) {
+        if outcome.status == .confirmed, (outcome.departsAt == nil) != (outcome.flightID == nil) {
             fault(requestID, "\(id) has only one of flight_id and departs_at")
         }
         note(translator.outcome(outcome), of: requestID)
         return requestID
-    }
-
-    private func isRepetition(_ body: [UInt8], of first: [UInt8]) -> Bool {
-        if body == first { return true }
-        guard hasEarlierRelease else { return false }
-        return Self.unknownFields.values.contains { fields in
-            Self.outcome(first, without: fields) == body || Self.outcome(body, without: fields) == first
-        }
-    }
-
-    /// An outcome as a release writes it that lacks these fields.
-    private static func outcome(_ body: [UInt8], without fields: [String]) -> [UInt8] {
-        guard let object = try? JSON.object(body), object["event"]?.string != RoutingKey.bookingChanged else {
-            return body
-        }
-        return fields.reduce(body) { body, name in
-            guard let value = object[name]?.string else { return body }
-            return body.replacing(Array(#","\#(name)":"\#(value)""#.utf8), with: [UInt8]())
-        }
     }
 
     private mutating func note(_ outcome: Outcome, of requestID: String) {

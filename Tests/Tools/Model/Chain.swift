@@ -53,10 +53,6 @@ package struct SentChain: Sendable {
     package var replies: [Int: Reply] = [:]
     /// Nothing was killed or cut off, so the broker has delivered each link once.
     package var isUndisturbed = true
-    /// False if a release that promises no order may have handled a link.
-    package var isOrdered = true
-    /// When it was sent and when its latest answer came, in milliseconds since 1970.
-    package var times = 0...0
 
     /// A chain that the broker has confirmed.
     package init(_ chain: Chain) {

@@ -87,7 +87,7 @@ extension Judgement {
     private mutating func conclude<State>(_ search: OrderSearch<State>, seen: String) {
         let sent = search.sent
         let links = sent.chain.links
-        let explanations = search.explanations(sent.isOrdered ? .orderAndAnswers : .effects)
+        let explanations = search.explanations(.orderAndAnswers)
         if explanations.isEmpty {
             let problem = "is \(seen); after \(sent.description)"
             if !search.explanations(.order).isEmpty {
@@ -95,8 +95,8 @@ extension Judgement {
             } else {
                 report(sent.chain.subject, problem, search.explanations(.effects).isEmpty ? .lost : .misordered)
             }
+            return allowDeadLetters(links[...])
         }
-        if explanations.isEmpty || !sent.isOrdered { return allowDeadLetters(links[...]) }
         let certain = min(sent.confirmed, sent.resentFrom ?? .max)
         allowDeadLetters(links[certain...])
         for (index, link) in links.enumerated().prefix(certain) where !link.wantsReply {

@@ -91,8 +91,6 @@ struct NemesisTally: Sendable {
     var crashes: [String] = []
     /// The replaced replicas, in a run that replaces them.
     var handovers: [Verdict.Handover] = []
-    /// When a booking-intake of an earlier release ran, in milliseconds since 1970.
-    var earlierRelease: [ClosedRange<Int>] = []
     /// Faults that could not be injected or repaired, with the reason.
     var failures: [String] = []
     /// Work that made no progress during a routine operation.

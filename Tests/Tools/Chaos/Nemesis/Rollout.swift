@@ -23,7 +23,7 @@ struct Rollout: ParsableArguments, Sendable {
     var rounds = 2
     @Option(
         help: ArgumentHelp(
-            "With --rollout: the executables of another version. The first round updates from it, the second goes back to it, "
+            "With --rollout: the executables of the previous release. The first round updates from it, the second goes back to it, "
                 + "and so on.", valueName: "folder"))
     var from: String?
 
@@ -44,9 +44,7 @@ struct Rollout: ParsableArguments, Sendable {
 
     /// The executable of a service after a number of rounds.
     func binary(of service: String, after rounds: Int) -> String {
-        // Older releases can't read format 2 of the dead letters' store.
-        let staysNew = service == "dead-letter" && rounds > 0
-        let other = rounds.isMultiple(of: 2) && !staysNew ? binaries[service] : nil
+        let other = rounds.isMultiple(of: 2) ? binaries[service] : nil
         return other ?? "\(TestEnvironment.binaries)/\(service)"
     }
 
@@ -54,16 +52,6 @@ struct Rollout: ParsableArguments, Sendable {
     var setup: Verdict.Setup.Rollout? {
         way.map { Verdict.Setup.Rollout(signal: $0.rawValue, rounds: rounds, from: from) }
     }
-
-    /// The chains that all versions of this run can take.
-    func scopeOfChains() async throws -> ChainMaker.Scope {
-        guard way != nil else { return .everything }
-        guard let other = binaries[Self.intake] else { return .answered }
-        // Both `--version` and `booking.change` came with 0.3.
-        return try await CarameloSupport.run(other, ["--version"]).status == 0 ? .answered : .earliest
-    }
-
-    private static let intake = "booking-intake"
 
     /// How long the load runs before the first replacement and after the last.
     private static let calm = Duration.seconds(3)
@@ -74,11 +62,7 @@ struct Rollout: ParsableArguments, Sendable {
         var tally = NemesisTally()
         try await Task.sleep(for: Self.calm)
         let replicas = await stage.supervisor.replicas
-        let lastIntake = replicas.last { $0.service == Self.intake }
-        var earlierSince = from == nil ? nil : 0
         for round in 1...rounds {
-            let goesBack = from != nil && round.isMultiple(of: 2)
-            if goesBack { earlierSince = Session.now }
             for replica in replicas {
                 let begins = timeline.now
                 let next = from == nil ? nil : binary(of: replica.service, after: round)
@@ -87,30 +71,12 @@ struct Rollout: ParsableArguments, Sendable {
                 try Task.checkCancellation()
                 timeline.note("rollout", of: "\(replica)", since: begins)
                 tally.handovers.append(.init(replica: "\(replica)", ending: took.ending, starting: took.starting))
-                guard replica == lastIntake else { continue }
-                if goesBack {
-                    try await returnCommands(on: stage)
-                } else if let since = earlierSince.take() {
-                    tally.earlierRelease.append(since...max(since, Session.now))
-                }
             }
         }
-        if let earlierSince { tally.earlierRelease.append(earlierSince...Int.max) }
         try await stage.supervisor.ready(within: .seconds(120))
         timeline.noteHealed()
         try await Task.sleep(for: Self.calm)
         await tally.add(stage.supervisor)
         return tally
-    }
-
-    /// Publishes the commands of the inbox to their queues, unless the other version has an inbox and continues there.
-    private func returnCommands(on stage: Stage) async throws {
-        guard let other = binaries[Self.intake],
-            try await !CarameloSupport.run(other, ["--help"]).output.contains("--return-commands")
-        else { return }
-        let program = "\(TestEnvironment.binaries)/\(Self.intake)"
-        let environment = stage.environment.merging(["HTTP_PORT": "0"]) { $1 }
-        let done = try await CarameloSupport.run(program, ["--return-commands"], environment: environment)
-        guard done.status == 0 else { throw TestFailure("--return-commands ended with \(done.status): \(done.errors)") }
     }
 }

@@ -109,7 +109,6 @@ extension Verdict.Counts {
             ("unexpected", unexpected, "Effects that nothing asked for, or that the rules forbid.", true),
             ("chains", chains, "Commands about one booking, flight or fare, sent without waiting for answers.", false),
             ("chains sent again", chainsResent, "Their channel was lost, so its copies may have come late.", false),
-            ("chains excused", chainsUnordered, "An earlier release ran, which promises no order.", false),
             ("out of order", misordered, "Chains and cancellations that took effect in another order.", true),
             (
                 "dead letters", deadLetters,
