@@ -25,7 +25,9 @@ struct CandyAccounting: AsyncParsableCommand {
                 perChild: try service.settings.integer("CANDIES_PER_CHILD", default: 3, in: 0...1_000_000),
                 cost: try service.settings.integer("CANDY_COST", default: 50_000, in: 0...1_000_000_000))
             return ServicePlan([
-                Subscription(each: QueueName.candies, thread: .publisher, handle: candies.account),
+                Subscription(
+                    each: QueueName.candies, reading: { try CandyEvent($0, maximumAge: candies.maximumAge) },
+                    thread: .publisher, handle: candies.account),
                 Subscription(
                     QueueName.settled, handlers: [Handler(\.figuresSettled, candies.complete)], thread: .publisher),
             ])
@@ -47,25 +49,26 @@ struct Candies: Sendable {
         self.cost = cost
     }
 
-    func account(_ delivery: Delivery) throws -> Verdict {
-        if delivery.routingKey == RoutingKey.bookingReplayed {
-            let bookings = try RebuildBookings.read(delivery.body)
+    func account(_ event: ReceivedEvent<CandyEvent>) -> Verdict {
+        let delivery = event.delivery
+        switch event.message {
+        case .tooOld:
+            return .done()
+        case .rebuild(let bookings):
             // Published even without candies, since stats waits for every part.
             var candies = RebuildCandies(
                 generation: bookings.generation, part: bookings.part,
                 candies: bookings.outcomes.compactMap(self.candies(of:)))
             candies.skipped = bookings.skipped
             return .done([.between(services: RoutingKey.candyReplayed, candies, causedBy: delivery)])
+        case .outcome(let outcome):
+            guard let accounted = candies(of: outcome) else { return .done() }
+            if !delivery.isRepeat {
+                given.increment(by: accounted.count)
+                spent.increment(by: accounted.cost)
+            }
+            return .done([.event(accounted, causedBy: delivery)])
         }
-        // Five of six passengers are too old for candies. Skip decoding their whole outcome.
-        if let age = try JSON.object(delivery.body)["passenger_age"]?.integer, age >= maximumAge { return .done() }
-        let outcome = try JSON.decode(BookingOutcome.self, from: delivery.body)
-        guard let accounted = candies(of: outcome) else { return .done() }
-        if !delivery.isRepeat {
-            given.increment(by: accounted.count)
-            spent.increment(by: accounted.cost)
-        }
-        return .done([.event(accounted, causedBy: delivery)])
     }
 
     /// Adds the age limit for candies to a checkpoint, so that stats can detect missing candies.

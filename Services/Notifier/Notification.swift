@@ -109,14 +109,14 @@ extension Notification {
     init(_ delivery: Delivery) throws(Unreadable) {
         switch delivery.routingKey {
         case RoutingKey.customerRegistered:
-            self = .welcome(try JSON.decode(CustomerRegistered.self, from: delivery.body))
+            self = .welcome(try CustomerRegistered(bodyOf: delivery))
         case RoutingKey.bookingChanged:
-            let change = try JSON.decode(BookingChanged.self, from: delivery.body)
+            let change = try BookingChanged(bodyOf: delivery)
             guard change.reason.rawValue == change.rawReason else { throw Self.unknown(reason: change.rawReason) }
             self = .change(change)
-        case RoutingKey.mailRequested: self = .resent(try JSON.decode(MailRequest.self, from: delivery.body))
-        case FollowUp.routingKey: self = .followUp(try JSON.decode(FollowUp.self, from: delivery.body))
-        default: self = .outcome(try JSON.decode(BookingOutcome.self, from: delivery.body))
+        case RoutingKey.mailRequested: self = .resent(try MailRequest(bodyOf: delivery))
+        case FollowUp.routingKey: self = .followUp(try FollowUp(bodyOf: delivery))
+        default: self = .outcome(try BookingOutcome(bodyOf: delivery))
         }
         // A header line of a mail has at most 998 characters, and reports have bounds.
         guard 1...200 ~= id.utf8.count, 1...100 ~= booking.requestID.utf8.count, booking.isInRange else {

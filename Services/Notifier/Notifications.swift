@@ -51,8 +51,8 @@ struct Notifications: Sendable {
 
     /// Notifies the customer. Redeliveries of recent events are deduplicated.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
-    func handle(_ delivery: Delivery) async throws -> Verdict {
-        let notification = try Notification(delivery)
+    func handle(_ event: ReceivedEvent<Notification>) async throws -> Verdict {
+        let (notification, delivery) = (event.message, event.delivery)
         guard let mailer, notification.email != nil else {
             return done(notification, mail: mailer == nil ? "off" : "no address")
         }

@@ -43,7 +43,8 @@ struct Notifier: AsyncParsableCommand {
             let thread: HandlerThread = notifications.mailer == nil ? .own : .executor(ConnectionThread(name: "work"))
             let mails = (QueueName.bookingMails + [QueueName.welcomes]).map { queue in
                 Subscription(
-                    each: queue, batchLimit: notifications.batchLimit, workers: notifications.workers,
+                    each: queue, reading: { try Notification($0) }, batchLimit: notifications.batchLimit,
+                    workers: notifications.workers,
                     thread: thread, handle: notifications.handle)
             }
             let health = Subscription(healthOf: .notifier, service, dependency: "mail") { health in

@@ -14,16 +14,17 @@ struct Pricing: AsyncParsableCommand {
     func run() async {
         await runService("pricing", defaultPort: 8082) { _ in
             ServicePlan([
-                Subscription(each: QueueName.accepted, thread: .publisher, handle: price),
+                Subscription(
+                    each: QueueName.accepted, reading: BookingAccepted.init(bodyOf:), thread: .publisher, handle: price),
                 Subscription(QueueName.quotes, handlers: [Handler(\.quoteFared, quote)], thread: .publisher),
             ])
         }
     }
 }
 
-private func price(_ delivery: Delivery) throws -> Verdict {
-    let accepted = try JSON.decode(BookingAccepted.self, from: delivery.body)
-    return .done([.event(BookingPriced(accepted, price: accepted.price), causedBy: delivery)])
+private func price(_ event: ReceivedEvent<BookingAccepted>) -> Verdict {
+    let accepted = event.message
+    return .done([.event(BookingPriced(accepted, price: accepted.price), causedBy: event.delivery)])
 }
 
 private func quote(_ query: Received<QuoteFared>) -> Verdict {

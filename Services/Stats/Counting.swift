@@ -12,15 +12,17 @@ struct Counting: Sendable {
     let isFast: Bool
     let logger: Logger
 
+    /// Events are counted in large batches: in a batch of 200, an event takes Redis a third of the time.
+    var events: Subscription {
+        Subscription(
+            batches: QueueName.figures, reading: { try DeltaSet($0, clock) }, batchLimit: 512, workers: 1,
+            rest: .milliseconds(50), thread: .executor(projection.thread), handle: count)
+    }
+
     /// Step 4 of a booking: counts outcomes and candies. A batch is one atomic step.
-    func count(_ batch: [Delivery]) async throws -> [Verdict] {
-        let readings = batch.map { delivery in
-            Result { () throws(Unreadable) in try DeltaSet(delivery, clock) }
-        }
-        try await projection.apply(readings.compactMap { try? $0.get() })
-        return readings.map { reading in
-            if case .failure(let unreadable) = reading { Verdict(failure: unreadable) } else { .done() }
-        }
+    private func count(_ batch: [ReceivedEvent<DeltaSet>]) async throws -> [Verdict] {
+        try await projection.apply(batch.map(\.message))
+        return batch.map { _ in .done() }
     }
 
     /// Checkpoints are handled one at a time, which mostly keeps them in order.

@@ -12,7 +12,7 @@ struct DeltaSet: Sendable {
     init(_ delivery: Delivery, _ clock: LocalClock) throws(Unreadable) {
         switch delivery.routingKey {
         case RoutingKey.candyAccounted:
-            deltas = [Delta(try JSON.decode(CandyAccounted.self, from: delivery.body), clock)]
+            deltas = [Delta(try CandyAccounted(bodyOf: delivery), clock)]
             generation = nil
         case RoutingKey.bookingReplayed:
             let bookings = try RebuildBookings.read(delivery.body)
@@ -25,7 +25,7 @@ struct DeltaSet: Sendable {
             deltas = candies.candies.map { Delta($0, clock) } + [end]
             generation = candies.generation
         default:
-            deltas = [Delta(try JSON.decode(BookingOutcome.self, from: delivery.body), clock)]
+            deltas = [Delta(try BookingOutcome(bodyOf: delivery), clock)]
             generation = nil
         }
     }

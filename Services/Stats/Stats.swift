@@ -39,10 +39,7 @@ struct Stats: AsyncParsableCommand {
             ]
             return ServicePlan(
                 [
-                    // In a batch of 200, an event takes Redis a third of the time.
-                    Subscription(
-                        QueueName.figures, batchLimit: 512, workers: 1, rest: .milliseconds(50),
-                        thread: .executor(projection.thread), handle: counting.count),
+                    counting.events,
                     counting.checkpoints,
                     Subscription(QueueName.reports, handlers: queries),
                     Subscription(QueueName.forecasts, handlers: queries),

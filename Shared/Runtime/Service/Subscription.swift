@@ -76,7 +76,7 @@ public struct Subscription: Sendable {
         self.workers = workers
     }
 
-    /// Handles events one after the other.
+    /// Handles messages one after the other, without decoding them.
     /// - Parameters:
     ///   - batchLimit: the maximum number of messages handled before the first of them is acknowledged.
     ///   - workers: how many batches are in work at a time.

@@ -133,6 +133,11 @@ func published(_ verdict: Verdict) -> [OutgoingMessage] {
 }
 
 extension Notifications {
+    /// Reads and handles one message.
+    func handle(_ delivery: Delivery) async throws -> Verdict {
+        try await handle(ReceivedEvent(CarameloNotifier.Notification(delivery), delivery))
+    }
+
     /// The verdict of the service on a message. One that is put back comes again, as from the broker: on a busy
     /// machine a mail may wait too long for its connection.
     func verdict(on delivery: Delivery) async throws -> Verdict {

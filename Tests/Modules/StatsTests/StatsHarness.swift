@@ -28,7 +28,7 @@ struct StatsHarness {
     /// Counts messages as one batch.
     @discardableResult
     func count(_ batch: [SampleMessage]) async throws -> [Verdict] {
-        try await counting.count(batch.enumerated().map { $1.delivery(from: QueueName.figures, place: $0 + 1) })
+        try await counting.events.handle(batch.enumerated().map { $1.delivery(from: QueueName.figures, place: $0 + 1) })
     }
 
     /// Delivers a checkpoint for these confirmed bookings, made an hour after the last one.

@@ -1,0 +1,62 @@
+import CarameloContract
+
+/// An event as its handler gets it. Events come from the services, so they are neither unpacked nor vetted like a
+/// ``Received`` command.
+package struct ReceivedEvent<Message: Sendable>: Sendable {
+    package let message: Message
+    package let delivery: Delivery
+
+    package init(_ message: Message, _ delivery: Delivery) {
+        self.message = message
+        self.delivery = delivery
+    }
+}
+
+extension Decodable {
+    /// Decodes the JSON body of an event.
+    package init(bodyOf delivery: Delivery) throws(Unreadable) {
+        self = try JSON.decode(Self.self, from: delivery.body)
+    }
+}
+
+extension Subscription {
+    /// Handles events one after the other. The other parameters are those of the first initializer.
+    /// - Parameter read: decodes an event. If it throws ``Unreadable``, the event becomes a dead letter.
+    package init<Message>(
+        each queue: String, reading read: @escaping @Sendable (Delivery) throws -> Message,
+        batchLimit: Int = 256, workers: Int = 2, thread: HandlerThread = .own,
+        handle: @escaping @Sendable (ReceivedEvent<Message>) async throws -> Verdict
+    ) {
+        self.init(each: queue, batchLimit: batchLimit, workers: workers, thread: thread) { delivery in
+            try await handle(ReceivedEvent(read(delivery), delivery))
+        }
+    }
+
+    /// Handles the readable events of a batch together. The other parameters are those of the first initializer.
+    /// - Parameters:
+    ///   - read: decodes an event. If it throws ``Unreadable``, the event becomes a dead letter.
+    ///   - handle: gets at least one event, and returns a verdict for each, in order.
+    package init<Message>(
+        batches queue: String, reading read: @escaping @Sendable (Delivery) throws -> Message,
+        batchLimit: Int = 256, workers: Int = 2, rest: Duration = .zero, thread: HandlerThread = .own,
+        begin: (@Sendable () async -> Void)? = nil,
+        handle: @escaping @Sendable ([ReceivedEvent<Message>]) async throws -> [Verdict]
+    ) {
+        self.init(queue, batchLimit: batchLimit, workers: workers, rest: rest, thread: thread, begin: begin) { batch in
+            var events: [ReceivedEvent<Message>] = []
+            events.reserveCapacity(batch.count)
+            let failures = batch.map { delivery -> Verdict? in
+                do {
+                    events.append(ReceivedEvent(try read(delivery), delivery))
+                    return nil
+                } catch {
+                    return Verdict(failure: error)
+                }
+            }
+            let verdicts = events.isEmpty ? [] : try await handle(events)
+            if events.count == batch.count { return verdicts }
+            var remaining = verdicts[...]
+            return failures.map { $0 ?? remaining.popFirst() ?? .unhandled }
+        }
+    }
+}
