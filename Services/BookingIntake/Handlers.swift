@@ -47,7 +47,9 @@ struct Handlers: Sendable {
             Subscription(
                 QueueName.requests, handlers: handlers, store: inbox, logins: logins, thread: .ownPublisher,
                 begin: store.warmUpForRequests),
-            Subscription(QueueName.prices, thread: .ownPublisher, begin: store.warmUpForPrices, handle: prices.handle),
+            Subscription(
+                batches: QueueName.prices, reading: BookingPriced.init(bodyOf:), thread: .ownPublisher,
+                begin: store.warmUpForPrices, handle: prices.handle),
             Subscription(QueueName.replays, handlers: handlers, batchLimit: 1),
             // The batch size is 1, so that a slow search delays no other query.
             Subscription(QueueName.searches, handlers: handlers, logins: logins, batchLimit: 1),

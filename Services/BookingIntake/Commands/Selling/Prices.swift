@@ -9,51 +9,45 @@ struct Prices: Sendable {
     let counters: BookingCounters
     let logger: Logger
 
-    func handle(_ batch: [Delivery]) async throws -> [Verdict] {
-        let key = { (price: Delivery) in "event " + (price.message.messageID ?? "") }
+    func handle(_ batch: [ReceivedEvent<BookingPriced>]) async throws -> [Verdict] {
+        let key = { (price: ReceivedEvent<BookingPriced>) in "event " + (price.delivery.message.messageID ?? "") }
         return try await store.locks.run(batch, key: key, handle).map { $0 ?? .setAside }
     }
 
-    private func handle(_ batch: [Delivery], lockWait: Duration) async throws -> [Verdict?] {
-        let readings = batch.map { delivery in
-            Result { () throws(Unreadable) in try JSON.decode(BookingPriced.self, from: delivery.body) }
-        }
-        let settled = try await store.settle(readings.compactMap { try? $0.get() }, lockWait: lockWait)
+    private func handle(_ batch: [ReceivedEvent<BookingPriced>], lockWait: Duration) async throws -> [Verdict?] {
+        let settled = try await store.settle(batch.map(\.message), lockWait: lockWait)
         counters.confirmed(settled.confirmed.compactMap { settled.bookings[$0] })
         let groups = Set(settled.bookings.values.compactMap(\.groupID))
-        var groupReplies = groups.isEmpty ? [] : try await store.replies(toGroups: groups, causedBy: batch[0])
-        let isAnyUnknown = readings.contains { (try? settled.bookings[$0.get().bookingNumber]) == nil }
+        var groupReplies = groups.isEmpty ? [] : try await store.replies(toGroups: groups, causedBy: batch[0].delivery)
+        let isAnyUnknown = batch.contains { settled.bookings[$0.message.bookingNumber] == nil }
         let gaps = isAnyUnknown ? try await store.gaps() : []
         var inOutbox = settled.bookings.values.filter { $0.status != .pending }.map(\.number)
-        return zip(batch, readings).map { delivery, reading -> Verdict in
-            switch reading {
-            case .failure(let unreadable): return Verdict(failure: unreadable)
-            case .success(let priced):
-                if gaps.contains(where: { ($0.first...$0.last).contains(priced.bookingNumber) }) {
-                    logger.warning("a lost booking was priced", metadata: ["request_id": "\(priced.requestID)"])
-                    return .done()
-                }
-                guard let booking = settled.bookings[priced.bookingNumber], booking.requestID == priced.requestID
-                else { return .tryLater("no booking \(priced.bookingNumber) of request \(priced.requestID) is stored") }
-                // The price arrived before its request was inserted. Retry.
-                if booking.status == .pending { return .tryLater("the booking is stored just now") }
-                logger.debug(
-                    "booking settled",
-                    metadata: [
-                        "request_id": "\(booking.requestID)", "booking_number": "\(booking.number)",
-                        "status": "\(booking.status)",
-                    ])
-                var replies = booking.replies(to: settled.replyAddresses[booking.number], causedBy: delivery)
-                var messages = booking.events(causedBy: delivery)
-                // The first verdict carries what concerns the whole batch: the outbox entry and the groups' replies.
-                if let first = messages.first, !inOutbox.isEmpty {
-                    messages[0] = first.then { [inOutbox] in await store.deleteFromOutbox(outcomes: inOutbox) }
-                }
-                replies += groupReplies
-                groupReplies = []
-                inOutbox = []
-                return .done(messages, replies: replies)
+        return batch.map { event -> Verdict in
+            let (priced, delivery) = (event.message, event.delivery)
+            if gaps.contains(where: { ($0.first...$0.last).contains(priced.bookingNumber) }) {
+                logger.warning("a lost booking was priced", metadata: ["request_id": "\(priced.requestID)"])
+                return .done()
             }
+            guard let booking = settled.bookings[priced.bookingNumber], booking.requestID == priced.requestID
+            else { return .tryLater("no booking \(priced.bookingNumber) of request \(priced.requestID) is stored") }
+            // The price arrived before its request was inserted. Retry.
+            if booking.status == .pending { return .tryLater("the booking is stored just now") }
+            logger.debug(
+                "booking settled",
+                metadata: [
+                    "request_id": "\(booking.requestID)", "booking_number": "\(booking.number)",
+                    "status": "\(booking.status)",
+                ])
+            var replies = booking.replies(to: settled.replyAddresses[booking.number], causedBy: delivery)
+            var messages = booking.events(causedBy: delivery)
+            // The first verdict carries what concerns the whole batch: the outbox entry and the groups' replies.
+            if let first = messages.first, !inOutbox.isEmpty {
+                messages[0] = first.then { [inOutbox] in await store.deleteFromOutbox(outcomes: inOutbox) }
+            }
+            replies += groupReplies
+            groupReplies = []
+            inOutbox = []
+            return .done(messages, replies: replies)
         }
     }
 }

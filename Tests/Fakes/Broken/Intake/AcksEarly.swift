@@ -21,11 +21,12 @@ struct Subscription {
         real = CarameloRuntime.Subscription(inOrder: queue, store: store, logins: logins)
     }
 
-    init(
-        _ queue: String, thread: HandlerThread, begin: @escaping @Sendable () async -> Void,
-        handle: @escaping @Sendable ([Delivery]) async throws -> [Verdict]
+    init<Message>(
+        batches queue: String, reading read: @escaping @Sendable (Delivery) throws -> Message, thread: HandlerThread,
+        begin: @escaping @Sendable () async -> Void,
+        handle: @escaping @Sendable ([ReceivedEvent<Message>]) async throws -> [Verdict]
     ) {
-        real = CarameloRuntime.Subscription(queue, thread: thread, begin: begin, handle: handle)
+        real = CarameloRuntime.Subscription(batches: queue, reading: read, thread: thread, begin: begin, handle: handle)
     }
 
     init(
