@@ -446,7 +446,9 @@ operations:
     summary: Register or change a flight.
     description: |-
       An omitted `origin`, `arrives_at`, `base_fare`, `tax` or `sale_ends_at` keeps its stored value, and
-      `null` removes the value. An omitted `arrives_at` moves by as much as the departure.
+      `null` removes the value. An omitted `arrives_at` moves by as much as the departure, and so does an
+      omitted `sale_ends_at` that lies within the last day before the departure. The reply lists the groups
+      whose flights the new times put out of order, in `broken_trips`.
 
       `revision` works as in `destination.set`. Every request that is accepted after the reply `{"ok": true}`
       uses the new values. An invalid command without `reply_to` becomes a dead letter. The command is refused
@@ -454,7 +456,8 @@ operations:
 
       - `seats_below_taken`: the flight would have fewer seats than are taken or held.
       - `unknown_destination`: the destination is not registered.
-      - `seats_taken`: the destination or the origin would be replaced while seats are taken or held.
+      - `seats_taken`: the destination or the origin would be replaced or removed while seats are taken or
+        held. The letter case and accents of the origin can be corrected.
       - `flight_cancelled`: the flight was cancelled.
       - `flight_departed`: a flight with passengers would move by more than a day from the past to the future,
         or the reverse. `"force": true` overrides this check.
@@ -552,8 +555,8 @@ operations:
     channel: {$ref: '#/channels/seatsRelease'}
     summary: Release the unused seats of a hold.
     description: |-
-      The reply is `{"ok": true}` even if the hold is unknown or has expired. Holds and releases are not
-      ordered, so wait for the reply to a hold before releasing it.
+      The reply is `{"ok": true}` even if the hold is unknown or has expired. A release also applies to a hold
+      that it has overtaken: that hold is refused with `request_id_reused`.
     messages:
     - {$ref: '#/channels/seatsRelease/messages/seatsRelease'}
     bindings: {$ref: common.yaml#/operationBindings/command}
