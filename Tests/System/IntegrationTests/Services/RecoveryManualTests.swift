@@ -9,11 +9,12 @@ import Testing
 struct RecoveryManualTests {
     private typealias Command = (key: String, body: String)
 
-    private func request(_ id: String, on flight: String) -> Command {
+    private func request(_ id: String, on flight: String, hold: String? = nil) -> Command {
         var request = SampleRequest(id: id)
         request.age = 5
         request.email = "\(id)@example.com"
         request.more = #", "flight_id": "\#(flight)""#
+        if let hold { request.more += #", "hold_id": "\#(hold)", "expected_total": 34560000"# }
         return ("booking.request", String(decoding: request.body, as: UTF8.self))
     }
 
@@ -24,6 +25,13 @@ struct RecoveryManualTests {
             """
         return ("flight.schedule", body)
     }
+
+    private func hold(_ id: String, seats: Int) -> Command {
+        let flights = #"[{"flight_id": "F1", "seats": \#(seats)}]"#
+        return ("seats.hold", #"{"hold_id": "\#(id)", "flights": \#(flights)}"#)
+    }
+
+    private func release(_ id: String) -> Command { ("seats.release", #"{"hold_id": "\#(id)"}"#) }
 
     private func send(_ commands: [Command], to system: TestSystem) async throws {
         for command in commands {
@@ -85,6 +93,37 @@ struct RecoveryManualTests {
             shell.variables["SINCE"] = Timestamp.now.advanced(bySeconds: -3_600).description
             try await shell.type(backups["When booking-intake must be told"])
             #expect(try await system.book().bookingNumber > 72_000_000)
+        }
+    }
+
+    @Test("confirm the passengers of lost checkouts again, at the held fare")
+    func checkouts() async throws {
+        try await TestSystem.with(hasBrokerUsers: false) { system in
+            let backups = try ManualPage("backups")
+            let shell = try OperatorShell(system)
+            let expireHolds = "UPDATE held_seats SET expires_at = now() RETURNING 1"
+            let paid = "status = 'confirmed' AND request_id IN ('a', 'b', 'c')"
+            try await send([schedule("F1", seats: 3), hold("dumped", seats: 3)], to: system)
+            try await shell.type(backups["Dump"])
+
+            let newFare = #"{"destination": "San Andrés", "base_fare": 50000000, "tax": 0, "pet_tax": 0}"#
+            let partlyUsed = [hold("first", seats: 3), request("a", on: "F1", hold: "first")]
+            let atHeldFare: [Command] = [
+                hold("second", seats: 2), ("destination.set", newFare), request("b", on: "F1", hold: "second"),
+                request("c", on: "F1", hold: "second"),
+            ]
+            try await send([release("dumped"), hold("abandoned", seats: 3), request("rejected", on: "F1")], to: system)
+            _ = try await system.stored(expireHolds)
+            try await send(partlyUsed, to: system)
+            _ = try await system.stored(expireHolds)
+            try await send(atHeldFare, to: system)
+            try await eventually("the passengers are confirmed") { try await system.bookings(paid) == 3 }
+
+            try await system.withoutIntake { try await shell.type(backups["Restore"]) }
+            #expect(try await system.bookings(paid) == 0)
+            let resent = [release("dumped")] + partlyUsed + [release("first")] + atHeldFare + [release("second")]
+            try await send(resent, to: system)
+            try await eventually("the passengers are confirmed again") { try await system.bookings(paid) == 3 }
         }
     }
 
