@@ -212,7 +212,8 @@ let package = Package(
             "caramelo-chaos", in: "Tools/Chaos",
             [
                 "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
-                "CarameloModel", "CarameloPostgres", "CarameloRuntime", "CarameloSupport", arguments,
+                "CarameloHealth", "CarameloLanguages", "CarameloModel", "CarameloPostgres", "CarameloRuntime",
+                "CarameloSupport", arguments,
             ]),
         tool(
             "caramelo-bench", in: "Tools/Bench",

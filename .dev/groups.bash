@@ -75,7 +75,8 @@ group_faults() {
         --faults postgres-failover,cut-off
     part "Refusing events, locking rows, dumping the database, and publishing it for logical replication" break_everything \
         "$folder" --seconds 50 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published,row-locked
-    part "Asking for health under load, without faults" break_everything "$folder" --seconds 25 --rate 150 --faults none
+    part "Asking for health under load, without faults" break_everything "$folder" --seconds 25 --rate 150 --faults none \
+        --require-flight
     part "Replacing every replica under load" break_everything "$folder" --rollout sigterm --rounds 1 --rate 100 --seconds 240
 }
 

@@ -15,7 +15,7 @@ with_own_servers() {
     control import_definitions /files/definitions.json
     control add_user chaos secret
     control set_permissions chaos '^caramelo-chaos-.*$' '^(bookings|caramelo-chaos-.*)$' \
-        '^(bookings|booking_notifications|customer_events|caramelo-chaos-.*)$'
+        '^(bookings|booking_notifications|booking_outcomes|customer_events|caramelo-chaos-.*)$'
     for user in "${services[@]}" upstream chaos; do echo "$user=$(broker_urls "$user" "$1")"; done |
         in_cluster create secret generic caramelo-rabbitmq --from-env-file=/dev/stdin
     in_cluster create secret generic caramelo-postgresql --from-literal=url=postgres://bookings:secret@servers/bookings

@@ -63,8 +63,10 @@ struct Chaos: LongRun {
     var amqpURL: String?
     @Flag(help: "With --amqp-url: confirm that it may make bookings there.")
     var yes = false
-    @Flag(help: "With --amqp-url: also hold seats and book at firm prices.")
-    var checkouts = false
+    @Flag(inversion: .prefixedNo, help: "With --amqp-url: whether to hold seats and book at firm prices.")
+    var checkouts = true
+    @Flag(help: "Run booking-intake with REQUIRE_FLIGHT=1. With --amqp-url, the setting is detected instead.")
+    var requireFlight = false
     @Option(
         help: ArgumentHelp("Run another executable as a service.", valueName: "service=path", visibility: .hidden))
     var replace: [Replacement] = []
@@ -95,9 +97,11 @@ struct Chaos: LongRun {
             throw ValidationError("--soak watches its own processes: leave --amqp-url, --rollout and --cluster out.")
         }
         guard amqpURL != nil || !yes else { throw ValidationError("--yes belongs to --amqp-url.") }
-        guard amqpURL != nil || !checkouts else {
-            throw ValidationError(
-                "--checkouts belongs to --amqp-url. Other runs include checkouts.")
+        guard amqpURL != nil || checkouts else {
+            throw ValidationError("--no-checkouts belongs to --amqp-url. Other runs include checkouts.")
+        }
+        guard amqpURL == nil || !requireFlight else {
+            throw ValidationError("--amqp-url detects REQUIRE_FLIGHT: leave --require-flight out.")
         }
     }
 
@@ -126,7 +130,7 @@ struct Chaos: LongRun {
         let setup = Verdict.Setup(
             seed: seed, seconds: seconds, replicas: replicas, rate: rate, faults: Fault.names(chosen),
             deployment: amqpURL.map(withoutCredentials), rollout: rollout.setup, cluster: cluster, soak: soak,
-            checkouts: amqpURL == nil || checkouts)
+            checkouts: checkouts, requiresFlight: requireFlight)
         if let deployment = setup.deployment, !yes {
             Output.error.line(
                 """

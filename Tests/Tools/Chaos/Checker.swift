@@ -21,9 +21,10 @@ struct Checker {
     ///   - oracle: the state before the run.
     ///   - deleted: the queues that were deleted with their messages.
     ///   - seesChanges: `booking.changed` is published.
+    ///   - misdelivered: the errors in what the publishers received.
     init(
         _ history: History, _ seen: SeenEvents, _ observed: Observations, after oracle: Oracle = Oracle(),
-        deleted: Set<String> = [], seesChanges: Bool = true
+        deleted: Set<String> = [], seesChanges: Bool = true, misdelivered: [Difference] = []
     ) {
         self.oracle = oracle
         for step in history.setup { judge(Phase(begins: history.begins, ends: history.ends, step.map(\.issued))) }
@@ -35,6 +36,7 @@ struct Checker {
         note(EventComparison(self.oracle, seen, events: events, mayBeMissing: mayBeMissing).differences)
         note(StateComparison(self.oracle, observed).differences)
         note(Corrections.differences(history, seen, observed))
+        note(misdelivered)
         count(history, observed)
         counts.announcedAgain = seen.repeated
     }

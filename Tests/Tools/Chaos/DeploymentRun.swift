@@ -44,19 +44,32 @@ struct DeploymentRun {
             session.timeline.noteQuiet()
             log.line("Every request has its outcome; comparing with the expected results")
         }
+        let health = try await FinalHealth.wait(at: amqpURL, timeout: timeout, log)
+        var verdict = Verdict(setup: setup)
+        verdict.setup.requiresFlight = history.rules.requiresFlight
+        do {
+            let checker = try await compare(history, in: session)
+            verdict.counts = checker.counts
+            verdict.findings = checker.findings
+        } catch let error as ClientError where !health.findings.isEmpty && !Task.isCancelled {
+            verdict.skip("results", because: "a query failed: \(error)")
+        }
+        verdict.noteCoverage(of: session, health)
+        verdict.timeline = session.timeline.timeline
+        verdict.latency = session.latencies.summary
+        verdict.noteWaits(session.latencies.taken)
+        return verdict
+    }
+
+    private func compare(_ history: History, in session: Session) async throws -> Checker {
         let known = session.destinations
-        let checker = try await session.judge(history, after: Oracle(destinations: [:]), log) {
+        return try await session.judge(history, after: Oracle(destinations: [:], rules: history.rules), log) {
             var observed = try await session.observe()
             observed.destinations = observed.destinations.filter { known.contains($0.key) }
             observed.bookings = try await session.observer.bookings(requests(session))
             observed.add(comments: try await session.observer.comments(on: session.generator.destinationOfChains))
             return observed
         }
-        var verdict = Verdict(setup: setup, counts: checker.counts, findings: checker.findings)
-        verdict.timeline = session.timeline.timeline
-        verdict.latency = session.latencies.summary
-        verdict.noteWaits(session.latencies.taken)
-        return verdict
     }
 
     private func requests(_ session: Session, onlyCertain: Bool = false) -> Set<String> {

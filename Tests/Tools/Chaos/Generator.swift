@@ -13,6 +13,8 @@ struct Generator: Sendable {
     /// Some commands become dead letters. Rollouts and runs against an existing installation have no such commands,
     /// and neither records nor groups.
     let hasDeadLetters: Bool
+    /// Requests without a flight are rejected, so only a few are made.
+    var requiresFlight = false
     private var random: Seeded
     private var chains: ChainMaker
     private var serial = 0
@@ -49,6 +51,8 @@ struct Generator: Sendable {
     var flightsOfChains: [FlightChange] { chains.flights }
     /// A destination whose fare grows with every revision.
     var changing: String { "\(prefix) Isla variable" }
+    /// A flight to that destination, with seats for everyone.
+    var flightToChanging: String { "\(prefix)-C" }
     /// Flights with seats for everyone.
     var roomy: [String] { (1...5).map { "\(prefix)-R\($0)" } }
     /// Flights with few seats. Each is in high demand for a while, then the next.
@@ -83,6 +87,7 @@ struct Generator: Sendable {
         }
         let others = [
             schedule(growing, to: destinations[0], seats: 5),
+            schedule(flightToChanging, to: changing, seats: 1_000_000),
             schedule(departed, to: destinations[1], seats: 9, departs: "2020-01-01T00:00:00-05:00"),
         ]
         let ending = hasDeadLetters ? ending : []
@@ -151,7 +156,8 @@ struct Generator: Sendable {
             return order
         }
         var request = request()
-        request.fields["flight_id"] = nil
+        request.fields["flight_id"] = requiresFlight ? .text(roomy[0]) : nil
+        if requiresFlight { request.fields["destination"] = .text(destinations[0]) }
         corrected = (request.id, 0)
         return order(.request, .request(request))
     }
@@ -207,6 +213,8 @@ struct Generator: Sendable {
         case 40..<42:
             flight = growing
             destination = destinations[0]
+        case 42..<96 where requiresFlight:
+            flight = destinations.firstIndex(of: destination).map { roomy[$0] } ?? flightToChanging
         default: break
         }
         let email = address(random.number(1...addresses))

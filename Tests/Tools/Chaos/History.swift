@@ -61,6 +61,8 @@ struct History: Sendable {
     var begins = 0
     /// A time after the last command had taken effect.
     var ends = 0
+    /// The rules by which the services decided the commands.
+    var rules = Rules()
     /// The commands of the setup, step by step.
     var setup: [[Entry]] = []
     /// The load, in no order.

@@ -31,7 +31,7 @@ struct PrivateRun {
         let stage = try await Stage(
             name: "chaos", replicas: setup.replicas, binaries: binaries, routes: routes,
             hasPowerCuts: faults.contains(.powerCut), hasCluster: setup.cluster,
-            hasStandby: faults.contains(.postgresFailover))
+            hasStandby: faults.contains(.postgresFailover), requiresFlight: setup.requiresFlight)
         return try await attempt {
             guard isFromOutside else { return try await run(on: stage) }
             var setup = setup
@@ -83,9 +83,11 @@ struct PrivateRun {
         log.line(
             "Health raised an alarm in \(samples.samples.count { $0.alarm != nil }) of \(samples.samples.count) samples"
         )
+        let finalHealth = try await FinalHealth.wait(at: stage.amqpURL, timeout: timeout, log)
         let lost = try await letters.judge()
         let deletions = session.timeline.timeline.faults.filter { $0.fault == Fault.queueDeleted.rawValue }
-        let checker = try await session.judge(history, after: Oracle(), deleted: Set(deletions.map(\.target)), log) {
+        let oracle = Oracle(rules: history.rules)
+        let checker = try await session.judge(history, after: oracle, deleted: Set(deletions.map(\.target)), log) {
             try await observe(stage, session, stored)
         }
         await session.close()
@@ -106,6 +108,7 @@ struct PrivateRun {
         // Causes come before their effects, because only the first findings are printed.
         let misreported = samples.missedStalls + (faults.isEmpty ? samples.falseAlarms : [])
         verdict.findings.insert(contentsOf: judgeOperations(done, session) + misreported, at: 0)
+        verdict.noteCoverage(of: session, finalHealth)
         verdict.holdings = await holdings.value
         verdict.timeline = session.timeline.timeline
         verdict.latency = session.latencies.summary

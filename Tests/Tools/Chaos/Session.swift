@@ -15,6 +15,8 @@ final class Session: Sendable {
     let latencies = Latencies()
     let translator: Translator
     let probe: Probe
+    /// Nil if the login may not read `booking_outcomes`.
+    let shopListeners: ShopListeners?
     let load: Load
     /// Nil in a run without checkouts.
     private let shops: CheckoutLoad?
@@ -47,9 +49,11 @@ final class Session: Sendable {
         clients = Publishers.names.map { BookingClient(addresses: addresses, name: $0) }
         queries = BookingClient(addresses: addresses, name: "caramelo-chaos-questions")
         for client in clients { try await client.connect(timeout: .seconds(60)) }
+        let queuePrefix = "\(Self.queues)-\(prefix)"
+        let ownEvents = SeenEvents(translator) { $0.hasPrefix(prefix + "-") }
+        shopListeners = try await ShopListeners(amqpURL, name: queuePrefix, ownEvents)
         probe = try await Probe(
-            amqpURL, name: "\(Self.queues)-\(prefix)", to: [.notifications, .customers, .candies, .loyalty],
-            SeenEvents(translator) { $0.hasPrefix(prefix + "-") },
+            amqpURL, name: queuePrefix, to: [.notifications, .customers, .candies, .loyalty], ownEvents,
             onOutcome: { [latencies, timeline] requestID in
                 latencies.end(requestID)
                 timeline.note { $0.outcomes += 1 }
@@ -67,6 +71,9 @@ final class Session: Sendable {
 
     /// The commands that were sent after the setup, except chains, holds and releases.
     var entries: [History.Entry] { load.entries + (shops?.entries ?? []) }
+
+    /// Services that run elsewhere may keep `booking.changed` from listeners.
+    var seesChanges: Bool { setup.deployment == nil || probe.count(of: RoutingKey.bookingChanged) > 0 }
 
     /// The prefix of the probe's queues.
     static let queues = "caramelo-chaos"
@@ -91,8 +98,12 @@ final class Session: Sendable {
             history.setup.append(try await load.setUp(step))
             try await eventually("the destinations and flights exist", within: 60) { try await exist(step) }
         }
+        let isPrivate = setup.deployment == nil
+        generator.requiresFlight = isPrivate ? setup.requiresFlight : try await detectRequiredFlight()
+        history.rules = .init(requiresFlight: generator.requiresFlight)
+        let holdSeconds = isPrivate || shops == nil ? RushMaker.defaultHoldSeconds : try await detectHoldSeconds()
         async let sent: Void = load.run(generator, rate: setup.rate)
-        async let served: Void? = shops?.run(rate: setup.rate)
+        async let served: Void? = shops?.run(rate: setup.rate, holdSeconds: holdSeconds)
         try await meanwhile()
         await sent
         await load.finish(within: timeout)
@@ -134,10 +145,9 @@ final class Session: Sendable {
         while true {
             let observed = try await observe()
             let seen = probe.seen
-            // Services that run elsewhere may keep `booking.changed` from listeners.
-            let seesChanges = setup.deployment == nil || !seen.changes.isEmpty
             let checker = Checker(
-                withChains(history), seen, observed, after: oracle, deleted: deleted, seesChanges: seesChanges)
+                withChains(history), seen, observed, after: oracle, deleted: deleted, seesChanges: seesChanges,
+                misdelivered: shopListeners?.differences(from: seen) ?? [])
             if checker.findings.isEmpty || ContinuousClock.now > end { return checker }
             log.line("\(checker.findings.count) findings; checking again in case some effects are late")
             try await Task.sleep(for: min(timeout, .seconds(10)))
@@ -157,7 +167,7 @@ final class Session: Sendable {
     func observe(_ more: [Observations.Filter] = []) async throws -> Observations {
         let names = destinations + (generator.hasDeadLetters ? [generator.nowhere, generator.past] : [])
         let flights =
-            generator.roomy + generator.scarce + [generator.growing, generator.departed]
+            generator.roomy + generator.scarce + [generator.growing, generator.departed, generator.flightToChanging]
             + generator.ending.flatMap { [$0.flight, $0.other] }
         let ofChains = generator.flightsOfChains.map(\.flight) + load.chains.sent.flights
         let ofCheckouts = shops?.maker.flights.map(\.flight) ?? []
@@ -173,6 +183,7 @@ final class Session: Sendable {
     func close() async {
         load.stop()
         probe.stop()
+        shopListeners?.stop()
         for client in clients { await client.close() }
         await queries.close()
     }

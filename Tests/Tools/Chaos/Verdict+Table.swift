@@ -32,6 +32,7 @@ extension Verdict {
             output.line("  and \(NumberFormat.count(findings.count - 20)) more, all in report.json")
         }
         output.line(course)
+        for part in unchecked { output.line(part.sentence) }
         if waits.bookings > 0 { output.line(waits.sentence) }
         if let checkouts = counts.checkouts { output.line(checkouts.sentence) }
         output.line("\(Words.count(counts.chains, "chain")), \(NumberFormat.count(counts.misordered)) out of order")

@@ -17,7 +17,9 @@ struct Verdict: Codable, Sendable {
         /// Whether faults were rare, and holdings were recorded.
         var soak = false
         /// Whether the load included checkouts.
-        var checkouts = false
+        var checkouts = true
+        /// Whether booking-intake ran with `REQUIRE_FLIGHT=1`.
+        var requiresFlight = false
 
         struct Rollout: Codable, Sendable {
             /// `sigterm` or `sigkill`.
@@ -70,7 +72,7 @@ struct Verdict: Codable, Sendable {
         var checkouts: CheckoutCounts?
     }
     struct Finding: Codable, Sendable {
-        /// The name of a `Difference.Kind`, or `stalled`, `misreported` or `slow`.
+        /// The name of a `Difference.Kind`, or `stalled`, `unhealthy`, `misreported` or `slow`.
         var kind: String
         /// The affected request id, destination, flight, address or figure.
         var subject: String
@@ -110,6 +112,7 @@ struct Verdict: Codable, Sendable {
     var setup: Setup
     var counts = Counts()
     var findings: [Finding] = []
+    var unchecked: [Unchecked] = []
     var gaps: [Gap] = []
     var handovers: [Handover] = []
     var holdings: [Holdings] = []

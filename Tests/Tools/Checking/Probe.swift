@@ -18,6 +18,10 @@ package final class Probe: Sendable {
         package static let priced = Source(exchange: Exchange.bookings, key: RoutingKey.bookingPriced)
         package static let candies = Source(exchange: Exchange.bookings, key: RoutingKey.candyAccounted)
         package static let loyalty = Source(exchange: Exchange.bookings, key: RoutingKey.loyaltyAwarded)
+
+        package static func outcomes(of publisher: String) -> Source {
+            Source(exchange: Exchange.bookingOutcomes, key: publisher + ".*")
+        }
     }
 
     private let name: String

@@ -97,7 +97,8 @@ package struct SentGroup: Sendable, Hashable {
 
 /// The publishers of the commands, whose reports are compared as well.
 package enum Publishers {
-    package static let names = ["shop-0", "shop-1"]
+    /// A real shop with the same name would receive the outcomes of a test, and share its `HOLD_MAX_SEATS`.
+    package static let names = ["caramelo-test-0", "caramelo-test-1"]
 
     /// Who sends all commands about a request. Those about a group are sent by one publisher.
     package static func index(of requestID: String) -> Int {

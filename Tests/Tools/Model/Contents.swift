@@ -16,7 +16,7 @@ struct Contents: Sendable, Hashable {
     /// duplicates.
     private(set) var invalid: [String: Value] = [:]
 
-    init(_ request: SentRequest) {
+    init(_ request: SentRequest, _ rules: Rules = Rules()) {
         name = read("passenger_name", of: request) { Self.text($0, 1...200) }
         age = read("passenger_age", of: request) { value in value.integer.flatMap { 0...130 ~= $0 ? $0 : nil } }
         email = read("email", of: request, Self.address)
@@ -24,6 +24,7 @@ struct Contents: Sendable, Hashable {
         hasPet = read("has_pet", of: request, otherwise: false, \.flag)
         hasPromotion = read("has_promotion", of: request, otherwise: false, \.flag)
         flight = optional("flight_id", of: request) { Self.text($0, 1...100) }
+        if rules.requiresFlight, request.fields["flight_id", default: .null] == .null { invalid["flight_id"] = .null }
         expires = optional("expires_at", of: request) { $0.text.flatMap(Clock.milliseconds) }
         expectedTotal = optional("expected_total", of: request, \.integer)
     }

@@ -51,8 +51,10 @@ package struct Rules: Sendable {
     package let infantsBelow = 12
     /// The points for a customer's first confirmed booking. A cancellation doesn't take them back.
     package let firstBookingPoints = 500
+    /// `REQUIRE_FLIGHT`: a request without `flight_id` is invalid.
+    package let requiresFlight: Bool
 
-    package init() {}
+    package init(requiresFlight: Bool = false) { self.requiresFlight = requiresFlight }
 }
 
 /// A flight as last scheduled.

@@ -3,7 +3,7 @@ extension Judgement {
     mutating func judge(_ copies: [(SentRequest, Issued)], of id: String) {
         if let stored = before.bookings[id] {
             for (request, issued) in copies {
-                let isDuplicate = Contents(request).duplicates(stored.contents)
+                let isDuplicate = Contents(request, before.rules).duplicates(stored.contents)
                 check(issued, id, allowed: isDuplicate ? answers(stored, id) : [.refused("request_id_reused")])
                 if !isDuplicate, !issued.wantsReply { expectDeadLetter(request.body, issued) }
             }
@@ -14,16 +14,16 @@ extension Judgement {
             return
         }
         // If contents differ, any of them may have been first.
-        let candidates = Set(copies.map { Contents($0.0) })
+        let candidates = Set(copies.map { Contents($0.0, before.rules) })
         let winners = candidates.filter { contents in
             contents.isEchoed(by: settled) && decisions(contents).contains { $0.allows(settled, before.rules) }
         }
         // Outcomes don't have every field. If several contents fit, the answers tell which was first.
         func isRefused(_ contents: Contents) -> Bool {
-            copies.contains { Contents($0.0) == contents && $0.1.reply == .refused("request_id_reused") }
+            copies.contains { Contents($0.0, before.rules) == contents && $0.1.reply == .refused("request_id_reused") }
         }
         func isAnswered(_ contents: Contents) -> Bool {
-            copies.contains { Contents($0.0) == contents && $0.1.reply != nil } && !isRefused(contents)
+            copies.contains { Contents($0.0, before.rules) == contents && $0.1.reply != nil } && !isRefused(contents)
         }
         let likely = winners.first(where: isAnswered) ?? winners.first { !isRefused($0) }
         guard let winner = likely ?? winners.first else {
@@ -37,10 +37,10 @@ extension Judgement {
         after.bookings[id] = booking
         let answers = answers(booking, id).union([.pending])
         for (request, issued) in copies {
-            let isDuplicate = Contents(request).duplicates(winner)
+            let isDuplicate = Contents(request, before.rules).duplicates(winner)
             check(issued, id, allowed: isDuplicate ? answers : [.refused("request_id_reused")])
             if issued.wantsReply { continue }
-            if winners.count > 1, winners.contains(Contents(request)) {
+            if winners.count > 1, winners.contains(Contents(request, before.rules)) {
                 // It isn't sure which of them was first.
                 after.possibleDeadLetters.insert(request.body)
             } else if !isDuplicate {

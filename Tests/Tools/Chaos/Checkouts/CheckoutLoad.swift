@@ -27,8 +27,9 @@ final class CheckoutLoad: Sendable {
 
     /// Starts rushes until the main load is complete, and waits for their customers.
     /// - Parameter rate: the commands per second of the main load.
-    func run(rate: Int) async throws {
+    func run(rate: Int, holdSeconds: Int) async throws {
         var maker = maker
+        maker.holdSeconds = holdSeconds
         try await withThrowingDiscardingTaskGroup { group in
             var due = ContinuousClock.now
             while !load.isComplete, let rush = maker.next() {

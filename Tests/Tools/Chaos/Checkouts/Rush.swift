@@ -30,7 +30,7 @@ struct Rush: Sendable, Hashable {
         /// The seats to hold on each flight.
         var seats: Int
         /// The duration of the hold.
-        var seconds = 900
+        var seconds: Int
         var steps: [Step] = []
     }
 
@@ -42,10 +42,13 @@ struct Rush: Sendable, Hashable {
 struct RushMaker: Sendable {
     /// A rush begins after this many other commands.
     static let ordersPerRush = 300
+    static let defaultHoldSeconds = 900
     private static let fare = Fare(base: 20_000_000, tax: 800_000, petTax: 4_000_000)
 
     let destination: String
     let flights: [FlightChange]
+    /// The duration of the holds that are not meant to expire.
+    var holdSeconds = defaultHoldSeconds
     private let prefix: String
     private let addresses: Int
     private var random: Seeded
@@ -90,7 +93,8 @@ struct RushMaker: Sendable {
 
     private mutating func customer(_ id: String) -> Rush.Customer {
         let trip = flights[made...].prefix(random.happens(20) ? 2 : 1).map(\.flight).shuffled(using: &random)
-        var customer = Rush.Customer(id: id, flights: trip, seats: random.happens(60) ? 1 : random.number(2...3))
+        let seats = random.happens(60) ? 1 : random.number(2...3)
+        var customer = Rush.Customer(id: id, flights: trip, seats: seats, seconds: holdSeconds)
         let party = passengers(of: customer)
         // Few different times, so that several customers arrive together.
         customer.steps = [.wait(milliseconds: random.one(of: [0, 0, 0, 400, 400, 1_500]) ?? 0)]

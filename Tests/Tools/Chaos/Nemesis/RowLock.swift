@@ -97,6 +97,7 @@ struct RowLock: Sendable {
 
     /// - Parameter flight: an index into the generator's roomy flights.
     private func request(_ name: String, onFlight flight: Int? = nil, by email: String? = nil) -> Order {
+        let flight = flight ?? (session.setup.requiresFlight ? 2 : nil)
         var fields: [String: Value] = [
             "passenger_name": .text("Ana"), "passenger_age": .integer(30),
             "email": .text(email ?? generator.address(2)), "destination": .text(generator.destinations[flight ?? 0]),

@@ -20,9 +20,10 @@ final class Stage: Sendable {
     ///   - hasPowerCuts: whether the servers can lose their power.
     ///   - hasCluster: whether the broker has three nodes.
     ///   - hasStandby: whether PostgreSQL has a synchronous standby.
+    ///   - requiresFlight: the value of `REQUIRE_FLIGHT`.
     init(
         name: String, replicas: Int, binaries: [String: String] = [:], routes: Set<Route>,
-        hasPowerCuts: Bool = false, hasCluster: Bool = false, hasStandby: Bool = false
+        hasPowerCuts: Bool = false, hasCluster: Bool = false, hasStandby: Bool = false, requiresFlight: Bool = false
     ) async throws {
         let own = try await PrivateServers(name, hasPowerCuts: hasPowerCuts && !hasCluster)
         self.own = own
@@ -32,7 +33,8 @@ final class Stage: Sendable {
             cluster = nodes
             try FileManager.default.createDirectory(
                 atPath: Self.crashPoints(own), withIntermediateDirectories: true)
-            system = try await TestSystem(servers: nodes?.servers ?? own.servers, environment: ["LOG_LEVEL": "info"])
+            let settings = ["LOG_LEVEL": "info", "REQUIRE_FLIGHT": requiresFlight ? "1" : "0"]
+            system = try await TestSystem(servers: nodes?.servers ?? own.servers, environment: settings)
             let standbyPort = hasStandby ? try await own.startStandby() : nil
             wiring = try Wiring(system, on: own.servers, standbyPort: standbyPort, replicas: replicas, proxied: routes)
             let crashPoints = ["CARAMELO_CRASH_POINTS": Self.crashPoints(own)]

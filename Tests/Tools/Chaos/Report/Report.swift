@@ -5,6 +5,7 @@ enum Report {
     static func page(_ verdict: Verdict) -> Page {
         let rank: Markup = verdict.isValid ? "good" : "bad"
         let waits: Markup = verdict.waits.bookings > 0 ? "<p>\(verdict.waits.sentence).</p>" : ""
+        let unchecked = verdict.unchecked.map { part -> Markup in "<p>\(part.sentence).</p>" }
         return Page(
             title: verdict.sentence, style: style,
             header: """
@@ -12,6 +13,7 @@ enum Report {
                 <h1 class="\(rank)">\(verdict.isValid ? "✔" : "✘") \(verdict.sentence)</h1>
                 <p>\(verdict.course)</p>
                 \(waits)
+                \(Markup(unchecked))
                 """,
             main: """
                 \(timeline(verdict.timeline))

@@ -44,9 +44,10 @@ extension Verdict.Setup {
     var commandLine: String {
         var words = ["./dev", "chaos", "--seconds", "\(seconds)", "--seed", "\(seed)", "--rate", "\(rate)"]
         if let deployment {
-            words += ["--amqp-url", deployment, "--yes"] + (checkouts ? ["--checkouts"] : [])
+            words += ["--amqp-url", deployment, "--yes"] + (checkouts ? [] : ["--no-checkouts"])
         } else {
             words += ["--replicas", "\(replicas)"] + (cluster ? ["--cluster"] : []) + (soak ? ["--soak"] : [])
+            if requiresFlight { words.append("--require-flight") }
             if let rollout {
                 words += ["--rollout", rollout.signal, "--rounds", "\(rollout.rounds)"]
                 if let from = rollout.from { words += ["--from", from] }

@@ -1,0 +1,102 @@
+import CarameloSupport
+import Foundation
+import Testing
+
+@Suite("The chaos verdict on an installation", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+struct ChaosVerdictTests {
+    private struct Verdict: Decodable {
+        struct Setup: Decodable { let requiresFlight: Bool }
+        struct Checkouts: Decodable { let guaranteed: Int }
+        struct Counts: Decodable {
+            let outcomes: [String: Int]
+            let checkouts: Checkouts?
+        }
+
+        let setup: Setup
+        let counts: Counts
+        let findings: [[String: String]]
+        let unchecked: [[String: String]]
+
+        var uncheckedSubjects: Set<String?> { Set(unchecked.map { $0["subject"] }) }
+        var unhealthy: Set<String?> { Set(findings.filter { $0["kind"] == "unhealthy" }.map { $0["subject"] }) }
+    }
+
+    /// Runs the command of the chart's Job with the permissions in the manual.
+    /// - Parameter isRestricted: the login may neither read `booking_outcomes` nor send health queries.
+    private func verdict(on system: TestSystem, isValid: Bool, isRestricted: Bool = false) async throws -> Verdict {
+        let user = "chaos-\(system.name)"
+        let manual = try ManualPage("chaos")["Broker login"]
+        let patterns = manual.matches(of: /'(\^.*?\$)'/).map { String($0.1) }
+        try #require(patterns.count == 3)
+        let read = isRestricted ? patterns[2].replacing("booking_outcomes|", with: "") : patterns[2]
+        try await system.broker("PUT", "users/\(user)", #"{"password": "secret", "tags": ""}"#)
+        try await system.broker(
+            "PUT", "permissions/\(system.name)/\(user)",
+            #"{"configure": "\#(patterns[0])", "write": "\#(patterns[1])", "read": "\#(read)"}"#)
+        if isRestricted {
+            try await system.broker(
+                "PUT", "topic-permissions/\(system.name)/\(user)",
+                #"{"exchange": "bookings", "write": "^(?!query.health)", "read": ".*"}"#)
+        }
+        let url = system.amqpURL.replacing("guest:guest", with: "\(user):secret")
+        let options = ["--amqp-url", url, "--yes", "--json", "--seconds", "6", "--rate", "100", "--seed", "1"]
+        let done = try await run(
+            TestEnvironment.binaries + "/caramelo-chaos", options + (isValid ? [] : ["--patience", "4"]))
+        try await system.broker("DELETE", "users/\(user)")
+        try #require(done.status == (isValid ? 0 : 1), "\(done.output)\(done.errors)")
+        #expect(done.output.contains("Not checked: mail delivery"))
+        let lastLine = try #require(done.output.split(separator: "\n").last)
+        return try JSONDecoder().decode(Verdict.self, from: Data(lastLine.utf8))
+    }
+
+    @Test("is valid with required flights and short holds, and includes checkouts")
+    func healthy() async throws {
+        let settings = ["REQUIRE_FLIGHT": "1", "HOLD_MAX_SECONDS": "600"]
+        try await TestSystem.with(hasBrokerUsers: true, environment: settings) { system in
+            let verdict = try await verdict(on: system, isValid: true)
+            #expect(verdict.setup.requiresFlight)
+            #expect(verdict.uncheckedSubjects == ["dead letters", "mail delivery"])
+            #expect((verdict.counts.checkouts?.guaranteed ?? 0) > 0)
+            #expect(verdict.counts.outcomes["confirmed", default: 0] > 50)
+            #expect(try await system.bookings("status = 'confirmed'") == 0)
+            #expect(try await system.deadLetters().isEmpty)
+        }
+    }
+
+    @Test("names what the login and the settings keep it from checking")
+    func restricted() async throws {
+        try await TestSystem.with(hasBrokerUsers: true, environment: ["HOLD_MAX_SEATS": "0"]) { system in
+            let verdict = try await verdict(on: system, isValid: true, isRestricted: true)
+            #expect(!verdict.setup.requiresFlight)
+            #expect(verdict.uncheckedSubjects.isSuperset(of: ["booking_outcomes", "consumers", "holds"]))
+        }
+    }
+
+    @Test("names each service that is dead or frozen", arguments: [SIGKILL, SIGSTOP])
+    func stopped(by signal: Int32) async throws {
+        try await TestSystem.with(hasBrokerUsers: true) { system in
+            for service in ["notifier", "dead-letter"] { system.replicas(of: service)[0].signal(signal) }
+            let verdict = try await verdict(on: system, isValid: false)
+            #expect(verdict.unhealthy.isSuperset(of: ["notifier", "dead-letter"]))
+        }
+    }
+
+    @Test("is invalid, and names the missing comparison, if stats cannot be queried")
+    func withoutStats() async throws {
+        try await TestSystem.with(TestSystem.services.filter { $0 != "stats" }, hasBrokerUsers: true) { system in
+            let verdict = try await verdict(on: system, isValid: false)
+            #expect(verdict.unhealthy.contains("stats"))
+            #expect(verdict.uncheckedSubjects.contains("results"))
+        }
+    }
+
+    @Test("is invalid if shops receive no outcomes")
+    func unbound() async throws {
+        try await TestSystem.with(hasBrokerUsers: true) { system in
+            try await system.broker(
+                "DELETE", "bindings/\(system.name)/e/event_bundles/e/booking_outcomes/for%252Fpublishers")
+            let lost = try await verdict(on: system, isValid: false).findings.filter { $0["kind"] == "lost" }
+            #expect(lost.contains { $0["problem"]?.hasSuffix("through booking_outcomes") == true })
+        }
+    }
+}

@@ -1,0 +1,30 @@
+extension Verdict {
+    /// A part of the system about which the verdict says nothing.
+    struct Unchecked: Codable, Sendable {
+        var subject: String
+        var reason: String
+
+        var sentence: String { "Not checked: \(subject), because \(reason)" }
+    }
+
+    /// Adds the final state of the services, and names what the run could not check.
+    mutating func noteCoverage(of session: Session, _ health: FinalHealth) {
+        // Causes come before their effects, because only the first findings are printed.
+        findings.insert(contentsOf: health.findings, at: 0)
+        if !health.isPermitted { skip("consumers", because: "the login may not send query.health.*") }
+        if session.shopListeners == nil { skip("booking_outcomes", because: "the login may not read that exchange") }
+        if !session.seesChanges { skip("booking.changed", because: "no such event reached the listener") }
+        if !setup.checkouts { skip("checkouts", because: "--no-checkouts was given") }
+        if counts.checkouts?.guaranteed == 0 {
+            skip("holds", because: "no request had a certainly valid hold; see HOLD_MAX_SEATS and HOLD_MAX_SECONDS")
+        }
+        if !session.generator.hasDeadLetters {
+            skip("dead letters", because: "the run sends no command that should become a dead letter")
+        }
+        skip("mail delivery", because: "the run has no access to the mailboxes")
+    }
+
+    mutating func skip(_ subject: String, because reason: String) {
+        unchecked.append(Unchecked(subject: subject, reason: reason))
+    }
+}
