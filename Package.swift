@@ -141,6 +141,7 @@ let package = Package(
             "Presentation/CommandLine",
             ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloContract", arguments]),
         shared("Drivers/HTTP", ["CarameloCCurl", "CarameloConnections"]),
+        shared("Drivers/Management", ["CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloHTTP"]),
         shared("Presentation/Languages", ["CarameloCommandLine", "CarameloContract", "CarameloTime"]),
         shared("Presentation/Health", ["CarameloClient", "CarameloContract", "CarameloLanguages"]),
         shared("Presentation/History", ["CarameloClient", "CarameloContract", "CarameloLanguages", "CarameloTime"]),
@@ -184,7 +185,7 @@ let package = Package(
             "DeadLetter",
             [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloCZlib",
-                "CarameloHTTP", "CarameloLanguages", "CarameloWebPages", subprocess, system,
+                "CarameloLanguages", "CarameloManagement", "CarameloWebPages", subprocess, system,
             ], hasFiles: true),
         .executableTarget(
             name: "CarameloBookings",

@@ -1,46 +1,13 @@
 import CarameloContract
+import CarameloManagement
 import CarameloRuntime
 
 /// A snapshot of one vhost, from the management API.
 struct BrokerState {
-    /// A node, queue, exchange or binding, with the API's field names. A queue has no statistics in its first seconds,
-    /// or while it is down.
-    struct Resource {
-        fileprivate let json: JSON.Object
-
-        func text(_ name: String) -> String { json[name]?.string ?? "" }
-        func texts(_ name: String) -> [String] { json[name]?.array?.compactMap(\.string) ?? [] }
-        func number(_ name: String) -> Int? { json[name]?.integer.map(Int.init) }
-        func isTrue(_ name: String) -> Bool { json[name]?.bool == true }
-
-        /// An object's members as strings. `nil` if the object is missing. The API may send an empty one as a list.
-        func table(_ name: String) -> [String: String]? {
-            guard let value = json[name] else { return nil }
-            let object = value.object
-            return .init((object?.names ?? []).map { ($0, object?[$0]?.written ?? "") }) { $1 }
-        }
-
-        var name: String { text("name") }
-        var type: String { text("type") }
-        var arguments: [String: String] { table("arguments") ?? [:] }
-        var policy: String? { json["policy"]?.string }
-
-        /// Whether a queue or exchange is durable, and neither auto-delete, exclusive nor internal.
-        var isPlain: Bool {
-            isTrue("durable") && !isTrue("auto_delete") && !isTrue("exclusive") && !isTrue("internal")
-        }
-
-        // Of bindings.
-        var source: String { text("source") }
-        var destination: String { text("destination") }
-        var routingKey: String { text("routing_key") }
-        var isToExchange: Bool { text("destination_type") == "exchange" }
-    }
-
-    let nodes: [Resource]
-    let queues: [Resource]
-    let exchanges: [Resource]
-    let bindings: [Resource]
+    let nodes: [BrokerResource]
+    let queues: [BrokerResource]
+    let exchanges: [BrokerResource]
+    let bindings: [BrokerResource]
     /// The queues that have a consumer; `nil` if the broker's statistics are off.
     let consumed: Set<String>?
     let policies: [String: [String: String]]
@@ -53,10 +20,10 @@ struct BrokerState {
         }
         let overview = try api.read("overview")?.first
         version = overview?["rabbitmq_version"]?.string?.split(separator: ".").first.flatMap { Int($0) } ?? 0
-        self.queues = queues.map(Resource.init)
-        self.exchanges = exchanges.map(Resource.init)
-        nodes = (try api.read("nodes") ?? []).map(Resource.init)
-        bindings = (try api.read("bindings", vhost) ?? []).map(Resource.init)
+        self.queues = queues.map(BrokerResource.init)
+        self.exchanges = exchanges.map(BrokerResource.init)
+        nodes = (try api.read("nodes") ?? []).map(BrokerResource.init)
+        bindings = (try api.read("bindings", vhost) ?? []).map(BrokerResource.init)
         do throws(BrokerAPI.Failure) {
             let consumers = try api.read("consumers", vhost) ?? []
             consumed = Set(consumers.compactMap { $0["queue"]?.object?["name"]?.string })
@@ -65,12 +32,12 @@ struct BrokerState {
             consumed = nil
         }
         // Not every user may read policies; those of queues are also part of the queues.
-        let policies = ((try? api.read("policies", vhost)) ?? []).map(Resource.init)
+        let policies = ((try? api.read("policies", vhost)) ?? []).map(BrokerResource.init)
         self.policies = .init(policies.map { ($0.name, $0.table("definition") ?? [:]) }) { $1 }
     }
 
     /// How many redeliveries the broker allows before it drops a message. `nil` for no limit.
-    func deliveryLimit(of queue: Resource) -> Int? {
+    func deliveryLimit(of queue: BrokerResource) -> Int? {
         let limits = [
             queue.table("effective_policy_definition")?["delivery-limit"], queue.arguments["x-delivery-limit"],
         ].compactMap { $0.flatMap { Int($0) } }
@@ -79,8 +46,4 @@ struct BrokerState {
         // A limit that was set shows at once; the default of RabbitMQ 4 shows only here.
         return limits.min() ?? queue.number("delivery_limit")
     }
-}
-
-extension JSON.Value {
-    fileprivate var written: String { string ?? integer.map(String.init) ?? bool.map(String.init) ?? "…" }
 }

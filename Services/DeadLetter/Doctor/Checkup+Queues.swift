@@ -1,5 +1,6 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloManagement
 import CarameloRuntime
 
 extension Checkup {
@@ -45,7 +46,7 @@ extension Checkup {
         checkLeftOver()
     }
 
-    private mutating func compare(_ queue: BrokerState.Resource, _ declared: [String: String]) {
+    private mutating func compare(_ queue: BrokerResource, _ declared: [String: String]) {
         var differences: [String] = []
         if !queue.isPlain { differences.append("it is not durable, or auto-delete, or exclusive") }
         for name in Set(declared.keys).union(queue.arguments.keys).sorted() {
@@ -66,13 +67,13 @@ extension Checkup {
                     + control("delete_queue '\(queue.name)'") + ", and \(declareAgain)")
     }
 
-    private func hasLowLimit(_ queue: BrokerState.Resource) -> Bool {
+    private func hasLowLimit(_ queue: BrokerResource) -> Bool {
         state.deliveryLimit(of: queue).map { $0 < Self.minDeliveryLimit } ?? false
     }
 
     private func quoted(_ value: String) -> String { value.isEmpty ? "''" : value }
 
-    private mutating func checkPolicies(of queue: BrokerState.Resource) {
+    private mutating func checkPolicies(of queue: BrokerResource) {
         guard let policy = queue.table("effective_policy_definition"), !policy.isEmpty else { return }
         var effects: [String] = []
         for (key, effect) in Self.harm where !Self.isHarmless(key, of: policy, on: queue.name) {
@@ -128,7 +129,7 @@ extension Checkup {
         }
     }
 
-    private mutating func checkMembers(of queue: BrokerState.Resource) {
+    private mutating func checkMembers(of queue: BrokerResource) {
         let subject = "queue \(queue.name)"
         let members = queue.texts("members").count
         let online = queue.texts("online").count
@@ -160,11 +161,11 @@ extension Checkup {
         }
     }
 
-    private func absent(_ queue: BrokerState.Resource) -> String {
+    private func absent(_ queue: BrokerResource) -> String {
         Set(queue.texts("members")).subtracting(queue.texts("online")).sorted().joined(separator: ", ")
     }
 
-    private mutating func checkConsumers(of queue: BrokerState.Resource) {
+    private mutating func checkConsumers(of queue: BrokerResource) {
         guard let isConsumed = state.consumed?.contains(queue.name) else { return }
         switch topology.use(of: queue.name) {
         case .consumer where !isConsumed:
@@ -180,7 +181,7 @@ extension Checkup {
         }
     }
 
-    private static func backlog(of queue: BrokerState.Resource) -> String {
+    private static func backlog(of queue: BrokerResource) -> String {
         queue.number("messages").map { "\($0) messages" } ?? "an unknown number of messages"
     }
 

@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloManagement
 import CarameloRuntime
 
 extension Checkup {
@@ -22,17 +23,17 @@ extension Checkup {
         state.bindings.contains { Self.isSame($0, declared) }
     }
 
-    private func isDeclared(_ binding: BrokerState.Resource) -> Bool {
+    private func isDeclared(_ binding: BrokerResource) -> Bool {
         topology.bindings.contains { Self.isSame(binding, $0) }
     }
 
-    private static func isSame(_ binding: BrokerState.Resource, _ declared: Topology.Binding) -> Bool {
+    private static func isSame(_ binding: BrokerResource, _ declared: Topology.Binding) -> Bool {
         binding.isToExchange == declared.isToExchange && binding.source == declared.exchange
             && binding.destination == declared.destination && binding.routingKey == declared.routingKey
     }
 
     /// How a binding that nobody declares harms us; `nil` if it only concerns another system.
-    private func harm(of binding: BrokerState.Resource) -> String? {
+    private func harm(of binding: BrokerResource) -> String? {
         let isOurs = topology.queues.contains { $0.name == binding.destination }
         if !binding.isToExchange, isOurs { return "its queue gets what is not meant for it, or gets it twice" }
         if binding.isToExchange, topology.exchanges.contains(where: { $0.name == binding.destination }) {

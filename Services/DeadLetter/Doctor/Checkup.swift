@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloManagement
 import CarameloRuntime
 
 struct Finding: Encodable {
@@ -21,11 +22,11 @@ struct Checkup {
     let state: BrokerState
     let vhost: String
     /// The address at which the API deletes a binding.
-    let address: (BrokerState.Resource) -> String
+    let address: (BrokerResource) -> String
     private(set) var findings: [Finding] = []
 
     init(
-        _ state: BrokerState, _ topology: Topology, vhost: String, address: @escaping (BrokerState.Resource) -> String
+        _ state: BrokerState, _ topology: Topology, vhost: String, address: @escaping (BrokerResource) -> String
     ) {
         self.state = state
         self.topology = topology

@@ -4,6 +4,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloConnections
 import CarameloContract
+import CarameloManagement
 import CarameloRuntime
 import Glibc
 

@@ -2,16 +2,15 @@ import CarameloAMQP
 import CarameloConnections
 import CarameloContract
 import CarameloHTTP
-import CarameloWebPages
 
 /// RabbitMQ's management API, read only, for what AMQP can't tell: arguments, bindings, policies, members, alarms.
 ///
 /// Each call blocks its thread, for 20 s at most.
-final class BrokerAPI {
-    struct Failure: Error, CustomStringConvertible {
+package final class BrokerAPI {
+    package struct Failure: Error, CustomStringConvertible {
         /// For display. It never contains a password.
-        let description: String
-        var status: Int?
+        package let description: String
+        package var status: Int?
     }
 
     private let client: HTTPClient
@@ -23,7 +22,7 @@ final class BrokerAPI {
     ///     broker's.
     ///   - broker: has the login.
     ///   - files: the certificates and key for TLS.
-    init(_ url: ServerURL, of broker: AMQPAddress, files: TLSFiles) throws(Failure) {
+    package init(_ url: ServerURL, of broker: AMQPAddress, files: TLSFiles) throws(Failure) {
         let host = url.host.contains(":") ? "[\(url.host)]" : url.host
         let path = url.path.isEmpty || url.path.hasSuffix("/") ? url.path : url.path + "/"
         base = "\(url.scheme)://\(host):\(url.port ?? (url.scheme == "https" ? 15_671 : 15_672))/\(path)api/"
@@ -37,10 +36,10 @@ final class BrokerAPI {
     }
 
     /// The address of a resource below `/api`, made of the parts of its path.
-    func address(_ path: [String]) -> String { base + path.map(\.percentEncoded).joined(separator: "/") }
+    package func address(_ path: [String]) -> String { base + path.map(\.percentEncoded).joined(separator: "/") }
 
     /// Reads a list of resources, or a single one; `nil` if there is no such path.
-    func read(_ path: String...) throws(Failure) -> [JSON.Object]? {
+    package func read(_ path: String...) throws(Failure) -> [JSON.Object]? {
         guard let bytes = try read(address(path)) else { return nil }
         let value = JSON.value(String(decoding: bytes, as: UTF8.self))
         if let object = value?.object { return [object] }
