@@ -141,7 +141,10 @@ let package = Package(
             "Presentation/CommandLine",
             ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloContract", arguments]),
         shared("Drivers/HTTP", ["CarameloCCurl", "CarameloConnections"]),
-        shared("Drivers/Management", ["CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloHTTP"]),
+        .target(
+            name: "CarameloManagement",
+            dependencies: ["CarameloCCrypto", "CarameloConnections", "CarameloContract", "CarameloHTTP"],
+            path: "Shared/Drivers/Management", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
         shared("Presentation/Languages", ["CarameloCommandLine", "CarameloContract", "CarameloTime"]),
         shared("Presentation/Health", ["CarameloClient", "CarameloContract", "CarameloLanguages"]),
         shared("Presentation/History", ["CarameloClient", "CarameloContract", "CarameloLanguages", "CarameloTime"]),
@@ -190,8 +193,9 @@ let package = Package(
         .executableTarget(
             name: "CarameloBookings",
             dependencies: [
-                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloContract", "CarameloHealth",
-                "CarameloHistory", "CarameloLanguages", "CarameloTime", "CarameloWorkbook", arguments, signals,
+                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloContract",
+                "CarameloHealth", "CarameloHistory", "CarameloLanguages", "CarameloManagement", "CarameloTime",
+                "CarameloWorkbook", arguments, signals,
             ], path: "Services/Bookings", swiftSettings: strict),
 
         testing("Fakes/MailServer", ["CarameloSupport"], except: ["server.py"]),

@@ -10,6 +10,7 @@ letters          change  dead letters: replays, the store, power cuts, moves, th
 statistics       change  the statistics in Redis: rebuilds, restores, history
 faults           change  alarms, TLS, failovers, quarantine, lost consumers; 80 s of faults; routine operations; a rollout
 examples         change  the contract against running services, the examples in each language, permissions, indexes
+broker           change  the commands that set up and check the broker, and manage publishers
 pages            change  both pages in a browser
 releases         change  what the releases promise: commands, examples, the library's interface, stored data
 chart            change  chart, manifests, alerts and dashboards, also with the values of each release
@@ -19,7 +20,7 @@ chaos            night   600 s of all faults
 cluster          night   three nodes of RabbitMQ: restarted in turn, killed, cut off and without power
 updates          night   rollouts at up to 1,000 commands a second; from the previous release and back
 users            night   all tests of the services with the least permissions at the broker
-servers          night   all tests of the services with the oldest and the newest supported servers
+servers          night   all tests of the services with the oldest and the newest supported servers; `broker` with three versions
 kubernetes-long  night   the chart's policies; drains, lost nodes and rollbacks in a real cluster
 kubernetes-ha    night   the chart with three nodes of RabbitMQ, one of them lost under load
 kubernetes-ipv6  night   the chart in clusters with IPv6 only, and with IPv4 and IPv6
@@ -89,6 +90,15 @@ group_examples() {
     part "Looking for statements without an index" Tests/Checks/Statements/check "$CARAMELO_TEST_FOLDER/running/run/postgres.log"
 }
 
+group_broker() {
+    local folder=$CARAMELO_TEST_FOLDER/${CARAMELO_SERVERS_RELEASE:-local}-broker
+    step "Starting RabbitMQ"
+    "$servers" start "$folder" rabbitmq || return
+    export_servers "$folder"
+    part "Setting up the broker, managing publishers, and finding faults" Tests/Checks/Broker/check
+    "$servers" stop "$folder"
+}
+
 group_pages() {
     start_running_services || return
     part "Working on dead letters in a browser" Tests/Checks/Page/check "$CARAMELO_TEST_BINARIES/dead-letter"
@@ -145,6 +155,7 @@ group_servers() {
         CARAMELO_SERVERS_RELEASE=$release CARAMELO_TEST_FOLDER=$CARAMELO_TEST_FOLDER/$release with_shared_servers \
             part "Testing the services with the servers of Debian $release" swift_test --filter '^IntegrationTests\.' || return
     done
+    for release in bookworm trixie forky; do CARAMELO_SERVERS_RELEASE=$release group_broker || return; done
 }
 
 group_kubernetes_long() {

@@ -2,6 +2,7 @@
 """Generates helm/caramelo/files/definitions.json: the broker's topology, policies, and users with the least permissions.
 
 policies.json has the policies alone, for brokers in which the services declare the topology.
+shipped.json, which is compiled into the executables, also has the templates for publishers.
 The sources are the published contract with its routes.json (Shared/AsyncAPI), and helm/caramelo/files/services.yaml.
 """
 
@@ -15,23 +16,21 @@ import yaml
 sys.dont_write_bytecode = True
 
 import output  # noqa: E402
+import publishers  # noqa: E402
 import routes  # noqa: E402
+from publishers import OWN_QUEUE, REPLY_QUEUES  # noqa: E402
 from services import SERVICES  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 FILE = ROOT / "helm" / "caramelo" / "files" / "definitions.json"
 POLICIES_FILE = FILE.with_name("policies.json")
+SHIPPED_FILE = ROOT / "Shared" / "Drivers" / "Management" / "shipped.json"
 ASYNCAPI = ROOT / "Shared" / "AsyncAPI"
 NOTHING = "^$"
 # Services check that all queues exist. Since RabbitMQ 4.2.7 and 4.3.1 that needs a permission on each queue. `write` allows nothing else:
 # binding a queue also needs `read` on an exchange, and publishing goes through an exchange.
 SEEN = [f"{name}.*" for name in SERVICES]
 
-# Other users receive replies in amq.rabbitmq.reply-to, which needs no permission, or in queues that the broker (amq.gen-…) or
-# aio-pika (amq_…) names. The latter has no dot, so that it never matches a publisher's queue NAME.outcomes.
-# Never grant `write` on amq_…: a user could publish to an exchange of that name, and route from there past the topic permissions.
-REPLY_QUEUES = r"amq\.gen-.*|amq_[^.]*"
-OWN_QUEUE = f"^({REPLY_QUEUES})$"
 DELIVERY_LIMIT = 1_000_000
 # RabbitMQ 4.3 refuses definitions that contain a longer regular expression.
 MAX_PATTERN_LENGTH = 1024
@@ -193,7 +192,9 @@ def check_pattern_lengths(sections: dict) -> None:
 def files() -> output.Files:
     sections = definitions()
     check_pattern_lengths(sections)
-    return {FILE: text(sections), POLICIES_FILE: text({name: sections[name] for name in ("vhosts", "policies")})}
+    shipped = {**sections, **publishers.templates(), "reserved_names": publishers.RESERVED_NAMES}
+    return {FILE: text(sections), SHIPPED_FILE: text(shipped),
+            POLICIES_FILE: text({name: sections[name] for name in ("vhosts", "policies")})}
 
 
 if __name__ == "__main__":

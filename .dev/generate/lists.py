@@ -5,6 +5,7 @@ These files are used without the rest of the project, so they can't read the sou
 Tests/Checks/Dev/services checks the files that need a hand-written entry for each service.
 """
 
+import json
 import re
 import sys
 
@@ -13,8 +14,7 @@ import yaml
 sys.dont_write_bytecode = True
 
 import output  # noqa: E402
-import routes  # noqa: E402
-from definitions import REPLY_QUEUES  # noqa: E402
+import publishers  # noqa: E402
 from services import ALL, DEFAULT, OPTIONAL  # noqa: E402
 
 ALERTS = "helm/caramelo/files/alerts.yaml"
@@ -62,10 +62,9 @@ def places() -> list[tuple[str, str, str]]:
         ("helm/caramelo/files/dashboards/pipeline.json", r'\(up\{service=~\\"(.*?)\\"', "|".join(ALL)),
         ("helm/caramelo/values.schema.json", r'((?:^ {8}"[\w-]+": \{"\$ref": "#/\$defs/service"\},?\n)+)',
          ",\n".join(each('        "NAME": {"$ref": "#/$defs/service"}', ALL)) + "\n"),
-        ("helm/publishers", r"^readonly SERVICES='(.*)'", " ".join(ALL)),
-        ("helm/publishers", r"^readonly REPLY_QUEUES='(.*)'", REPLY_QUEUES.replace("\\", "\\\\")),
-        ("helm/publishers", r"^readonly ALLOWED_KEYS='(.*)'",
-         routes.allowed_keys("publisher", "@").replace("\\", "\\\\")),
+        ("helm/publishers", r"^readonly RESERVED_NAMES='(.*)'", " ".join(publishers.RESERVED_NAMES)),
+        *(("helm/publishers", rf"^readonly {name.upper()}='(.*)'", ", ".join(map(json.dumps, objects)))
+          for name, objects in publishers.templates().items()),
         ("k8s/dev/kustomization.yaml", r"((?:^ +- [\w-]+=amqp:.*\n)+)",
          "".join(each("      - NAME=amqp://caramelo:caramelo@caramelo-rabbitmq:5672/\n", DEFAULT))),
         ("docker-compose.yml", r"dns_sd_configs:\n +- names: \[(.*)\]", ", ".join(ALL)),

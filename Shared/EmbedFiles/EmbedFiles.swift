@@ -6,7 +6,7 @@ import PackagePlugin
 /// SwiftPM's own `embedInCode` writes arrays of numbers, for which the compiler needs a second every 4 kB.
 @main
 struct EmbedFiles: BuildToolPlugin {
-    private static let kinds = ["css", "js", "lua", "sql", "svg", "tsv"]
+    private static let kinds = ["css", "js", "json", "lua", "sql", "svg", "tsv"]
 
     /// Its arguments are the Swift file to write, then the files to embed.
     private static let script = #"""

@@ -11,7 +11,7 @@ struct BrokerState {
     /// The queues that have a consumer; `nil` if the broker's statistics are off.
     let consumed: Set<String>?
     let policies: [String: [String: String]]
-    private let version: Int
+    private let version: [Int]
 
     /// Reads everything; `nil` if there is no such vhost.
     init?(_ api: BrokerAPI, vhost: String) throws(BrokerAPI.Failure) {
@@ -19,7 +19,7 @@ struct BrokerState {
             return nil
         }
         let overview = try api.read("overview")?.first
-        version = overview?["rabbitmq_version"]?.string?.split(separator: ".").first.flatMap { Int($0) } ?? 0
+        version = overview?["rabbitmq_version"]?.string?.split(separator: ".").prefix(2).compactMap { Int($0) } ?? []
         self.queues = queues.map(BrokerResource.init)
         self.exchanges = exchanges.map(BrokerResource.init)
         nodes = (try api.read("nodes") ?? []).map(BrokerResource.init)
@@ -36,13 +36,18 @@ struct BrokerState {
         self.policies = .init(policies.map { ($0.name, $0.table("definition") ?? [:]) }) { $1 }
     }
 
+    /// Whether the broker's major and minor version are known, and lower than `other`.
+    func isOlder(than other: [Int]) -> Bool { !version.isEmpty && version.lexicographicallyPrecedes(other) }
+
     /// How many redeliveries the broker allows before it drops a message. `nil` for no limit.
     func deliveryLimit(of queue: BrokerResource) -> Int? {
         let limits = [
             queue.table("effective_policy_definition")?["delivery-limit"], queue.arguments["x-delivery-limit"],
         ].compactMap { $0.flatMap { Int($0) } }
         // From 4.0 on, a negative value means no limit, and any other limit takes precedence.
-        if version >= 4, let least = limits.min(), least < 0 { return limits.max().flatMap { $0 < 0 ? nil : $0 } }
+        if version.first ?? 0 >= 4, let least = limits.min(), least < 0 {
+            return limits.max().flatMap { $0 < 0 ? nil : $0 }
+        }
         // A limit that was set shows at once; the default of RabbitMQ 4 shows only here.
         return limits.min() ?? queue.number("delivery_limit")
     }

@@ -20,6 +20,9 @@ extension Checkup {
     /// The lowest harmless delivery limit, and RabbitMQ 4's default. A consumer's death counts as a redelivery, and
     /// services quarantine a message after three.
     private static let minDeliveryLimit = 20
+    /// While the inbox is full, booking-intake returns commands to their queue every two minutes. This limit allows
+    /// for more than a day.
+    private static let minCommandDeliveryLimit = 1000
     /// The lowest harmless consumer timeout in milliseconds. Services wait three minutes for a dependency, and five for
     /// a handler.
     private static let minConsumerTimeout = 600_000
@@ -68,7 +71,8 @@ extension Checkup {
     }
 
     private func hasLowLimit(_ queue: BrokerResource) -> Bool {
-        state.deliveryLimit(of: queue).map { $0 < Self.minDeliveryLimit } ?? false
+        let lowest = Self.commandQueues.contains(queue.name) ? Self.minCommandDeliveryLimit : Self.minDeliveryLimit
+        return state.deliveryLimit(of: queue).map { $0 < lowest } ?? false
     }
 
     private func quoted(_ value: String) -> String { value.isEmpty ? "''" : value }
@@ -97,7 +101,7 @@ extension Checkup {
         let commands = [
             own.map {
                 $0.hasPrefix("caramelo-")
-                    ? "load this version's definitions again (rabbitmqctl import_definitions FILE), which set the policy right"
+                    ? Self.runSetup
                     : control("clear_policy '\($0)'")
             }, operators.isEmpty ? nil : control("clear_operator_policy '\(operators)'"),
         ]

@@ -19,6 +19,23 @@ extension Checkup {
         }
     }
 
+    /// A monitoring user can't list users, so a publisher's queue is recognized by its name and its limits.
+    mutating func checkPublisherBindings() {
+        let bound = Set(state.bindings.map { Definition(.binding, $0.json).title })
+        for queue in state.queues
+        where queue.arguments["x-max-length"] != nil && queue.arguments["x-delivery-limit"] != nil {
+            guard let name = PublisherQueue.owner(of: queue.name), ShippedDefinitions.isValid(publisher: name) else {
+                continue
+            }
+            let definitions = ShippedDefinitions.publisher(name, isPaused: false, hasOldKeys: false)
+            for binding in definitions where binding.kind == .binding && !bound.contains(binding.title) {
+                add(
+                    "binding \(binding.fields.source) → \(queue.name)",
+                    "'\(binding.fields.routingKey)' is missing: the publisher receives no outcomes", fix: Self.runSetup)
+            }
+        }
+    }
+
     private func has(_ declared: Topology.Binding) -> Bool {
         state.bindings.contains { Self.isSame($0, declared) }
     }
@@ -56,15 +73,25 @@ extension Checkup {
                     "queue \(queue.name)", "\(gap): what it dead-letters is dropped, or stands in it unseen",
                     fix: "make the exchange and its binding, or take the dead-letter-exchange away")
             }
-            // Dead-lettered, but no other queue has taken them yet.
-            if let leaving = queue.number("messages_dlx"), leaving > 0 {
+            // Dead-lettered, but no other queue has taken them yet. A busy queue always has some in transit.
+            if let leaving = queue.number("messages_dlx"), Double(leaving) > 2 * Self.outflow(of: queue) {
                 add(
                     "queue \(queue.name)",
                     "\(leaving) messages are past their time but can't leave: the queue they go to "
-                        + "does not exist, refuses them or has no leader",
-                    fix: "fix the findings about other queues; the broker retries every three minutes")
+                        + "does not exist, refuses them or has no leader, or the node's dead-lettering has crashed",
+                    fix: "fix the findings about other queues; the broker retries every three minutes. "
+                        + "If the messages stay, see CarameloRetryQueueStuck in the runbook", needsWatching: true)
             }
         }
+    }
+
+    /// The messages that leave a queue per second: its arrivals minus its growth.
+    private static func outflow(of queue: BrokerResource) -> Double {
+        func rate(_ details: JSON.Value?) -> Double {
+            details?.object?["rate"].flatMap { Double(String(decoding: $0.spelling, as: UTF8.self)) } ?? 0
+        }
+        return max(
+            0, rate(queue.json["message_stats"]?.object?["publish_details"]) - rate(queue.json["messages_details"]))
     }
 
     private func gap(to exchange: String, key: String?) -> String? {

@@ -9,6 +9,8 @@ struct Finding: Encodable {
     let problem: String
     /// How to repair it.
     let fix: String
+    /// Whether a busy, healthy broker can show the same symptom for several seconds.
+    var needsWatching = false
 
     private enum CodingKeys: String, CodingKey {
         case subject, problem
@@ -24,6 +26,8 @@ struct Checkup {
     /// The address at which the API deletes a binding.
     let address: (BrokerResource) -> String
     private(set) var findings: [Finding] = []
+    /// Risks that are not faults, and do not change the exit status.
+    var warnings: [String] = []
 
     init(
         _ state: BrokerState, _ topology: Topology, vhost: String, address: @escaping (BrokerResource) -> String
@@ -32,10 +36,13 @@ struct Checkup {
         self.topology = topology
         self.vhost = vhost
         self.address = address
+        checkVersion()
         checkNodes()
         checkExchanges()
         checkQueues()
+        checkShippedPolicies()
         checkBindings()
+        checkPublisherBindings()
         checkDeadLettering()
     }
 
@@ -53,17 +60,19 @@ struct Checkup {
             + "bindings are as declared, on \(nodes) \(nodes == 1 ? "node" : "nodes")"
     }
 
-    mutating func add(_ subject: String, _ problem: String, fix: String) {
-        findings.append(Finding(subject: subject, problem: problem, fix: fix))
+    mutating func add(_ subject: String, _ problem: String, fix: String, needsWatching: Bool = false) {
+        findings.append(Finding(subject: subject, problem: problem, fix: fix, needsWatching: needsWatching))
     }
 
     /// A `rabbitmqctl` command for this vhost.
     func control(_ command: String) -> String { "rabbitmqctl -p '\(vhost)' \(command)" }
 
+    static let runSetup = "run bookings broker setup"
+
     /// How to declare again what is missing.
     var declareAgain: String {
         topology.isOperators
-            ? "load the definitions again (rabbitmqctl import_definitions FILE): what is there stays"
+            ? Self.runSetup
             : "start a service: each declares everything, and again every 30 s"
     }
 
@@ -71,6 +80,13 @@ struct Checkup {
 
     /// The highest `net_ticktime`, in seconds, that the services' own timeouts allow for.
     private static let maxTicktime = 20
+
+    private mutating func checkVersion() {
+        guard state.isOlder(than: [3, 13]) else { return }
+        warnings.append(
+            "Before RabbitMQ 3.13, one expired command with a malformed x-death header stops all retry queues of a node. "
+                + "Use 3.13 or later in production.")
+    }
 
     private mutating func checkNodes() {
         let blocked = "nobody can publish, on any node, so the services wait"

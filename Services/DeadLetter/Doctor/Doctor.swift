@@ -18,6 +18,9 @@ struct Doctor: AsyncParsableCommand {
             for the services: the first decides the names of the retry queues, the second who declares them. The API \
             does not show the nodes' consumer_timeout and cluster_partition_handling.
 
+            A problem is reported only if it persists for 6 s, or 20 s for a stuck retry queue. Warnings do not change \
+            the exit status, and --json omits them.
+
             Examples:
               dead-letter doctor
               ADMIN_URL=http://admin:secret@broker:15672 dead-letter doctor --vhost /bookings --json
@@ -44,7 +47,7 @@ struct Doctor: AsyncParsableCommand {
             var checkup = try examine(api, vhost, topology)
             // Only findings that persist count. Statistics lag by seconds, a message stays briefly in the queue that it
             // leaves, and a disconnected service soon consumes again.
-            for _ in 1...3 where checkup?.findings.isEmpty == false {
+            for round in 1...10 where checkup?.findings.contains(where: { round <= 3 || $0.needsWatching }) == true {
                 try await Task.sleep(for: .seconds(2))
                 let earlier = checkup
                 checkup = try examine(api, vhost, topology)
@@ -74,7 +77,9 @@ struct Doctor: AsyncParsableCommand {
             let host = broker.host.contains(":") ? "[\(broker.host)]" : broker.host
             let usual = "\(broker.isTLS ? "https" : "http")://\(host)"
             let given = url.map(BrokerAddresses.url(ofOption:)) ?? settings.text("ADMIN_URL", default: usual)
-            let api = try BrokerAPI(ServerURL(given, schemes: ["http", "https"]), of: broker, files: settings.files)
+            let api = try BrokerAPI(
+                ServerURL(given, schemes: ["http", "https"]), login: (broker.user, broker.password),
+                tag: "monitoring or administrator", files: settings.files)
             let topology = Topology(
                 ladder: RetryLadder(fast: settings.fastRetry), isOperators: settings.checksTopology)
             return (api, vhost ?? broker.vhost, topology)
@@ -95,7 +100,7 @@ struct Doctor: AsyncParsableCommand {
             checkup?.findings ?? [
                 Finding(
                     subject: "the vhost", problem: "does not exist",
-                    fix: "rabbitmqctl add_vhost, and set_permissions for the services' user")
+                    fix: Checkup.runSetup)
             ]
         for finding in findings {
             if json {
@@ -109,8 +114,10 @@ struct Doctor: AsyncParsableCommand {
         if !json, let checkup {
             let well = "All well: \(checkup.summary)."
             Output.standard.line(findings.isEmpty ? well : "\(findings.count) wrong.")
+            for warning in checkup.warnings { Output.standard.line("Warning: \(warning)") }
             if checkup.state.consumed == nil {
-                let unknown = "Consumers are not checked, because the broker's statistics are off; to see them: "
+                let unknown =
+                    "Consumers are not checked, nor are stuck retry queues, because the broker's statistics are off; to see the consumers: "
                 Output.standard.line(unknown + checkup.control("list_consumers"))
             }
         }

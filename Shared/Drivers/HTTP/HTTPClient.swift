@@ -64,6 +64,8 @@ package final class HTTPClient {
         failureText[0] = 0
         caramelo_curl_block_sigpipe()
         try expect(caramelo_curl_set_text(handle, CURLOPT_URL, url))
+        // The handle would otherwise send the body of the previous call again.
+        try expect(caramelo_curl_set_number(handle, CURLOPT_HTTPGET, 1))
         if let body { try expect(caramelo_curl_set_text(handle, CURLOPT_COPYPOSTFIELDS, body)) }
         try expect(caramelo_curl_set_text(handle, CURLOPT_CUSTOMREQUEST, method))
         let code = curl_easy_perform(handle)

@@ -1,11 +1,8 @@
-import CarameloAMQP
 import CarameloConnections
 import CarameloContract
 import CarameloHTTP
 
-/// RabbitMQ's management API, read only, for what AMQP can't tell: arguments, bindings, policies, members, alarms.
-///
-/// Each call blocks its thread, for 20 s at most.
+/// RabbitMQ's management API. Each call blocks its thread.
 package final class BrokerAPI {
     package struct Failure: Error, CustomStringConvertible {
         /// For display. It never contains a password.
@@ -15,21 +12,27 @@ package final class BrokerAPI {
 
     private let client: HTTPClient
     private let base: String
+    private let tag: String
 
     /// Does not connect yet.
     /// - Parameters:
-    ///   - url: scheme, host, port and, if the API is not at the root, a path. Its login takes precedence over the
-    ///     broker's.
-    ///   - broker: has the login.
+    ///   - url: scheme, host, port and, if the API is not at the root, a path. Its login takes precedence over `login`.
+    ///   - tag: the user tag that the caller needs, for error messages.
+    ///   - seconds: the timeout of a call.
     ///   - files: the certificates and key for TLS.
-    package init(_ url: ServerURL, of broker: AMQPAddress, files: TLSFiles) throws(Failure) {
+    package init(
+        _ url: ServerURL, login: (user: String, password: String)? = nil, tag: String, seconds: Int = 20,
+        files: TLSFiles
+    ) throws(Failure) {
+        self.tag = tag
         let host = url.host.contains(":") ? "[\(url.host)]" : url.host
         let path = url.path.isEmpty || url.path.hasSuffix("/") ? url.path : url.path + "/"
         base = "\(url.scheme)://\(host):\(url.port ?? (url.scheme == "https" ? 15_671 : 15_672))/\(path)api/"
         do throws(HTTPClient.Failure) {
             client = try HTTPClient(
-                seconds: 20, largestAnswer: 64 << 20, user: url.user ?? broker.user,
-                password: url.user == nil ? broker.password : url.password ?? "", files: files)
+                seconds: seconds, largestAnswer: 64 << 20, user: url.user ?? login?.user,
+                password: url.user == nil ? login?.password : url.password ?? "",
+                headers: ["Content-Type: application/json"], files: files)
         } catch {
             throw Failure(description: error.description)
         }
@@ -40,7 +43,16 @@ package final class BrokerAPI {
 
     /// Reads a list of resources, or a single one; `nil` if there is no such path.
     package func read(_ path: String...) throws(Failure) -> [JSON.Object]? {
-        guard let bytes = try read(address(path)) else { return nil }
+        do throws(Failure) {
+            return try objects(in: send("GET", path))
+        } catch {
+            guard error.status == 404 else { throw error }
+            return nil
+        }
+    }
+
+    /// Parses a response that is a list of objects, or a single object.
+    package func objects(in bytes: [UInt8]) throws(Failure) -> [JSON.Object] {
         let value = JSON.value(String(decoding: bytes, as: UTF8.self))
         if let object = value?.object { return [object] }
         guard let list = value?.array else {
@@ -49,21 +61,22 @@ package final class BrokerAPI {
         return list.compactMap(\.object)
     }
 
-    private func read(_ address: String) throws(Failure) -> [UInt8]? {
+    /// Sends a request and returns the response's body.
+    /// - Throws: ``Failure`` with the broker's reason, unless the status indicates success.
+    @discardableResult
+    package func send(_ method: String, _ path: [String], json: String? = nil) throws(Failure) -> [UInt8] {
         let status: Int
         let body: [UInt8]
         do throws(HTTPClient.Failure) {
-            (status, body) = try client.ask(address)
+            (status, body) = try client.ask(address(path), posting: json, method: method)
         } catch {
             throw Failure(description: "can't reach \(base): \(error)")
         }
-        switch status {
-        case 200: return body
-        case 404: return nil
-        case 401:
-            throw Failure(description: "\(base): refused login (the user needs the tag monitoring or administrator)")
-        case 403: throw Failure(description: "\(base): the user may not read \(address.dropFirst(base.count))")
-        case let status: throw Failure(description: "\(address): HTTP status \(status)", status: status)
+        if 200..<300 ~= status { return body }
+        let reason = (try? objects(in: body))?.first?["reason"]?.string.map { ": \($0.prefix(300))" } ?? ""
+        if status == 401, method == "GET" {
+            throw Failure(description: "\(base): refused login (the user needs the tag \(tag))\(reason)")
         }
+        throw Failure(description: "\(method) \(address(path)): HTTP status \(status)\(reason)", status: status)
     }
 }

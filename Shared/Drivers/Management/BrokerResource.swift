@@ -36,7 +36,6 @@ package struct BrokerResource: Sendable {
     package var isToExchange: Bool { text("destination_type") == "exchange" }
 }
 
-
 extension JSON.Value {
     fileprivate var written: String { string ?? integer.map(String.init) ?? bool.map(String.init) ?? "…" }
 }

@@ -1,0 +1,44 @@
+"""The definitions of a publisher, for `bookings publisher` and helm/publishers. @ stands for the publisher's name."""
+
+import routes
+from services import ALL
+
+# Clients receive replies in amq.rabbitmq.reply-to, which needs no permission, or in queues that the broker (amq.gen-…) or
+# aio-pika (amq_…) names. The latter has no dot, so that it never matches a publisher's queue NAME.outcomes.
+# Never grant `write` on amq_…: a user could publish to an exchange of that name, and route from there past the topic permissions.
+REPLY_QUEUES = r"amq\.gen-.*|amq_[^.]*"
+OWN_QUEUE = f"^({REPLY_QUEUES})$"
+# These users have other permissions, and the keys of the services' events begin with `booking`.
+RESERVED_NAMES = [*ALL, "booking", "upstream", "operator", "monitor", "guest", "unknown"]
+# The keys of 0.2, which reach every publisher's bookings.
+OLD_KEYS = r"booking\.(cancel|group_cancel)|query\.booking"
+
+Objects = list[dict[str, object]]
+
+
+def permissions(write: str) -> Objects:
+    return [{"user": "@", "vhost": "/", "configure": OWN_QUEUE, "write": f"^({write})$",
+             "read": rf"^(booking_outcomes|@\.outcomes|{REPLY_QUEUES})$"}]
+
+
+def topics(keys: str) -> Objects:
+    return [{"user": "@", "vhost": "/", "exchange": "bookings", "write": f"^({keys})$", "read": "^$"},
+            {"user": "@", "vhost": "/", "exchange": "booking_outcomes", "write": "^$", "read": r"^@\.[^.]*$"}]
+
+
+def templates() -> dict[str, Objects]:
+    keys = routes.allowed_keys("publisher", "@")
+    # Binding a reply queue needs write permission on that queue.
+    bindable = r"amq\.gen-.*"
+    # A publisher that never reads its outcomes must not fill the broker: the oldest are dropped.
+    arguments = {"x-queue-type": "quorum", "x-max-length": 1_000_000, "x-max-length-bytes": 1 << 26,
+                 "x-message-ttl": 604_800_000, "x-delivery-limit": 1_000_000}
+    return {
+        "publisher_permissions": permissions(f"bookings|{bindable}"),
+        "publisher_paused": permissions(bindable),
+        "publisher_topics": topics(keys),
+        "publisher_old_topics": topics(f"{keys}|{OLD_KEYS}"),
+        "publisher_queues": [{"name": "@.outcomes", "vhost": "/", "durable": True, "auto_delete": False, "arguments": arguments}],
+        "publisher_bindings": [{"source": "booking_outcomes", "vhost": "/", "destination": "@.outcomes",
+                                "destination_type": "queue", "routing_key": "@.*", "arguments": {}}],
+    }

@@ -1,0 +1,119 @@
+import ArgumentParser
+import CarameloManagement
+
+/// `bookings publisher`
+struct PublisherCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "publisher", abstract: "Manage the broker users of shops and other publishers.",
+        discussion: AdminOptions.help,
+        subcommands: [Add.self, List.self, Pause.self, Resume.self, Rotate.self, Remove.self])
+
+    struct Add: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Create a publisher's user and outcome queue, and print its password.",
+            discussion: "Never reuse a name: the new user would own the earlier publisher's bookings.")
+
+        @Argument(help: "The publisher's name.")
+        var name: String
+        @OptionGroup var admin: AdminOptions
+
+        func validate() throws {
+            guard ShippedDefinitions.isValid(publisher: name) else {
+                throw ValidationError("A publisher's name must have 1 to 64 characters out of A-Z a-z 0-9 _ -")
+            }
+            if ShippedDefinitions.reservedNames.contains(name) {
+                throw ValidationError("The name \(name) is reserved.")
+            }
+        }
+
+        func run() throws {
+            try admin.withPublishers { registry in
+                let password = try registry.add(PublisherAccount(name: name))
+                admin.print("\(name): \(password)", orJSON: ["name": name, "password": password])
+            }
+        }
+    }
+
+    struct Pause: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Refuse a publisher's commands and queries, and close its connections.",
+            discussion: "The publisher can reconnect and read its outcomes.")
+
+        @Argument(help: "The publisher's name.")
+        var name: String
+        @OptionGroup var admin: AdminOptions
+
+        func run() throws {
+            try admin.withPublishers { registry in
+                var account = try registry.account(name)
+                account.isPaused = true
+                try registry.update(account)
+                admin.print("\(name) is paused.", orJSON: ["name": name, "status": account.status])
+            }
+        }
+    }
+
+    struct Resume: ParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Allow a paused publisher to publish again.")
+
+        @Argument(help: "The publisher's name.")
+        var name: String
+        @OptionGroup var admin: AdminOptions
+
+        func run() throws {
+            try admin.withPublishers { registry in
+                var account = try registry.account(name)
+                account.isPaused = false
+                try registry.update(account)
+                admin.print("\(name) may publish.", orJSON: ["name": name, "status": account.status])
+            }
+        }
+    }
+
+    struct Rotate: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Replace a publisher's password, print the new password, and close its connections.")
+
+        @Argument(help: "The publisher's name.")
+        var name: String
+        @Flag(help: "Leave the connections open. Do not use this option if the password has leaked.")
+        var keepConnections = false
+        @OptionGroup var admin: AdminOptions
+
+        func run() throws {
+            try admin.withPublishers { registry in
+                let account = try registry.account(name)
+                let password = try registry.setNewPassword(of: name)
+                admin.print("\(name): \(password)", orJSON: ["name": name, "password": password])
+                if !keepConnections { try registry.disconnect(account) }
+            }
+        }
+    }
+
+    struct Remove: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Delete a publisher's user and outcome queue. Its bookings stay valid.",
+            discussion: "A user with permissions in other virtual hosts keeps its login and those permissions.")
+
+        @Argument(help: "The publisher's name.")
+        var name: String
+        @Flag(help: "Delete the queue even if it contains unread outcomes.")
+        var discardOutcomes = false
+        @OptionGroup var admin: AdminOptions
+
+        func run() throws {
+            try admin.withPublishers { registry in
+                try registry.remove(registry.account(name), discardingOutcomes: discardOutcomes)
+                let note =
+                    registry.inventory.usersElsewhere.contains(name) ? " The user remains in other virtual hosts." : ""
+                admin.print("\(name) is removed.\(note)", orJSON: ["name": name, "status": "removed"])
+            }
+        }
+    }
+}
+
+extension AdminOptions {
+    func withPublishers(_ work: (PublisherRegistry) throws -> Void) throws {
+        try reportingFailures { try work(PublisherRegistry(virtualHost())) }
+    }
+}

@@ -1,0 +1,105 @@
+import CarameloContract
+import CarameloManagement
+
+/// The differences between a virtual host and the shipped definitions.
+struct SetupPlan {
+    struct Step: Encodable {
+        let action: String
+        let object: String
+    }
+
+    private let inventory: Inventory
+    private(set) var users: [(login: ServiceLogin, tags: [String])] = []
+    private(set) var definitions: [Definition] = []
+    /// Differences that only the operator can resolve. A plan with a conflict is not applied.
+    private(set) var conflicts: [String] = []
+    private(set) var warnings: [String] = []
+    /// The shipped users that don't exist and have no login in the environment.
+    private(set) var skippedRoles: [String] = []
+
+    /// - Parameter priority: the priority of the policies; `nil` keeps the priority of an existing policy.
+    init(_ inventory: Inventory, logins: [ServiceLogin], priority: Int?) {
+        self.inventory = inventory
+        for wanted in ShippedDefinitions.all where wanted.user.isEmpty {
+            if wanted.kind == .policy, let priority = priority ?? inventory[wanted]?.number("priority") {
+                require(wanted.setting("priority", to: priority))
+            } else {
+                require(wanted)
+            }
+        }
+        for role in ShippedDefinitions.users { plan(role, logins: logins) }
+        for publisher in inventory.publishers {
+            // A publisher whose permissions the operator has cleared stays locked out.
+            definitions += publisher.changes(to: inventory).filter { $0.kind != .permission || inventory[$0] != nil }
+        }
+    }
+
+    func steps(in vhost: String) -> [Step] {
+        func step(_ object: String, _ existing: BrokerResource?) -> Step {
+            Step(action: existing == nil ? "create" : "update", object: object)
+        }
+        var steps = inventory.exists ? [] : [step("virtual host \(vhost)", nil)]
+        steps += users.map { step("user \($0.login.user)", inventory.users[$0.login.user]) }
+        return steps + definitions.map { step($0.title, inventory[$0]) }
+    }
+
+    func apply(to host: VirtualHost) throws {
+        if !inventory.exists { try host.api.send("PUT", ["vhosts", host.name], json: "{}") }
+        for (login, tags) in users { try host.save(user: login.user, password: login.password, tags: tags) }
+        try host.apply(definitions)
+    }
+
+    private mutating func require(_ wanted: Definition) {
+        guard let actual = inventory[wanted] else { return definitions.append(wanted) }
+        guard !wanted.isSatisfied(by: actual) else { return }
+        if wanted.kind == .exchange || wanted.kind == .queue {
+            conflicts.append(
+                "\(wanted.title) exists with other properties, which RabbitMQ can't change; "
+                    + "`dead-letter doctor` shows the difference and the repair")
+        } else {
+            definitions.append(wanted)
+        }
+    }
+
+    private mutating func plan(_ role: BrokerResource, logins: [ServiceLogin]) {
+        let login = logins.first { $0.role == role.name }
+        let name = login?.user ?? role.name
+        let permissions = ShippedDefinitions.all.filter { $0.user == role.name }.map { $0.setting("user", to: name) }
+        // A name such as `stats` or `operator` does not prove that the user is Caramelo's.
+        let isOurs = permissions.contains { wanted in
+            inventory[wanted].map { wanted.kind == .topicPermission || wanted.isSatisfied(by: $0) } ?? false
+        }
+        if let login {
+            plan(login, tags: role.texts("tags"), isOurs: isOurs)
+        } else if !isOurs || inventory.users[name]?.isAdministrator == true
+            || logins.contains(where: { $0.user == name })
+        {
+            return skippedRoles.append(role.name)
+        }
+        for permission in permissions { require(permission) }
+    }
+
+    private mutating func plan(_ login: ServiceLogin, tags: [String], isOurs: Bool) {
+        guard let user = inventory.users[login.user] else { return users.append((login, tags)) }
+        let subject = "\(login.variable): the user \(login.user)"
+        let missingTags = tags.filter { !user.texts("tags").contains($0) }
+        let matches = user.hasPassword(login.password)
+        // An import of the unmodified definitions.json leaves the users without passwords.
+        let needsPassword = isOurs && user.json["password_hash"]?.string == ""
+        if user.isAdministrator {
+            conflicts.append("\(subject) is an administrator; choose another name")
+        } else if inventory.publisher(login.user) != nil {
+            conflicts.append("\(subject) is a publisher; choose another name")
+        } else if needsPassword || (matches == true && !missingTags.isEmpty) {
+            users.append((login, user.texts("tags") + missingTags))
+        } else if matches == false, !isOurs {
+            conflicts.append(
+                "\(subject) exists with another password, and may belong to another application; "
+                    + "use that password or another name")
+        } else if matches == false {
+            warnings.append("\(subject) keeps its existing password, which differs from the password in this URL")
+        } else if !missingTags.isEmpty {
+            warnings.append("\(subject) needs the tag \(missingTags.joined(separator: ", "))")
+        }
+    }
+}

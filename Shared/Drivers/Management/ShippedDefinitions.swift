@@ -1,0 +1,38 @@
+import CarameloContract
+
+/// What this release needs in a broker. `./dev generate` writes `shipped.json` from the same source as the chart's
+/// `definitions.json` and `helm/publishers`.
+package enum ShippedDefinitions {
+    /// The users of the services, and `upstream`, `operator` and `monitor`, under their default names.
+    package static let users = objects(in: "users").map(BrokerResource.init)
+    /// The exchanges, queues, bindings and policies, and the permissions of ``users``.
+    package static let all = Definition.Kind.allCases.flatMap { kind in
+        objects(in: kind.rawValue).map { Definition(kind, $0) }
+    }
+    /// The names that no publisher can have.
+    package static let reservedNames = file?["reserved_names"]?.array?.compactMap(\.string) ?? []
+
+    private static let file = JSON.value(Embedded.shipped_json)?.object
+
+    /// Whether a name has the form of a publisher's name.
+    package static func isValid(publisher name: String) -> Bool {
+        name.wholeMatch(of: /[A-Za-z0-9_\-]{1,64}/.matchingSemantics(.unicodeScalar)) != nil
+    }
+
+    /// A publisher's queue, binding and permissions.
+    /// - Parameter name: a valid publisher name, which needs no escaping in JSON or in a regular expression.
+    package static func publisher(_ name: String, isPaused: Bool, hasOldKeys: Bool) -> [Definition] {
+        let sections: [(Definition.Kind, String)] = [
+            (.queue, "publisher_queues"), (.binding, "publisher_bindings"),
+            (.topicPermission, hasOldKeys ? "publisher_old_topics" : "publisher_topics"),
+            (.permission, isPaused ? "publisher_paused" : "publisher_permissions"),
+        ]
+        return sections.flatMap { kind, section in objects(in: section, for: name).map { Definition(kind, $0) } }
+    }
+
+    private static func objects(in section: String, for publisher: String = "@") -> [JSON.Object] {
+        let text = String(decoding: file?[section]?.spelling ?? [], as: UTF8.self).replacing("@", with: publisher)
+        guard let list = JSON.value(text)?.array else { preconditionFailure("shipped.json lacks \(section)") }
+        return list.compactMap(\.object)
+    }
+}
