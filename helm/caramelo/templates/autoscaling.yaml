@@ -17,7 +17,8 @@ spec:
   scaleTargetRef: {name: {{ $full }}}
   minReplicaCount: {{ $service.autoscaling.min }}
   maxReplicaCount: {{ include "caramelo.maxReplicas" $service }}
-  # While a trigger can't be read: as many as there are, and `min` at least. `behavior` needs KEDA 2.17.
+  # While a trigger can't be read: as many as there are, and `min` at least. This needs KEDA 2.17.1: `behavior` is
+  # new in 2.17.0, whose webhook refuses a fallback for triggers without a metricType.
   fallback:
     failureThreshold: 4
     replicas: {{ $service.autoscaling.min }}
