@@ -24,6 +24,7 @@ servers          night   all tests of the services with the oldest and the newes
 kubernetes-long  night   the chart's policies; drains, lost nodes and rollbacks in a real cluster
 kubernetes-ha    night   the chart with three nodes of RabbitMQ, one of them lost under load
 kubernetes-ipv6  night   the chart in clusters with IPv6 only, and with IPv4 and IPv6
+kubernetes-prod  night   the manual's steps to production, in a real cluster with servers outside the chart
 package          night   the Debian package, installed in an empty Debian
 shipped          night   bad input and faults for the release build and the package, with the oldest and newest C libraries
 containers       night   the image, and docker-compose.yml
@@ -169,6 +170,8 @@ group_kubernetes_ipv6() {
     group_kubernetes --ipv6
     group_kubernetes --dual-stack
 }
+
+group_kubernetes_prod() { group_kubernetes --production; }
 
 group_package() {
     # Not in memory: a root folder needs devices and programs.

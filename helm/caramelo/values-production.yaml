@@ -1,6 +1,6 @@
-# Your own servers, scaling by KEDA (2.17 or newer) and monitoring:
+# Your own servers, scaling by KEDA (2.17.1 or newer) and monitoring:
 #   helm upgrade --install caramelo helm/caramelo -f helm/caramelo/values-production.yaml -f your-values.yaml
-# There are no passwords here: it names Secrets that you create (see docs/operating/kubernetes.md).
+# There are no passwords here: it names Secrets that you create (see docs/operating/production.md).
 
 image:
   repository: registry.example.com/caramelo

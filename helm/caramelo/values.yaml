@@ -1,9 +1,9 @@
-# These defaults are for trying Caramelo: all servers run in the cluster. For production, begin with
-# values-production.yaml.
+# These defaults are for trying Caramelo: all servers run in the cluster. For production, follow
+# docs/operating/production.md.
 # Unknown names are refused, so that a typo can't silently leave a default in place.
 
 # Don't set this. It tells a later chart which defaults `helm upgrade --reuse-values` has kept.
-defaultsRevision: 3
+defaultsRevision: 4
 
 image:
   # One image contains all services; Services/Dockerfile builds it.
@@ -30,8 +30,8 @@ defaults:
   # A service needs 8 s at most.
   terminationGracePeriodSeconds: 30
   autoscaling:
-    # keda: by the number of messages in the service's queues, including unacknowledged ones (KEDA 2.17 or newer). hpa:
-    # by CPU, for clusters without KEDA. none: `replicas` applies.
+    # keda: by the number of messages in the service's queues, including unacknowledged ones (KEDA 2.17.1 or newer).
+    # hpa: by CPU, for clusters without KEDA. none: `replicas` applies.
     type: none
     # At least 1: without a replica a service declares no queues and replies to no queries.
     min: 1
@@ -44,6 +44,8 @@ defaults:
     inbox: true
     # hpa: per cent of the requested CPU.
     cpu: 70
+  # The labels that the chart sets, such as app.kubernetes.io/name, can't be replaced.
+  podLabels: {}
   podAnnotations: {}
   nodeSelector: {}
   # Pods leave a lost node after 30 s; Kubernetes' default is five minutes. null: no tolerations.
@@ -53,8 +55,14 @@ defaults:
   # Replaces the chart's spread over nodes and zones.
   affinity: {}
   priorityClassName: ""
+  # Additional volumes of the pod, and their mounts in the service's container.
+  extraVolumes: []
+  extraVolumeMounts: []
+  # Containers that run before the service, or beside it with `restartPolicy: Always`. The service's network policy
+  # applies to them. A container without `image` or `securityContext` gets that of the service.
+  initContainers: []
 
-# Values for single services, with the same keys as `defaults`.
+# Values for single services, with the same keys as `defaults`. Maps are merged; a list replaces the default list.
 services:
   booking-intake:
     # The rules for selling are environment variables (docs/reference/settings.md). For example:
@@ -81,7 +89,7 @@ rabbitmq:
   # by commas.
   urlSecret: ""
   # declare: each service declares exchanges and queues. check: the services' users need no permission for that, and the
-  # services wait until you have imported files/definitions.json.
+  # services wait until the broker has been set up (see brokerSetup).
   topology: declare
   # The rest is for the bundled broker. Its memory alarm fires at 60 % of limits.memory. A bundled server doesn't start
   # on a volume of another major version: set `image` to the old one, or move the data (docs/operating/move-servers.md).
@@ -91,6 +99,30 @@ rabbitmq:
   resources:
     requests: {cpu: 200m, memory: 512Mi}
     limits: {memory: 1Gi}
+
+# Runs `bookings broker setup` on your own broker before each installation and upgrade. The command creates or updates
+# the topology, the policies and the users. A missing user gets the password of its URL in rabbitmq.urlSecret.
+brokerSetup:
+  # The Secret whose key `url` is the management API with an administrator's login, such as
+  # https://admin:password@host:15671. Only the setup Job reads this Secret. Empty: you set up the broker yourself.
+  adminSecret: ""
+  # The priority of Caramelo's policies, for a broker with default policies that would displace them. Unset: existing
+  # policies keep their priority, and new policies get 0.
+  # policyPriority: 10
+
+# Runs `dead-letter doctor` on a schedule, to find missing bindings, displaced policies and stuck retry queues. With your
+# own broker, rabbitmq.urlSecret needs the key `management`. With monitoring.enabled and kube-state-metrics,
+# failed runs raise the alert CarameloDoctorFails.
+doctor:
+  enabled: false
+  schedule: "*/5 * * * *"
+
+# For the pods of the broker setup, the doctor, `helm test` and the chaos Job, to which `defaults` does not apply.
+jobs:
+  podLabels: {}
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
 
 postgresql:
   bundled: true
@@ -158,6 +190,8 @@ networkPolicy:
   # Where your own servers are (NetworkPolicyPeers). Empty: anywhere, at these ports.
   egress:
     rabbitmq: {to: [], ports: [5672, 5671]}
+    # RabbitMQ's management API, for the broker setup and the doctor only.
+    management: {to: [], ports: [15672, 15671, 443]}
     # PgBouncer listens at 6432.
     postgresql: {to: [], ports: [5432]}
     redis: {to: [], ports: [6379, 6380]}
@@ -170,6 +204,9 @@ monitoring:
   # PodMonitor, ServiceMonitor (bundled RabbitMQ) and PrometheusRule; they need the Prometheus operator.
   enabled: false
   interval: 15s
+  # HOST:PORT of the plugin rabbitmq_prometheus (plain HTTP) on every node of your own broker. The chart creates
+  # ScrapeConfigs for them. Empty: you configure the scraping yourself (docs/operating/monitoring.md).
+  brokerTargets: []
   # Labels by which your Prometheus selects monitors and rules, such as release: prometheus.
   labels: {}
   # The page to which alerts link, such as https://git.example.com/caramelo/helm/README.md

@@ -1,5 +1,5 @@
 # Your own servers, scaling by KEDA, monitoring. First make the Secrets caramelo-rabbitmq, caramelo-postgresql,
-# caramelo-redis and caramelo-ca (docs/operating/kubernetes.md).
+# caramelo-redis and caramelo-ca (docs/operating/production.md).
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: caramelo
@@ -24,7 +24,7 @@ patches:
       - op: add
         path: /spec/template/spec/containers/0/env/-
         value: {name: TLS_CA_FILE, value: /etc/caramelo/ca.crt}
-  # You import the definitions, since the services' users have no permission to declare queues.
+  # You run `bookings broker setup`, since the services' users have no permission to declare queues.
   - target: {kind: Deployment}
     patch: |
       - op: add

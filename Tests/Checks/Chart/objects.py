@@ -12,6 +12,7 @@ import yaml
 
 import chart
 import definitions
+import jobs
 import kustomize
 import manifests
 import tools
@@ -39,6 +40,12 @@ REFUSED = [
     ({"redis": {"bundled": False}}, "redis.urlSecret"),
     ({"redis": {"tls": {"host": "redis.example.com", "image": "stunnel:1"}}}, "redis.bundled"),
     ({"redis": {"bundled": False, "urlSecret": "r", "tls": {"host": "redis.example.com"}}}, "redis.tls.image"),
+    ({"brokerSetup": {"adminSecret": "admin"}}, "rabbitmq.bundled"),
+    ({"doctor": {"enabled": True, "schedule": ""}}, "doctor.schedule"),
+    ({"defaults": {"podLabels": {"app.kubernetes.io/name": "other"}}}, "app.kubernetes.io/name"),
+    ({"jobs": {"podLabels": {"app.kubernetes.io/component": "stats"}}}, "app.kubernetes.io/component"),
+    ({"defaults": {"extraVolumes": [{"emptyDir": {}}]}}, "extraVolumes"),
+    ({"monitoring": {"brokerTargets": ["http://broker:15692"]}}, "brokerTargets"),
     ({"smtp": {"urlSecret": "mail"}}, "smtp.from"),
     ({"tracing": {"endpoint": "https://collector:4318"}}, "endpoint"),
     ({"tracing": {"ratio": 5}}, "ratio"),
@@ -88,7 +95,7 @@ def check(report) -> None:
                 report.expect(not different, f"{overlay}: {' '.join(key)}", different)
 
     report.heading("every object fits Kubernetes' schemas")
-    for name, objects in {**renders, **overlays}.items():
+    for name, objects in {**renders, **overlays, "manual": jobs.production()}.items():
         for found in objects:
             if "." in found["apiVersion"].partition("/")[0] and not found["apiVersion"].partition("/")[0].endswith("k8s.io"):
                 continue
@@ -109,7 +116,8 @@ def check(report) -> None:
 def check_policies(report, checkov: pathlib.Path) -> None:
     """Checks the policies of checkov. Exceptions and their reasons are in checkov.yaml or at the object."""
     report.heading("every object follows the policies")
-    for name, objects in {**{case.stem: chart.render(case) for case in CASES}, **kustomize.overlays()}.items():
+    renders = {case.stem: chart.render(case) for case in CASES}
+    for name, objects in {**renders, **kustomize.overlays(), "manual": jobs.production()}.items():
         with tempfile.TemporaryDirectory() as folder:
             file = pathlib.Path(folder) / f"{name}.yaml"
             file.write_text(yaml.safe_dump_all(objects), encoding="utf-8")

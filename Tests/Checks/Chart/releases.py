@@ -29,7 +29,9 @@ FALSY = {
 }
 # Given at the upgrade: parts of sections that earlier releases lack.
 LATER = {"assistant": {"enabled": True, "model": {"url": "https://llm.example.com/v1", "name": "some"}}, "chaos": {"rate": 5},
-         "figuresPage": {"tokenSecret": "page"}, "figuresIngress": {"enabled": True, "host": "figures.example.com"}}
+         "figuresPage": {"tokenSecret": "page"}, "figuresIngress": {"enabled": True, "host": "figures.example.com"},
+         "rabbitmq": {"bundled": False, "urlSecret": "broker"}, "brokerSetup": {"adminSecret": "admin"}, "doctor": {"enabled": True},
+         "defaults": {"podLabels": {"team": "bookings"}}}
 NO_TOLERATIONS = {"defaults": {"tolerations": []}}
 
 

@@ -2,16 +2,20 @@
 
 control() { in_cluster exec broker-1 -- rabbitmqctl --timeout "$hang" -q "$@"; }
 
-# with_own_servers NODES_OF_RABBITMQ: the steps of docs/operating/kubernetes.md and of docs/operating/chaos.md.
-with_own_servers() {
-    local user hosts
-    hosts=$(seq -s , -f broker-%g "$1")
+# start_own_servers NODES_OF_RABBITMQ
+start_own_servers() {
     openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=servers -keyout "$scratch/tls.key" -out "$scratch/ca.crt" \
-        -addext "subjectAltName=DNS:servers,DNS:${hosts//,/,DNS:}"
+        -addext "subjectAltName=DNS:servers,DNS:*.example.com,$(seq -s , -f DNS:broker-%g "$1")"
     jq '.users[] |= {name, tags, password: "secret"}' helm/caramelo/files/definitions.json >"$scratch/definitions.json"
     in_cluster create secret generic servers --from-file="$scratch"/{tls.key,ca.crt,definitions.json}
     sed "s/NODE/${own:+kube-1}/" "$here/servers.yaml" | in_cluster apply -f -
     start_brokers "$1"
+}
+
+# with_own_servers NODES_OF_RABBITMQ: with definitions.json instead of the setup hook, and the user of docs/operating/chaos.md.
+with_own_servers() {
+    local user
+    start_own_servers "$1"
     control import_definitions /files/definitions.json
     control add_user chaos secret
     control set_permissions chaos '^caramelo-chaos-.*$' '^(bookings|caramelo-chaos-.*)$' \
@@ -34,7 +38,8 @@ start_brokers() {
     local n
     {
         printf '%s\n' 'listeners.ssl.default = 5671' 'ssl_options.certfile = /files/ca.crt' \
-            'ssl_options.keyfile = /files/tls.key' 'cluster_formation.peer_discovery_backend = classic_config'
+            'ssl_options.keyfile = /files/tls.key' 'cluster_formation.peer_discovery_backend = classic_config' \
+            'management.ssl.port = 15671' 'management.ssl.certfile = /files/ca.crt' 'management.ssl.keyfile = /files/tls.key'
         for n in $(seq "$1"); do echo "cluster_formation.classic_config.nodes.$n = rabbit@broker-$n"; done
     } >"$scratch/own.conf"
     in_cluster create configmap brokers --from-file={Shared/Broker/rabbitmq{,-4.3}.conf,"$scratch/own.conf"}

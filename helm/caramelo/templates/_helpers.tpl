@@ -35,6 +35,16 @@ app.kubernetes.io/part-of: caramelo
 {{ include "caramelo.selector" . }}
 {{- end }}
 
+{{/* The chart's labels of a pod, followed by the user's: (list POD_LABELS TEXT). Selectors depend on the chart's labels. */}}
+{{- define "caramelo.withPodLabels" -}}
+{{- $own := last . }}
+{{- $own }}
+{{- range $name, $value := first . }}
+{{- if hasKey (fromYaml $own) $name }}{{ fail (printf "podLabels: the chart sets the label %s" $name) }}{{ end }}
+{{ $name | quote }}: {{ $value | quote }}
+{{- end }}
+{{- end }}
+
 {{- define "caramelo.image" -}}
 {{- if .Values.image.digest }}{{ .Values.image.repository }}@{{ .Values.image.digest }}
 {{- else }}{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}{{ end }}
@@ -186,9 +196,31 @@ OTEL_RESOURCE_ATTRIBUTES: k8s.pod.name=$(POD_NAME),k8s.namespace.name={{ .Releas
 {{- end }}
 {{- end }}
 
+{{/* The labels and annotations of a Job's pod; the argument is that of caramelo.selector. */}}
+{{- define "caramelo.jobPodMetadata" -}}
+labels: {{- include "caramelo.labels" . | list .root.Values.jobs.podLabels | include "caramelo.withPodLabels" | nindent 2 }}
+{{- with .root.Values.jobs.podAnnotations }}
+annotations: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/*
+A script that runs a command up to six times, while it can't reach the broker: (list COMMAND STATUS_IF_UNREACHABLE).
+Network plugins may admit a new pod only after a few seconds, so a retry in another pod would not help.
+*/}}
+{{- define "caramelo.untilReachable" -}}
+for delay in 0 2 4 8 8 8; do
+    sleep $delay
+    {{ first . }} && exit || status=$?
+    [ $status = {{ last . }} ] || break
+done
+exit $status
+{{- end }}
+
 {{/*
 A pod that runs a script as a client of the broker:
 (dict "root" $ "name" … "user" … "script" … "env" (dict) "memory" "1Gi")
+"user" is optional. The optional "secretEnv" has further variables, as the text of a YAML list.
 */}}
 {{- define "caramelo.clientPod" -}}
 restartPolicy: Never
@@ -201,13 +233,20 @@ imagePullSecrets:
   - name: {{ . }}
   {{- end }}
 {{- end }}
+{{- with .root.Values.jobs.nodeSelector }}
+nodeSelector: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with .root.Values.jobs.tolerations }}
+tolerations: {{- toYaml . | nindent 2 }}
+{{- end }}
 containers:
   - name: {{ .name }}
     image: {{ include "caramelo.image" .root }}
     imagePullPolicy: {{ .root.Values.image.pullPolicy }}
     command: [sh, -ec, {{ .script | toJson }}]
     env:
-      {{- include "caramelo.amqpEnv" . | nindent 6 }}
+      {{- if .user }}{{ include "caramelo.amqpEnv" . | nindent 6 }}{{ end }}
+      {{- with .secretEnv }}{{ . | nindent 6 }}{{ end }}
       {{- range $variable, $value := merge .env (include "caramelo.tlsEnv" .root | fromYaml) }}
       - {name: {{ $variable }}, value: {{ $value | quote }}}
       {{- end }}

@@ -17,8 +17,7 @@ spec:
     spec:
       backoffLimit: 0
       template:
-        metadata:
-          labels: {{- $labels | nindent 12 }}
+        metadata: {{- include "caramelo.jobPodMetadata" (dict "root" . "component" "test") | nindent 10 }}
         spec:
           # It cancels its bookings before it ends.
           terminationGracePeriodSeconds: 120

@@ -1,6 +1,7 @@
 {{- include "caramelo.values" . }}
 {{- $full := include "caramelo.fullname" . }}
 {{- $labels := include "caramelo.labels" (dict "root" .) }}
+{{- $families := "family: [queue_coarse_metrics, queue_metrics]" }}
 {{- with .Values.monitoring }}
 {{- if .enabled }}
 ---
@@ -52,9 +53,31 @@ spec:
     - port: metrics
       path: /metrics/detailed
       params:
-        family: [queue_coarse_metrics, queue_metrics]
+        {{ $families }}
         vhost: [/]
       interval: {{ .interval }}
+{{- end }}
+{{- if .brokerTargets }}
+{{- range $name, $path := dict "rabbitmq" "/metrics" "rabbitmq-queues" "/metrics/detailed" }}
+---
+apiVersion: monitoring.coreos.com/v1alpha1
+kind: ScrapeConfig
+metadata:
+  name: {{ $full }}-{{ $name }}
+  namespace: {{ $.Release.Namespace }}
+  labels: {{- mergeOverwrite ($labels | fromYaml) $.Values.monitoring.labels | toYaml | nindent 4 }}
+spec:
+  staticConfigs:
+    - targets: {{ toJson $.Values.monitoring.brokerTargets }}
+      # The rules match a broker to an installation by this label.
+      labels: {namespace: {{ $.Release.Namespace | quote }}}
+  metricsPath: {{ $path }}
+  {{- if eq $name "rabbitmq-queues" }}
+  params:
+    {{ $families }}
+  {{- end }}
+  scrapeInterval: {{ $.Values.monitoring.interval }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- if .dashboards.enabled }}

@@ -76,6 +76,12 @@ spec:
     - {{ include "caramelo.from" $keda }}
       ports: [{port: management}]
     {{- end }}
+    {{- if $.Values.doctor.enabled }}
+    - from:
+        - podSelector:
+            matchLabels: {{- include "caramelo.selector" (dict "root" $ "component" "doctor") | nindent 14 }}
+      ports: [{port: management}]
+    {{- end }}
     {{- end }}
   egress: []
 {{- end }}
@@ -94,6 +100,24 @@ spec:
   ingress: []
   egress:
     {{- include "caramelo.egress" (dict "root" . "servers" (list "rabbitmq")) | nindent 4 }}
+{{- end }}
+
+{{/* The policy of a pod that uses only the broker's management API; the argument is that of caramelo.selector. */}}
+{{- define "caramelo.managementPolicy" -}}
+podSelector:
+  matchLabels: {{- include "caramelo.selector" . | nindent 4 }}
+policyTypes: [Ingress, Egress]
+ingress: []
+egress:
+  {{- include "caramelo.egress" (dict "root" .root "servers" list) | nindent 2 }}
+  {{- if .root.Values.rabbitmq.bundled }}
+  - to:
+      - podSelector:
+          matchLabels: {{- include "caramelo.selector" (dict "root" .root "component" "rabbitmq") | nindent 12 }}
+    ports: [{port: management}]
+  {{- else }}
+  {{- include "caramelo.outside" .root.Values.networkPolicy.egress.management | nindent 2 }}
+  {{- end }}
 {{- end }}
 
 {{/* Peers that may come in; none are all in the cluster. */}}

@@ -30,7 +30,7 @@ spec:
     matchLabels: {{- include "caramelo.selector" $label | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "caramelo.servicePodLabels" $label | nindent 8 }}
+      labels: {{- include "caramelo.servicePodLabels" $label | list $service.podLabels | include "caramelo.withPodLabels" | nindent 8 }}
       {{- if or $service.podAnnotations $tunnel }}
       annotations:
         {{- if $tunnel }}
@@ -51,8 +51,10 @@ spec:
         - name: {{ . }}
         {{- end }}
       {{- end }}
-      {{- if $tunnel }}
+      {{- if or $tunnel $service.initContainers }}
       initContainers:
+      {{- end }}
+      {{- if $tunnel }}
         # A sidecar: it starts before stats and ends after it, so that the drain still reaches Redis.
         - name: stunnel
           image: {{ required "redis.tls.image: an image with stunnel is needed with redis.tls.host" $.Values.redis.tls.image }}
@@ -69,6 +71,15 @@ spec:
             {{- if $.Values.caSecret }}
             - {name: ca, mountPath: /etc/caramelo, readOnly: true}
             {{- end }}
+      {{- end }}
+      {{- range $service.initContainers }}
+        - {{- toYaml . | nindent 10 }}
+          {{- if not (hasKey . "image") }}
+          image: {{ include "caramelo.image" $ }}
+          {{- end }}
+          {{- if not (hasKey . "securityContext") }}
+          securityContext: {{- include "caramelo.containerSecurity" $ | nindent 12 }}
+          {{- end }}
       {{- end }}
       containers:
         - name: {{ $name }}
@@ -142,13 +153,14 @@ spec:
           resources: {{- toYaml $service.resources | nindent 12 }}
           securityContext: {{- include "caramelo.containerSecurity" $ | nindent 12 }}
           {{- $token := and (has "smtp" $facts.servers) $.Values.smtp.tokenSecret }}
-          {{- if or $.Values.caSecret $.Values.clientSecret $token }}
+          {{- if or $.Values.caSecret $.Values.clientSecret $token $service.extraVolumeMounts }}
           volumeMounts: {{- include "caramelo.tlsMounts" $ | nindent 12 }}
             {{- if $token }}
             - {name: smtp-token, mountPath: /etc/caramelo-smtp, readOnly: true}
             {{- end }}
+            {{- with $service.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- end }}
-      {{- if or $.Values.caSecret $.Values.clientSecret $tunnel $token }}
+      {{- if or $.Values.caSecret $.Values.clientSecret $tunnel $token $service.extraVolumes }}
       volumes:
         {{- with $token }}
         - {name: smtp-token, secret: {secretName: {{ . }}, items: [{key: token, path: token}]}}
@@ -157,6 +169,7 @@ spec:
         {{- if $tunnel }}
         - {name: stunnel, configMap: {name: {{ include "caramelo.fullname" $ }}-stunnel}}
         {{- end }}
+        {{- with $service.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
       {{- end }}
       {{- with $service.affinity }}
       affinity: {{- toYaml . | nindent 8 }}

@@ -4,6 +4,7 @@ imagePullSecrets: [registry]
 defaults:
   autoscaling: {type: hpa, max: 4}
   env: {LOG_LEVEL: debug}
+  podLabels: {example.com/cost-centre: "42"}
   podAnnotations: {example.com/team: bookings}
   nodeSelector: {kubernetes.io/os: linux}
   tolerations: [{key: batch, operator: Exists, effect: NoSchedule}]
@@ -17,8 +18,22 @@ services:
           nodeSelectorTerms: [{matchExpressions: [{key: pool, operator: In, values: [work]}]}]
   candy-accounting:
     env: {CANDY_MAX_AGE: 11}
+  stats:
+    extraVolumes: [{name: work, emptyDir: {}}]
+    extraVolumeMounts: [{name: work, mountPath: /work}]
+    initContainers:
+      - name: prepare
+        command: [sh, -c, echo prepared >/work/state]
+        volumeMounts: [{name: work, mountPath: /work}]
+        resources: {requests: {cpu: 10m, memory: 16Mi}, limits: {memory: 16Mi}}
   dead-letter:
     autoscaling: {type: none}
+doctor: {enabled: true, schedule: "@hourly"}
+jobs:
+  podLabels: {example.com/cost-centre: "42"}
+  podAnnotations: {example.com/team: bookings}
+  nodeSelector: {kubernetes.io/os: linux}
+  tolerations: [{key: batch, operator: Exists, effect: NoSchedule}]
 redis:
   bundled: false
   urlSecret: cache

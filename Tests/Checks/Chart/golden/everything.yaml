@@ -920,6 +920,9 @@ spec:
             app.kubernetes.io/name: caramelo
             app.kubernetes.io/instance: caramelo
             app.kubernetes.io/component: test
+            example.com/cost-centre: '42'
+          annotations:
+            example.com/team: bookings
         spec:
           terminationGracePeriodSeconds: 120
           restartPolicy: Never
@@ -935,6 +938,12 @@ spec:
               type: RuntimeDefault
           imagePullSecrets:
             - name: registry
+          nodeSelector:
+            kubernetes.io/os: linux
+          tolerations:
+            - effect: NoSchedule
+              key: batch
+              operator: Exists
           containers:
             - name: chaos
               image: registry.example.com/caramelo@sha256:0000000000000000000000000000000000000000000000000000000000000000
@@ -994,6 +1003,207 @@ spec:
               secret:
                 secretName: certificate
                 defaultMode: 288
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: caramelo-doctor
+  namespace: caramelo
+  labels:
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/part-of: caramelo
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/component: doctor
+spec:
+  schedule: '@hourly'
+  concurrencyPolicy: Forbid
+  successfulJobsHistoryLimit: 1
+  failedJobsHistoryLimit: 1
+  jobTemplate:
+    metadata:
+      labels:
+        helm.sh/chart: caramelo-0.5.0
+        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/managed-by: Helm
+        app.kubernetes.io/part-of: caramelo
+        app.kubernetes.io/name: caramelo
+        app.kubernetes.io/instance: caramelo
+        app.kubernetes.io/component: doctor
+    spec:
+      backoffLimit: 0
+      activeDeadlineSeconds: 240
+      ttlSecondsAfterFinished: 86400
+      template:
+        metadata:
+          labels:
+            helm.sh/chart: caramelo-0.5.0
+            app.kubernetes.io/version: 0.5.0
+            app.kubernetes.io/managed-by: Helm
+            app.kubernetes.io/part-of: caramelo
+            app.kubernetes.io/name: caramelo
+            app.kubernetes.io/instance: caramelo
+            app.kubernetes.io/component: doctor
+            example.com/cost-centre: '42'
+          annotations:
+            example.com/team: bookings
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          enableServiceLinks: false
+          securityContext:
+            runAsNonRoot: true
+            runAsUser: 10001
+            runAsGroup: 10001
+            fsGroup: 10001
+            fsGroupChangePolicy: OnRootMismatch
+            seccompProfile:
+              type: RuntimeDefault
+          imagePullSecrets:
+            - name: registry
+          nodeSelector:
+            kubernetes.io/os: linux
+          tolerations:
+            - effect: NoSchedule
+              key: batch
+              operator: Exists
+          containers:
+            - name: doctor
+              image: registry.example.com/caramelo@sha256:0000000000000000000000000000000000000000000000000000000000000000
+              imagePullPolicy: IfNotPresent
+              command:
+                - sh
+                - -ec
+                - |-
+                  for delay in 0 2 4 8 8 8; do
+                      sleep $delay
+                      dead-letter doctor && exit || status=$?
+                      [ $status = 4 ] || break
+                  done
+                  exit $status
+              env:
+                - name: RABBITMQ_PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      name: caramelo-bundled
+                      key: rabbitmq-password
+                - name: AMQP_URL
+                  value: amqp://caramelo:$(RABBITMQ_PASSWORD)@caramelo-rabbitmq:5672/
+                - name: AMQP_TOPOLOGY
+                  value: declare
+                - name: TLS_CA_FILE
+                  value: /etc/caramelo/ca.crt
+                - name: TLS_CERT_FILE
+                  value: /etc/caramelo-certificate/tls.crt
+                - name: TLS_KEY_FILE
+                  value: /etc/caramelo-certificate/tls.key
+              resources:
+                requests:
+                  cpu: 10m
+                  memory: 32Mi
+                limits:
+                  memory: 256Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities:
+                  drop:
+                    - ALL
+              volumeMounts:
+                - name: ca
+                  mountPath: /etc/caramelo
+                  readOnly: true
+                - name: certificate
+                  mountPath: /etc/caramelo-certificate
+                  readOnly: true
+          volumes:
+            - name: ca
+              secret:
+                secretName: authorities
+                items:
+                  - key: ca.crt
+                    path: ca.crt
+            - name: certificate
+              secret:
+                secretName: certificate
+                defaultMode: 288
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: caramelo-doctor
+  namespace: caramelo
+  labels:
+    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/part-of: caramelo
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/component: doctor
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: caramelo
+      app.kubernetes.io/instance: caramelo
+      app.kubernetes.io/component: doctor
+  policyTypes:
+    - Ingress
+    - Egress
+  ingress: []
+  egress:
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+    - to:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: caramelo
+              app.kubernetes.io/instance: caramelo
+              app.kubernetes.io/component: rabbitmq
+      ports:
+        - port: management
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: caramelo-doctor
+  namespace: caramelo
+  labels:
+    app.kubernetes.io/component: doctor
+    app.kubernetes.io/instance: caramelo
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: caramelo
+    app.kubernetes.io/part-of: caramelo
+    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.5.0
+    release: prometheus
+spec:
+  groups:
+    - name: caramelo.doctor
+      rules:
+        - alert: CarameloDoctorFails
+          expr: max by (namespace, cronjob) (kube_cronjob_status_last_schedule_time{namespace="caramelo", cronjob="caramelo-doctor"}) unless on (namespace, cronjob) kube_cronjob_status_last_successful_time{namespace="caramelo", cronjob="caramelo-doctor"} >= kube_cronjob_status_last_schedule_time{namespace="caramelo", cronjob="caramelo-doctor"}
+          for: 9m
+          labels:
+            severity: critical
+          annotations:
+            summary: The scheduled check of the broker fails
+            description: Messages may be lost or stuck. The log of the failed Job names the problem and the repair.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#caramelodoctorfails
+        - alert: CarameloDoctorUnmonitored
+          expr: absent(kube_cronjob_info{namespace="caramelo", cronjob="caramelo-doctor"})
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: Prometheus has no metrics about the scheduled check of the broker
+            description: Without kube-state-metrics, a failed check raises no alert.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#caramelodoctorunmonitored
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
@@ -1832,6 +2042,14 @@ spec:
               kubernetes.io/metadata.name: keda
       ports:
         - port: management
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: caramelo
+              app.kubernetes.io/instance: caramelo
+              app.kubernetes.io/component: doctor
+      ports:
+        - port: management
   egress: []
 ---
 apiVersion: networking.k8s.io/v1
@@ -2022,7 +2240,9 @@ metadata:
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/component: test
+    example.com/cost-centre: '42'
   annotations:
+    example.com/team: bookings
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     checkov.io/skip1: CKV_K8S_8=it runs once and ends
@@ -2041,6 +2261,12 @@ spec:
       type: RuntimeDefault
   imagePullSecrets:
     - name: registry
+  nodeSelector:
+    kubernetes.io/os: linux
+  tolerations:
+    - effect: NoSchedule
+      key: batch
+      operator: Exists
   containers:
     - name: booking
       image: registry.example.com/caramelo@sha256:0000000000000000000000000000000000000000000000000000000000000000
@@ -2140,6 +2366,7 @@ spec:
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
         app.kubernetes.io/component: assistant
+        example.com/cost-centre: '42'
       annotations:
         example.com/team: bookings
     spec:
@@ -2367,6 +2594,7 @@ spec:
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
         app.kubernetes.io/component: booking-intake
+        example.com/cost-centre: '42'
       annotations:
         example.com/team: bookings
     spec:
@@ -2580,6 +2808,7 @@ spec:
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
         app.kubernetes.io/component: candy-accounting
+        example.com/cost-centre: '42'
       annotations:
         example.com/team: bookings
     spec:
@@ -2799,6 +3028,7 @@ spec:
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
         app.kubernetes.io/component: dead-letter
+        example.com/cost-centre: '42'
       annotations:
         example.com/team: bookings
     spec:
@@ -3026,6 +3256,7 @@ spec:
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
         app.kubernetes.io/component: notifier
+        example.com/cost-centre: '42'
       annotations:
         example.com/team: bookings
     spec:
@@ -3251,6 +3482,7 @@ spec:
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
         app.kubernetes.io/component: pricing
+        example.com/cost-centre: '42'
       annotations:
         example.com/team: bookings
     spec:
@@ -3469,6 +3701,7 @@ spec:
         app.kubernetes.io/name: caramelo
         app.kubernetes.io/instance: caramelo
         app.kubernetes.io/component: stats
+        example.com/cost-centre: '42'
       annotations:
         kubectl.kubernetes.io/default-container: stats
         caramelo/stunnel: f799bd7239af144e
@@ -3522,6 +3755,27 @@ spec:
             - name: ca
               mountPath: /etc/caramelo
               readOnly: true
+        - command:
+            - sh
+            - -c
+            - echo prepared >/work/state
+          name: prepare
+          resources:
+            limits:
+              memory: 16Mi
+            requests:
+              cpu: 10m
+              memory: 16Mi
+          volumeMounts:
+            - mountPath: /work
+              name: work
+          image: registry.example.com/caramelo@sha256:0000000000000000000000000000000000000000000000000000000000000000
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
       containers:
         - name: stats
           image: registry.example.com/caramelo@sha256:0000000000000000000000000000000000000000000000000000000000000000
@@ -3621,6 +3875,8 @@ spec:
             - name: certificate
               mountPath: /etc/caramelo-certificate
               readOnly: true
+            - mountPath: /work
+              name: work
       volumes:
         - name: ca
           secret:
@@ -3635,6 +3891,8 @@ spec:
         - name: stunnel
           configMap:
             name: caramelo-stunnel
+        - emptyDir: {}
+          name: work
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1

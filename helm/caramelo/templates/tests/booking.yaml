@@ -21,8 +21,9 @@ kind: Pod
 metadata:
   name: {{ include "caramelo.fullname" . }}-test
   namespace: {{ .Release.Namespace }}
-  labels: {{- include "caramelo.labels" (dict "root" . "component" "test") | nindent 4 }}
+  labels: {{- include "caramelo.labels" (dict "root" . "component" "test") | list .Values.jobs.podLabels | include "caramelo.withPodLabels" | nindent 4 }}
   annotations:
+    {{- with .Values.jobs.podAnnotations }}{{ toYaml . | nindent 4 }}{{ end }}
     helm.sh/hook: test
     # Earlier versions of Helm would delete the pod before `--logs` has read it.
     helm.sh/hook-delete-policy: before-hook-creation{{ if semverCompare ">=4.2.0-0" .Capabilities.HelmVersion.Version }},hook-succeeded{{ end }}
