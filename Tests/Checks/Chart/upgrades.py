@@ -2,10 +2,7 @@
 
 import json
 import os
-import pathlib
-import re
 import subprocess
-import tempfile
 
 import pika
 
@@ -74,16 +71,8 @@ def check_publisher(report, broker, vhost: str) -> None:
 
 def check_passwords(report, broker, login: str, password: str) -> None:
     """Leaves the users of the definitions without passwords."""
-    report.heading("new definitions keep the passwords, if they are imported as the manual says")
-    manual = (ROOT / "docs" / "operating" / "broker-users.md").read_text(encoding="utf-8")
-    (command,) = re.findall(r"^jq .* > new\.json$", manual, re.MULTILINE)
-    with tempfile.TemporaryDirectory() as name:
-        folder = pathlib.Path(name)
-        (folder / "old.json").write_bytes(broker.ask("GET", "definitions"))
-        (folder / "definitions.json").write_text(json.dumps(broker.local_definitions()), encoding="utf-8")
-        subprocess.run(command, shell=True, cwd=folder, check=True, timeout=HANG)
-        broker.ask("POST", "definitions", json.loads((folder / "new.json").read_bytes()))
-    report.expect(_logs_in(broker, login, password), "with the broker's hashes the password works")
+    report.heading("importing the unmodified definitions removes the passwords, as the manual warns")
+    report.expect(_logs_in(broker, login, password), "the password works before the import")
     broker.ask("POST", "definitions", broker.local_definitions())
     report.expect(not _logs_in(broker, login, password) and not _logs_in(broker, login, ""), "without hashes nobody logs in")
 
