@@ -40,7 +40,8 @@ struct Assistant: AsyncParsableCommand {
                     Subscription(
                         QueueName.questions, handlers: [Handler(\.queryAsk, answerer.answer)], batchLimit: 1,
                         workers: Self.maxConcurrentQuestions + 2,
-                        prefetch: Self.maxConcurrentQuestions + 2, thread: .executor(thread))
+                        prefetch: Self.maxConcurrentQuestions + 2, thread: .executor(thread)),
+                    Subscription(healthOf: .assistant, service),
                 ], finish: { _ in await queries.connection.close() })
         }
     }

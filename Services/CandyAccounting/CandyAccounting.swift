@@ -30,6 +30,7 @@ struct CandyAccounting: AsyncParsableCommand {
                     thread: .publisher, handle: candies.account),
                 Subscription(
                     QueueName.settled, handlers: [Handler(\.figuresSettled, candies.complete)], thread: .publisher),
+                Subscription(healthOf: .candyAccounting, service),
             ])
         }
     }

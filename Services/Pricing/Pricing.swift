@@ -12,11 +12,12 @@ struct Pricing: AsyncParsableCommand {
         version: Contract.version)
 
     func run() async {
-        await runService("pricing", defaultPort: 8082) { _ in
+        await runService("pricing", defaultPort: 8082) { service in
             ServicePlan([
                 Subscription(
                     each: QueueName.accepted, reading: BookingAccepted.init(bodyOf:), thread: .publisher, handle: price),
                 Subscription(QueueName.quotes, handlers: [Handler(\.quoteFared, quote)], thread: .publisher),
+                Subscription(healthOf: .pricing, service),
             ])
         }
     }

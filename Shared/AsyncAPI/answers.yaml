@@ -545,3 +545,39 @@ queryHealthDeadLetterAnswer:
     amqp: {messageType: query.health.dead-letter.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
   x-internal: true
+queryHealthPricingAnswer:
+  name: query.health.pricing.answer
+  title: Reply to query.health.pricing
+  summary: Sent to the `reply_to` queue of `query.health.pricing`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.health.pricing.answer.json}
+  bindings:
+    amqp: {messageType: query.health.pricing.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+  x-internal: true
+queryHealthCandyAccountingAnswer:
+  name: query.health.candy-accounting.answer
+  title: Reply to query.health.candy-accounting
+  summary: Sent to the `reply_to` queue of `query.health.candy-accounting`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.health.candy-accounting.answer.json}
+  bindings:
+    amqp: {messageType: query.health.candy-accounting.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+  x-internal: true
+queryHealthAssistantAnswer:
+  name: query.health.assistant.answer
+  title: Reply to query.health.assistant
+  summary: Sent to the `reply_to` queue of `query.health.assistant`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.health.assistant.answer.json}
+  bindings:
+    amqp: {messageType: query.health.assistant.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+  x-internal: true

@@ -158,6 +158,9 @@ channels:
   queryHealthStats: {$ref: channels.yaml#/queryHealthStats}
   queryHealthNotifier: {$ref: channels.yaml#/queryHealthNotifier}
   queryHealthDeadLetter: {$ref: channels.yaml#/queryHealthDeadLetter}
+  queryHealthPricing: {$ref: channels.yaml#/queryHealthPricing}
+  queryHealthCandyAccounting: {$ref: channels.yaml#/queryHealthCandyAccounting}
+  queryHealthAssistant: {$ref: channels.yaml#/queryHealthAssistant}
   bookingNotifications: {$ref: channels.yaml#/bookingNotifications}
   bookingOutcomes: {$ref: channels.yaml#/bookingOutcomes}
   eventBundles: {$ref: channels.yaml#/eventBundles}
@@ -199,6 +202,9 @@ channels:
   statsHealthQueue: {$ref: queues.yaml#/statsHealthQueue}
   notifierHealthQueue: {$ref: queues.yaml#/notifierHealthQueue}
   deadLetterHealthQueue: {$ref: queues.yaml#/deadLetterHealthQueue}
+  pricingHealthQueue: {$ref: queues.yaml#/pricingHealthQueue}
+  candyAccountingHealthQueue: {$ref: queues.yaml#/candyAccountingHealthQueue}
+  assistantHealthQueue: {$ref: queues.yaml#/assistantHealthQueue}
   quarantines: {$ref: queues.yaml#/quarantines}
   retries: {$ref: queues.yaml#/retries}
 operations:

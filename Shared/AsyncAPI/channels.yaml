@@ -477,6 +477,27 @@ queryHealthDeadLetter:
     queryHealthDeadLetter: {$ref: requests.yaml#/queryHealthDeadLetter}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
+queryHealthPricing:
+  address: query.health.pricing
+  description: 'From `bookings health` to pricing: get the state of its connections and the queues.'
+  messages:
+    queryHealthPricing: {$ref: requests.yaml#/queryHealthPricing}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
+queryHealthCandyAccounting:
+  address: query.health.candy-accounting
+  description: 'From `bookings health` to candy-accounting: get the state of its connections and the queues.'
+  messages:
+    queryHealthCandyAccounting: {$ref: requests.yaml#/queryHealthCandyAccounting}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
+queryHealthAssistant:
+  address: query.health.assistant
+  description: 'From `bookings health` to assistant: get the state of its connections and the queues.'
+  messages:
+    queryHealthAssistant: {$ref: requests.yaml#/queryHealthAssistant}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
 bookingNotifications:
   address: '{event}'
   description: Every outcome, cancellation and change, at least once. Bind a durable queue of your own, and acknowledge a
@@ -607,3 +628,6 @@ replies:
     queryHealthStatsAnswer: {$ref: answers.yaml#/queryHealthStatsAnswer}
     queryHealthNotifierAnswer: {$ref: answers.yaml#/queryHealthNotifierAnswer}
     queryHealthDeadLetterAnswer: {$ref: answers.yaml#/queryHealthDeadLetterAnswer}
+    queryHealthPricingAnswer: {$ref: answers.yaml#/queryHealthPricingAnswer}
+    queryHealthCandyAccountingAnswer: {$ref: answers.yaml#/queryHealthCandyAccountingAnswer}
+    queryHealthAssistantAnswer: {$ref: answers.yaml#/queryHealthAssistantAnswer}

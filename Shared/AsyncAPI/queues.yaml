@@ -646,6 +646,57 @@ deadLetterHealthQueue:
       routingKeys: [query.health.dead-letter]
   messages:
     queryHealthDeadLetter: {$ref: requests.yaml#/queryHealthDeadLetter}
+pricingHealthQueue:
+  address: pricing.health
+  description: Health queries for pricing. Messages expire after 30 s.
+  bindings:
+    amqp:
+      is: queue
+      queue: {name: pricing.health, durable: true, exclusive: false, autoDelete: false, vhost: /}
+      bindingVersion: 0.3.0
+  x-internal: true
+  x-queue:
+    consumer: pricing
+    arguments: {x-queue-type: quorum, x-message-ttl: 30000}
+    bindings:
+    - exchange: bookings
+      routingKeys: [query.health.pricing]
+  messages:
+    queryHealthPricing: {$ref: requests.yaml#/queryHealthPricing}
+candyAccountingHealthQueue:
+  address: candy-accounting.health
+  description: Health queries for candy-accounting. Messages expire after 30 s.
+  bindings:
+    amqp:
+      is: queue
+      queue: {name: candy-accounting.health, durable: true, exclusive: false, autoDelete: false, vhost: /}
+      bindingVersion: 0.3.0
+  x-internal: true
+  x-queue:
+    consumer: candy-accounting
+    arguments: {x-queue-type: quorum, x-message-ttl: 30000}
+    bindings:
+    - exchange: bookings
+      routingKeys: [query.health.candy-accounting]
+  messages:
+    queryHealthCandyAccounting: {$ref: requests.yaml#/queryHealthCandyAccounting}
+assistantHealthQueue:
+  address: assistant.health
+  description: Health queries for assistant. Messages expire after 30 s.
+  bindings:
+    amqp:
+      is: queue
+      queue: {name: assistant.health, durable: true, exclusive: false, autoDelete: false, vhost: /}
+      bindingVersion: 0.3.0
+  x-internal: true
+  x-queue:
+    consumer: assistant
+    arguments: {x-queue-type: quorum, x-message-ttl: 30000}
+    bindings:
+    - exchange: bookings
+      routingKeys: [query.health.assistant]
+  messages:
+    queryHealthAssistant: {$ref: requests.yaml#/queryHealthAssistant}
 quarantines:
   address: '{queue}.quarantine'
   description: 'Messages that a queue''s consumers have returned three or more times. A separate process handles them, in

@@ -546,3 +546,39 @@ queryHealthDeadLetter:
     amqp: {messageType: query.health.dead-letter, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
   x-internal: true
+queryHealthPricing:
+  name: query.health.pricing
+  title: Health query for pricing
+  summary: 'From `bookings health` to pricing: get the state of its connections and the queues.'
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.health.pricing.json}
+  bindings:
+    amqp: {messageType: query.health.pricing, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true
+queryHealthCandyAccounting:
+  name: query.health.candy-accounting
+  title: Health query for candy-accounting
+  summary: 'From `bookings health` to candy-accounting: get the state of its connections and the queues.'
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.health.candy-accounting.json}
+  bindings:
+    amqp: {messageType: query.health.candy-accounting, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true
+queryHealthAssistant:
+  name: query.health.assistant
+  title: Health query for assistant
+  summary: 'From `bookings health` to assistant: get the state of its connections and the queues.'
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.health.assistant.json}
+  bindings:
+    amqp: {messageType: query.health.assistant, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true

@@ -25,8 +25,10 @@ package enum MetricDescriptions {
             "Failures after the usual delays of messages that are tried for days, such as mails to full mailboxes.",
         "caramelo.quarantine.ended_processes": "Processes that a message in quarantine ended.",
         "caramelo.quarantined.messages": "Messages put apart because they may have killed their consumer.",
+        "caramelo.ready": "Whether this replica is ready, as /readyz reports it.",
         "caramelo.reconnects": "Connections to the broker that had to be made anew.",
         "caramelo.retried.messages": "Messages that failed and are tried again, by how often they have failed.",
+        "caramelo.stalled": "Whether the messages of a queue make no progress or fail repeatedly in this replica.",
         "caramelo.version": "1 for the version that runs.",
         "caramelo.waiting_messages":
             "Messages that the broker has ready in the queue, as of the last look (every 5 s); missing while the queue is not "

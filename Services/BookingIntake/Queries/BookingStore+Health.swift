@@ -15,10 +15,12 @@ extension BookingStore {
             if try await !isBuilt(index) { notes.append("the \(index.title) is not built yet") }
         }
         let now = try await run("SELECT (date_part('epoch', now()) * 1000)::bigint AS now_ms")[0].time("now_ms")
-        if let note = try await incidents().note(at: now) { notes.append(note) }
+        let incidents = try await incidents()
+        if let note = incidents.note(at: now) { notes.append(note) }
         var health = ServiceHealth(of: .bookingIntake, at: now)
         let note = notes.isEmpty ? nil : notes.joined(separator: "; ")
         health.dependencies = [ServiceHealth.Dependency("PostgreSQL", problem: nil, note: note)]
+        health.loss = incidents.recentLoss(at: now)
         health.pending = pending
         health.commands = ServiceHealth.Waiting(
             count: inbox.commands, since: inbox.commands == 0 ? nil : now.advanced(bySeconds: -inbox.oldestSeconds))

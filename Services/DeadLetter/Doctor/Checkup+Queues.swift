@@ -216,10 +216,11 @@ extension Topology {
     func use(of name: String) -> Use {
         let arguments = queues.first { $0.name == name }?.arguments ?? [:]
         if name.hasPrefix("retry.") { return .timer }
-        // The assistant is optional.
+        // The assistant is optional, and services without a server consume health queries only since 0.6.
         let isVisited =
             arguments["x-queue-type"] == .text("stream") || name.hasSuffix(QueueName.quarantine(of: ""))
             || name == QueueName.questions
+            || HealthReporter.allCases.contains { !$0.hasServer && name == QueueName.health(of: $0) }
         return isVisited ? .visitor : .consumer
     }
 

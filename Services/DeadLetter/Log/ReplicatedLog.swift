@@ -129,6 +129,7 @@ actor ReplicatedLog {
     private func connect() throws -> StoreConnection {
         let connection = try StoreConnection.open(service.settings.broker.shuffled(), "log")
         try connection.use { try service.topology.declareOnce(on: &$0, channel: $1) }
+        try service.topology.require(QueueName.deadLetterStore)
         try follow(GenerationRegistry.recoveredGeneration(at: service.settings.broker, on: connection), on: connection)
         marks = ([nil, nil], .now)
         thread.watch(

@@ -1,9 +1,16 @@
-/// The services that can be asked how they are: those with a server or a store of their own.
+/// The services that reply to health queries.
 package enum HealthReporter: String, Sendable, CaseIterable {
     case bookingIntake = "booking-intake"
     case stats
     case notifier
     case deadLetter = "dead-letter"
+    case pricing
+    case candyAccounting = "candy-accounting"
+    case assistant
+
+    /// Whether the service has a server or a store. These services also report the queues of all services. The others
+    /// reply only since 0.6.
+    package var hasServer: Bool { ![.pricing, .candyAccounting, .assistant].contains(self) }
 
     /// Such as `query.health.stats`.
     package var routingKey: String { "query.health." + rawValue }
@@ -97,6 +104,29 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         }
     }
 
+    /// A reason why a replica is not ready.
+    package struct Problem: Codable, Sendable, Equatable {
+        /// The affected part of the service, such as a connection or a queue.
+        package let part: String
+        package let error: String
+
+        package init(_ part: String, error: String) {
+            self.part = part
+            self.error = error
+        }
+    }
+
+    /// A period whose changes the database has lost.
+    package struct Loss: Codable, Sendable, Equatable {
+        package let from: Timestamp
+        package let to: Timestamp
+
+        package init(from: Timestamp, to: Timestamp) {
+            self.from = from
+            self.to = to
+        }
+    }
+
     /// Work that has made no progress for this many seconds is stuck.
     package static let stallSeconds = 20
 
@@ -118,6 +148,12 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package var refusals: [Refusal]?
     /// dead-letter's open letters.
     package var letters: Waiting?
+    /// Why this replica is not ready, apart from ``missing``.
+    package var problems: [Problem]?
+    /// The exchanges and queues that the operator has not declared.
+    package var missing: [String]?
+    /// The data loss that booking-intake has detected in the last day.
+    package var loss: Loss?
 
     package init(of service: HealthReporter, at time: Timestamp = .now) {
         self.service = service.rawValue

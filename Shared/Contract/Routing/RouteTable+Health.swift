@@ -7,6 +7,7 @@ extension RouteTable {
             case .stats: "Redis"
             case .notifier: "the mail server"
             case .deadLetter: "its store, open letters"
+            case .pricing, .candyAccounting, .assistant: "its connections"
             }
         return TypedRoute(
             .query, service.routingKey, HealthQuery.read, to: QueueName.health(of: service), from: [.operator],

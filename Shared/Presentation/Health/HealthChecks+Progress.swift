@@ -23,10 +23,15 @@ extension HealthChecks {
                 "the consumer of \(stall.queue) has made no progress for \(age)",
                 "el consumidor de \(stall.queue) no avanza desde hace \(age)")
             let advice = say(
-                "read the log of \(service). Look for a lock in its server, a frozen replica or a lost broker node",
-                "lea el registro de \(service). Busque un bloqueo en su servidor, una réplica congelada "
-                    + "o un nodo perdido del broker")
-            return Finding(level: .problem, code: "no_progress", service: service, text: text, fix: advice)
+                "read the log of \(service). Look for a lock or an absent synchronous standby in its server, "
+                    + "a frozen replica or a lost broker node",
+                "lea el registro de \(service). Busque un bloqueo o un standby síncrono ausente en su servidor, "
+                    + "una réplica congelada o un nodo perdido del broker")
+            let fix =
+                problems(of: service).isEmpty
+                ? advice
+                : say("fix the error that \(service) reports", "corrija el error que informa \(service)")
+            return Finding(level: .problem, code: "no_progress", service: service, text: text, fix: fix)
         }
         let text = say(
             "messages of \(stall.queue) fail repeatedly: \(error)",

@@ -6,7 +6,9 @@ extension HealthChecks {
     var serverFindings: [Finding] {
         HealthReporter.allCases.flatMap { reporter in
             servers(of: reporter).filter { $0.state == .failing }.map { server in
-                let detail = server.detail ?? ""
+                let own = server.detail ?? ""
+                let others = distinctErrors(of: server.service).filter { !$0.contains(own) }
+                let detail = ([own] + others).joined(separator: "; ")
                 let text = say(
                     "\(server.service) can't use \(server.name): \(detail)",
                     "\(server.service) no puede usar \(server.name): \(detail)")
@@ -16,14 +18,27 @@ extension HealthChecks {
         }
     }
 
+    /// Only a note, because the services work and cannot tell when the recovery is complete.
+    var lossFindings: [Finding] {
+        guard let loss = replies.answers[.bookingIntake]?.loss else { return [] }
+        let text = say(
+            "PostgreSQL has lost the changes from \(loss.from) to \(loss.to)",
+            "PostgreSQL perdió los cambios desde \(loss.from) hasta \(loss.to)")
+        let fix = say(
+            "follow the recovery steps in `docs/operating/lost-data.md`. This note remains for a day",
+            "siga los pasos de recuperación de `docs/operating/lost-data.md`. Esta nota permanece un día")
+        let service = HealthReporter.bookingIntake.rawValue
+        return [Finding(level: .note, code: "data_lost", service: service, text: text, fix: fix)]
+    }
+
     private func fix(_ reporter: HealthReporter) -> String {
         switch reporter {
         case .bookingIntake:
             say(
-                "check that PostgreSQL runs, and has disk space and free connections; then `DATABASE_URL`. "
-                    + "Requests wait and resume automatically",
-                "revise que PostgreSQL funcione y tenga disco y conexiones libres; luego `DATABASE_URL`. "
-                    + "Las solicitudes esperan y continúan solas")
+                "check that PostgreSQL runs, and has disk space, free connections and its synchronous standby, if any; "
+                    + "then `DATABASE_URL`. Requests wait and resume automatically",
+                "revise que PostgreSQL funcione y tenga disco, conexiones libres y su standby síncrono, si lo usa; "
+                    + "luego `DATABASE_URL`. Las solicitudes esperan y continúan solas")
         case .stats:
             say(
                 "check that Redis runs and is not full; then `REDIS_URL`. Bookings continue, and are counted later",
@@ -40,6 +55,7 @@ extension HealthChecks {
                     + "Otherwise read dead-letter's log, and run `dead-letter doctor`",
                 "si está lleno, aumente `DEAD_LETTER_MEMORY`, o descarte mensajes: libera espacio en una hora. "
                     + "Si no, lea el registro de dead-letter y ejecute `dead-letter doctor`")
+        case .pricing, .candyAccounting, .assistant: readinessAdvice
         }
     }
 
@@ -55,8 +71,10 @@ extension HealthChecks {
                 "el broker funciona, pero ningún servicio responde: están detenidos "
                     + "o esperan un servidor al arrancar"),
             fix: say(
-                "start the services; if they run, their `/readyz` and logs tell what they wait for",
-                "inicie los servicios; si ya corren, su `/readyz` y sus registros dicen qué esperan"))
+                "start the services; if they run, their `/readyz` and logs tell what they wait for. "
+                    + "`dead-letter doctor` finds missing queues and bindings, and `bookings broker setup` creates them",
+                "inicie los servicios; si ya corren, su `/readyz` y sus registros dicen qué esperan. "
+                    + "`dead-letter doctor` detecta colas y enlaces faltantes, y `bookings broker setup` los crea"))
     }
 
     /// The finding for an error that is not the service's fault; nil for any other.
@@ -84,9 +102,9 @@ extension HealthChecks {
                 "refused", say("the broker refuses: \(why)", "el broker no lo permite: \(why)"),
                 say(
                     "check the password and the vhost. Only the users `operator` and `stats` may ask, "
-                        + "once this release's definitions are imported",
+                        + "and `bookings broker setup` updates their permissions",
                     "revise la contraseña y el vhost. Solo los usuarios `operator` y `stats` pueden preguntar, "
-                        + "una vez importadas las definiciones de esta versión"))
+                        + "y `bookings broker setup` actualiza sus permisos"))
         default: return nil
         }
     }

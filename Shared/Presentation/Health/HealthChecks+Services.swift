@@ -8,10 +8,16 @@ extension HealthChecks {
 
     var serviceFindings: [Finding] {
         var services: [String] = []
-        for step in HealthStep.allCases where !step.isOptional && !services.contains(step.service) {
-            services.append(step.service)
+        for step in HealthStep.allCases where !services.contains(step.service) {
+            if isInstalled(step.service) { services.append(step.service) }
         }
         return services.compactMap(problem(of:)) + HealthStep.allCases.compactMap(backlog(of:))
+    }
+
+    /// An optional service counts as installed while it consumes its health queue.
+    func isInstalled(_ service: String) -> Bool {
+        guard HealthStep.allCases.contains(where: { $0.isOptional && $0.service == service }) else { return true }
+        return HealthReporter(rawValue: service).map(replies.isListening) ?? false
     }
 
     /// The most telling problem of a service: the others follow from it.
@@ -23,7 +29,7 @@ extension HealthChecks {
         let reporter = HealthReporter(rawValue: service)
         let hasReplied = reporter.flatMap { replies.answers[$0] } != nil
         if !hasReplied, !isConsuming, !idle.isEmpty { return stopped(service, reporter, idle) }
-        if let reporter, !hasReplied { return silent(reporter, isConsuming: isConsuming) }
+        if let reporter, isSilent(reporter) { return silent(reporter, isConsuming: isConsuming) }
         // A service gives up its queues while its server fails, and that has a finding already.
         if isFailing(service) { return nil }
         if !idle.isEmpty { return unconsumed(service, idle) }
@@ -50,8 +56,8 @@ extension HealthChecks {
             ", aunque sus colas tienen consumidores: está congelado o sobrecargado")
         let text = say("\(service) does not reply", "\(service) no responde") + (isConsuming ? why : "")
         let fix = say(
-            "check again; then read its log, and restart \(service). Nothing is lost",
-            "revise de nuevo; luego lea su registro y reinicie \(service). No se pierde nada")
+            "check again; then read its `/readyz` and its log, and restart \(service). Nothing is lost",
+            "revise de nuevo; luego lea su `/readyz` y su registro, y reinicie \(service). No se pierde nada")
         return Finding(level: .problem, code: "no_reply", service: service, text: text, fix: fix)
     }
 

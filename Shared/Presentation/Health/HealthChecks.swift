@@ -1,3 +1,4 @@
+import CarameloClient
 import CarameloContract
 import CarameloLanguages
 
@@ -9,20 +10,23 @@ struct HealthChecks {
     let words: Words
     /// By name.
     let queues: [String: ServiceHealth.Queue]
+    /// The names of the exchanges and queues that a service has found missing.
+    let missing: Set<String>
 
     init(_ replies: HealthReplies, in language: Language) {
         self.replies = replies
         words = Words(language: language)
         queues = replies.queues
+        missing = Set(replies.answers.values.flatMap { $0.missing ?? [] })
     }
 
     func step(_ step: HealthStep) -> HealthReport.Step {
         let names = step.queues
-        let counts = names.map { queues[$0]?.consumers }
+        let counts = names.map { missing.contains($0) ? 0 : queues[$0]?.consumers }
         // One queue without a consumer stops the step, whatever the others have.
         let consumers = counts.contains(0) || !counts.contains(nil) ? counts.compactMap(\.self).min() : nil
         let messages = messages(in: names)
-        let isStuck = isFailing(step.service) || stalls.contains { step.queues.contains($0.queue) }
+        let isStuck = isFailing(step.service) || isUnready(step) || stalls.contains { step.queues.contains($0.queue) }
         let state: HealthReport.State =
             switch consumers {
             case nil: .unknown
@@ -50,7 +54,16 @@ struct HealthChecks {
     /// Whether a service that can be asked does not reply, or has a problem with a server.
     func isFailing(_ service: String) -> Bool {
         guard let reporter = HealthReporter(rawValue: service) else { return false }
-        return replies.answers[reporter]?.dependencies.contains { $0.problem != nil } ?? true
+        return replies.answers[reporter]?.dependencies.contains { $0.problem != nil } ?? isSilent(reporter)
+    }
+
+    /// Whether a service should have replied, but has not. A service that can't be asked, such as pricing 0.5, is
+    /// assessed by its queues.
+    func isSilent(_ reporter: HealthReporter) -> Bool {
+        guard replies.answers[reporter] == nil, !missing.contains(QueueName.health(of: reporter)) else { return false }
+        if reporter.hasServer { return true }
+        guard case .noAnswer = replies.failures[reporter] else { return false }
+        return replies.isListening(reporter)
     }
 
     /// The ready messages of some queues; nil unless all are known.
@@ -62,11 +75,11 @@ struct HealthChecks {
     var quarantines: [String] { queues.keys.filter { $0.hasSuffix(QueueName.quarantine(of: "")) }.sorted() }
     var retryQueues: [String] { queues.keys.filter { $0.hasPrefix("retry.") }.sorted() }
 
-    /// The queues that a running service always consumes, without the one in which it is asked how it is.
+    /// The existing queues that a running service always consumes, without the one in which it is asked how it is.
     func workQueues(of service: String) -> [String] {
         let others = Set(quarantines + HealthReporter.allCases.map(QueueName.health))
         let ofSteps = HealthStep.allCases.flatMap(\.queues)
-        let all = Set(ofSteps + queues.keys).subtracting(others)
+        let all = Set(ofSteps + queues.keys).subtracting(others).subtracting(missing)
         return all.filter { HealthStep.service(consuming: $0) == service }.sorted()
     }
 

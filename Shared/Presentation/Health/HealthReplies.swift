@@ -32,8 +32,10 @@ package struct HealthReplies: Sendable {
             for reporter in HealthReporter.allCases { failures[reporter] = error }
             return
         }
-        await ask(HealthReporter.allCases, by: client, timeout: timeout)
+        await ask(HealthReporter.allCases.filter(\.hasServer), by: client, timeout: timeout)
         await ask(answers.keys.filter { replicas(of: $0) > 1 }, by: client, timeout: timeout)
+        // These queries are sent separately, because a login with the permissions of 0.5 loses its connection over them.
+        await ask(HealthReporter.allCases.filter { !$0.hasServer && isListening($0) }, by: client, timeout: timeout)
         let first = answers[.bookingIntake]
         for recheck in 0..<Self.maxRechecks where !answers.isEmpty {
             let problems = HealthReport(self, in: .english).findings.filter { $0.level == .problem }
@@ -44,6 +46,9 @@ package struct HealthReplies: Sendable {
             await ask(Array(answers.keys), by: client, timeout: timeout)
         }
     }
+
+    /// Whether a replica consumes the service's health queue.
+    func isListening(_ reporter: HealthReporter) -> Bool { queues[QueueName.health(of: reporter)]?.consumers ?? 0 > 0 }
 
     private func replicas(of reporter: HealthReporter) -> Int {
         min(max(queues[QueueName.health(of: reporter)]?.consumers ?? 1, 1), Self.maxReplicas)
@@ -79,7 +84,7 @@ package struct HealthReplies: Sendable {
         }
     }
 
-    /// Every reply has all queues. Each is taken from the first reply that knows its numbers.
+    /// Each queue is taken from the first reply that knows its numbers.
     var queues: [String: ServiceHealth.Queue] {
         let all = HealthReporter.allCases.flatMap { answers[$0]?.queues ?? [] }
         return Dictionary(all.map { ($0.queue, $0) }) { first, next in first.consumers == nil ? next : first }
@@ -92,6 +97,9 @@ extension ServiceHealth {
         var merged = self
         if other.dependencies.contains(where: { $0.problem != nil }) { merged.dependencies = other.dependencies }
         merged.stalls = (stalls ?? []) + (other.stalls ?? [])
+        merged.problems = (problems ?? []) + (other.problems ?? [])
+        merged.missing = (missing ?? []) + (other.missing ?? [])
+        merged.loss = loss ?? other.loss
         return merged
     }
 }

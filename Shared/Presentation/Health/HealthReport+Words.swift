@@ -7,6 +7,8 @@ extension HealthReport {
     package var summary: Phrase {
         let problems = findings.count { $0.level == .problem }
         return switch status {
+        case .ok where findings.contains(where: { $0.code == "data_lost" }):
+            Phrase("The services work, but data was lost.", "Los servicios funcionan, pero se perdieron datos.")
         case .ok: Phrase("All is well.", "Todo está bien.")
         case .problem where problems == 1: Phrase("There is 1 problem.", "Hay 1 problema.")
         case .problem: Phrase("There are \(problems) problems.", "Hay \(problems) problemas.")
@@ -61,6 +63,7 @@ extension HealthReporter {
         case .stats: "Redis"
         case .notifier: Phrase("mail server", "servidor de correo")
         case .deadLetter: Phrase("letter store", "almacén de mensajes")
+        case .pricing, .candyAccounting, .assistant: "RabbitMQ"
         }
     }
 }

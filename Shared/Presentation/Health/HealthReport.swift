@@ -91,7 +91,7 @@ package struct HealthReport: Encodable, Sendable {
     package init(_ replies: HealthReplies, in language: Language) {
         let checks = HealthChecks(replies, in: language)
         steps = HealthStep.allCases.map(checks.step)
-        servers = HealthReporter.allCases.flatMap(checks.servers)
+        servers = HealthReporter.allCases.filter(\.hasServer).flatMap(checks.servers)
         pending = checks.pending
         commands = checks.commands
         letters = checks.letters
@@ -103,7 +103,9 @@ package struct HealthReport: Encodable, Sendable {
             status = .unreachable
             return
         }
-        let all = checks.serverFindings + checks.serviceFindings + checks.progressFindings + checks.waitingFindings
+        let all =
+            checks.topologyFindings + checks.serverFindings + checks.readinessFindings + checks.lossFindings
+            + checks.serviceFindings + checks.progressFindings + checks.waitingFindings
         let problems = all.filter { $0.level == .problem }
         findings = problems + all.filter { $0.level == .note }
         status = problems.isEmpty ? .ok : .problem

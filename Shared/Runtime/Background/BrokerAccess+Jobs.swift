@@ -9,9 +9,19 @@ extension BrokerAccess {
     var topologyJob: BackgroundJob {
         BackgroundJob("topology declaration", every: .seconds(30)) {
             for part in service.topology.parts {
-                await redeclare(part)
+                await connection.refresh(part, of: service.topology)
                 guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return }
             }
+        }
+    }
+
+    /// Checks the urgent parts of an operator's topology: those that are missing, and those whose absence the broker
+    /// would not report to a publisher.
+    var missingPartsJob: BackgroundJob {
+        let topology = service.topology
+        let watched = topology.topology.isOperators ? topology.silentlySkippedParts : []
+        return BackgroundJob("topology check", every: .seconds(5)) {
+            for part in topology.missing.all + watched { await connection.refresh(part, of: topology) }
         }
     }
 
@@ -37,7 +47,7 @@ extension BrokerAccess {
         service.logger.warning(
             """
             the broker does not let this user look for some queues, so nobody notices here when one is missing \
-            or full, and reconciliation pauses: load this version's definitions (rabbitmqctl import_definitions FILE)
+            or full, and reconciliation pauses: run `bookings broker setup`
             """, metadata: ["queues": "\(hidden.joined(separator: " "))"])
     }
 }

@@ -13,6 +13,8 @@ struct ConsumeRole: ConnectionRole {
     let consumers: [Consumer]
     /// When queues were found deleted, by the index of their consumer.
     private(set) var deletions: [Int: ContinuousClock.Instant] = [:]
+    /// The queues whose consumers start when the operator has declared them.
+    private var awaitedQueues: Set<String> = []
     /// Whether the broker allows `basic.get`. It does not for a queue declared with a single active consumer.
     private var canFetch = true
     /// When the first message of the current burst arrived.
@@ -35,7 +37,7 @@ struct ConsumeRole: ConnectionRole {
 
     mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
         try connection.openChannel(Self.topologyChannel)
-        try topology.declareOnce(on: &connection, channel: Self.topologyChannel)
+        try topology.prepare(&connection, channel: Self.topologyChannel)
         // Start the first subscription last. Its queue may be long, and librabbitmq buffers everything that arrives
         // while the others are set up.
         for consumer in consumers.reversed() { try start(consumer, on: &connection) }
@@ -71,6 +73,9 @@ struct ConsumeRole: ConnectionRole {
             for index in deletions.keys { try start(consumers[index], on: &connection) }
             deletions = [:]
         }
+        for consumer in consumers where awaitedQueues.remove(consumer.subscription.queue) != nil {
+            try start(consumer, on: &connection)
+        }
     }
 
     var maxIdleMilliseconds: Int32 {
@@ -86,8 +91,12 @@ struct ConsumeRole: ConnectionRole {
 
     // MARK: Requests of workers and background jobs
 
-    /// Starts a stopped consumer, unless the replica has withdrawn from the queue or needs a lease.
+    /// Starts a stopped consumer, unless its queue is missing, or the replica has withdrawn or needs a lease.
     mutating func start(_ consumer: Consumer, on connection: inout AMQPConnection) throws(AMQPError) {
+        guard topology.missing.queue(consumer.subscription.queue) == nil else {
+            awaitedQueues.insert(consumer.subscription.queue)
+            return
+        }
         let actions = consumer.machine.start(isWithdrawn: consumer.workload.isWithdrawn, canFetch: canFetch, at: .now)
         try perform(actions, for: consumer, on: &connection)
     }

@@ -58,7 +58,7 @@ struct Consumers: Service, CustomStringConvertible {
         // Runs outside the task group, which has already ended if the operations port is in use.
         Task { try await limitDrain() }
         service.broker.access.withLock { $0 = access }
-        service.broker.workloads.withLock { $0 = Array(zip(plan.subscriptions, workloads)) }
+        service.health.observe(plan.subscriptions, workloads, in: service.registry)
         for await _ in opening {}
         guard !Task.isCancelled, await prepare() else { return }
         service.health.report("service", nil)
@@ -92,6 +92,7 @@ struct Consumers: Service, CustomStringConvertible {
         let leaseJobs = singleConsumers.flatMap { $0.jobs }
         return leaseJobs + [
             access.topologyJob,
+            access.missingPartsJob,
             access.quarantineJob(for: queues),
             PhantomWatch(queues: queues, broker: access).job,
             DependencyWatch(plan: plan, workloads: workloads, broker: access).job,
@@ -114,6 +115,8 @@ struct Consumers: Service, CustomStringConvertible {
     private func prepare() async -> Bool {
         await cancelWhenGracefulShutdown {
             var attempt = 0
+            var responder: Task<Void, Never>?
+            defer { responder?.cancel() }
             while !Task.isCancelled {
                 do {
                     try await plan.prepare()
@@ -121,6 +124,7 @@ struct Consumers: Service, CustomStringConvertible {
                 } catch {
                     service.health.report("service", "\(error)")
                     service.logger.warning("not started yet", metadata: ["error": "\(error)"])
+                    if responder == nil { responder = Task { await StartupResponder(service, plan: plan)?.run() } }
                     try? await Task.sleep(for: min(Backoff.delay(attempt), .seconds(5)))
                     attempt += 1
                 }

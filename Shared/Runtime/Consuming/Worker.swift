@@ -129,7 +129,11 @@ struct Worker: Sendable {
                     try await Task.sleep(for: min(Backoff.delay(attempt), .seconds(5)))
                 }
                 attempt += 1
-                if subscription.isQuery, !batch.contains(where: \.isFreshQuery) { return batch.map { _ in .done() } }
+                if subscription.isQuery, !batch.contains(where: \.isFreshQuery) {
+                    // Otherwise the replica would stay unready until the next query, however long that takes.
+                    service.health.report(subscription.queue, nil)
+                    return batch.map { _ in .done() }
+                }
                 batch = batch.map(\.again)
             } catch let error as CancellationError {
                 throw error

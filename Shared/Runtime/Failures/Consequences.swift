@@ -35,9 +35,13 @@ extension ServiceContext {
         }
     }
 
-    /// Logs and counts a failed attempt of a stored message, which its service retries by itself.
+    /// Reports a failed attempt of a stored message, which its service retries by itself.
     func noteRetry(of delivery: Delivery, after error: String) {
         log(delivery, "failed", error)
+        if let delay = retrySchedule.rung(after: delivery.attempts) {
+            health.workload(of: delivery.queue)?.recordFailure(
+                error, failures: delivery.attempts + 1, retryingIn: .milliseconds(delay.milliseconds))
+        }
         telemetry.retried(delivery.queue, attempt: delivery.attempts + 1, of: retrySchedule.rungs.count)
     }
 

@@ -2,7 +2,7 @@ import CarameloAMQP
 
 /// Fetches single messages (`basic.get`).
 struct GetRole: ConnectionRole {
-    private static let channel: UInt16 = 1
+    static let channel: UInt16 = 1
 
     /// A fetched message, and the number of the connection that delivered it.
     struct Fetched: Sendable {
@@ -33,10 +33,14 @@ struct GetRole: ConnectionRole {
 
     mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
         try connection.openChannel(Self.channel)
-        try topology.declareOnce(on: &connection, channel: Self.channel)
+        try topology.prepare(&connection, channel: Self.channel)
     }
 
     mutating func ask(_ queue: String, _ pending: PendingGet, on connection: inout AMQPConnection) throws(AMQPError) {
+        if let part = topology.missing.queue(queue) {
+            pending.answer(nil)
+            return try topology.refresh(part, on: &connection, channel: Self.channel)
+        }
         self.pending = pending
         try connection.get(queue, channel: Self.channel)
     }

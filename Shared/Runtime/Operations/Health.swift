@@ -1,16 +1,64 @@
+import CarameloContract
 import CarameloLocking
 
-/// What keeps the service from being ready, by part; `/readyz` shows it.
+/// The state of a replica. `/readyz`, the metrics `caramelo_ready` and `caramelo_stalled`, and the replies to health
+/// queries all show this state.
 public final class Health: Sendable {
-    private let problems = Locked<[String: String]>(["service": "starting"])
-
-    /// Stores the problem of a part; `nil` clears it.
-    public func report(_ part: String, _ problem: String?) {
-        problems.withLock { $0[part] = problem }
+    private struct Entry {
+        let error: String
+        var since = ContinuousClock.now
+        var expiry: ContinuousClock.Instant?
     }
 
-    /// A sorted line for each problem; empty if the service is ready.
+    private let entries = Locked(["service": Entry(error: "starting")])
+    private let workloads = Locked<[(subscription: Subscription, workload: Workload)]>([])
+    private let missing: MissingParts
+
+    init(missing: MissingParts) { self.missing = missing }
+
+    /// Stores the problem of a part; `nil` clears it.
+    public func report(_ part: String, _ problem: String?) { report(part, problem, until: nil) }
+
+    /// - Parameter expiry: ends a problem of an operation that is not retried, so that no success may ever clear it.
+    func report(_ part: String, _ problem: String?, until expiry: ContinuousClock.Instant?) {
+        entries.withLock { entries in
+            let since = entries[part]?.since
+            entries[part] = problem.map { Entry(error: $0, since: since ?? .now, expiry: expiry) }
+        }
+    }
+
+    /// A line for each problem; empty if the service is ready.
     public var report: [String] {
-        problems.withLock { problems in problems.map { "\($0.key): \($0.value)" }.sorted() }
+        problems().map { "\($0.part): \($0.error)" } + missing.required.map { "topology: \($0.absence)" }
+    }
+
+    /// The reported problems that have lasted for some time, sorted by part.
+    func problems(olderThan age: Duration = .zero) -> [ServiceHealth.Problem] {
+        let all = entries.withLock { $0 }
+        let now = ContinuousClock.now
+        return all.filter { now - $0.value.since >= age && now <= $0.value.expiry ?? now }
+            .map { ServiceHealth.Problem($0.key, error: $0.value.error) }
+            .sorted { $0.part < $1.part }
+    }
+
+    /// The queues that make no progress. They do not affect readiness, because a single message can cause a stall, and
+    /// must not block the rollout of a fix.
+    var stalls: [ServiceHealth.Stall] {
+        workloads.withLock { $0 }.compactMap { $0.workload.obstacle(of: $0.subscription) }
+    }
+
+    func workload(of queue: String) -> Workload? {
+        workloads.withLock { $0.first { $0.subscription.queue == queue }?.workload }
+    }
+
+    /// Adds the progress of the subscriptions to the state, and exports the state as metrics.
+    func observe(_ subscriptions: [Subscription], _ workloads: [Workload], in registry: PrometheusRegistry) {
+        registry.observe("caramelo.ready") { self.report.isEmpty ? 1 : 0 }
+        for (subscription, workload) in zip(subscriptions, workloads) where !subscription.isQuery {
+            self.workloads.withLock { $0.append((subscription, workload)) }
+            registry.observe("caramelo.stalled", dimensions: [("queue", subscription.queue)]) {
+                workload.obstacle(of: subscription) == nil ? 0 : 1
+            }
+        }
     }
 }

@@ -11,13 +11,18 @@ private struct HealthResponder: Sendable {
 
     /// A frozen server must not keep the reply back.
     private static let timeout = Duration.seconds(2)
+    /// A shorter problem is normal, for example while a new replica opens its connections.
+    private static let minProblemAge = Duration.seconds(2)
 
     func handle(_ query: Received<HealthQuery>) async -> Verdict {
         async let queues = lookAtQueues()
         var health = await checked()
         health.queues = await queues
-        let workloads = service.broker.workloads.withLock { $0 }.filter { !$0.subscription.isQuery }
-        let stalls = workloads.compactMap { $0.workload.obstacle(of: $0.subscription) } + (health.stalls ?? [])
+        let problems = service.health.problems(olderThan: Self.minProblemAge)
+        health.problems = problems.isEmpty ? nil : problems
+        let missing = service.topology.missing.all.map(\.name)
+        health.missing = missing.isEmpty ? nil : missing
+        let stalls = service.health.stalls + (health.stalls ?? [])
         health.stalls = stalls.isEmpty ? nil : stalls
         return query.reply(health)
     }
@@ -44,9 +49,9 @@ private struct HealthResponder: Sendable {
     }
 
     private func lookAtQueues() async -> [ServiceHealth.Queue] {
-        guard let broker = service.broker.access.withLock({ $0 }) else { return [] }
+        guard reporter.hasServer, let broker = service.broker.access.withLock({ $0 }) else { return [] }
         var queues: [ServiceHealth.Queue] = []
-        for queue in service.topology.topology.queues.map(\.name) where queue != QueueName.deadLetterStore {
+        for queue in service.topology.reportedQueues {
             let seen = await broker.look(at: queue)
             queues.append(ServiceHealth.Queue(queue, messages: seen?.messages, consumers: seen?.consumers))
         }
@@ -54,13 +59,22 @@ private struct HealthResponder: Sendable {
     }
 }
 
-/// The broker and the workloads of a service, once its consumers exist.
+/// The broker of a service, once its consumers exist.
 final class BrokerSlot: Sendable {
     let access = Locked<BrokerAccess?>(nil)
-    let workloads = Locked<[(subscription: Subscription, workload: Workload)]>([])
+}
+
+extension TopologyDeclaration {
+    /// The queues whose counts a health reply contains.
+    var reportedQueues: [String] { topology.queues.map(\.name).filter { $0 != QueueName.deadLetterStore } }
 }
 
 extension Subscription {
+    /// Replies to the health queries of a service that has no server.
+    package init(healthOf reporter: HealthReporter, _ service: ServiceContext) {
+        self.init(healthOf: reporter, service, dependency: reporter.rawValue) { _ in }
+    }
+
     /// Replies to the service's `query.health.SERVICE`.
     /// - Parameters:
     ///   - dependency: what is blamed if `check` throws, or takes more than 2 s.
@@ -71,7 +85,9 @@ extension Subscription {
     ) {
         let responder = HealthResponder(reporter: reporter, service: service, dependency: dependency, check: check)
         let handler = Handler(RouteTable.route(of: reporter), responder.handle)
-        self.init(QueueName.health(of: reporter), handlers: [handler], batchLimit: 1)
+        self.init(
+            QueueName.health(of: reporter), handlers: [handler], batchLimit: 1,
+            thread: reporter.hasServer ? .own : .publisher)
         needsDependency = false
     }
 }

@@ -45,8 +45,11 @@ enum Operations {
 
     private static func readiness(_ service: ServiceContext) -> Response {
         let problems = service.health.report
-        if problems.isEmpty { return Response(text: "ready\n") }
-        return Response(.serviceUnavailable, text: problems.joined(separator: "\n") + "\n")
+        let stalls = service.health.stalls.map { stall in
+            "stalled: \(stall.queue): \(stall.error ?? "no progress for \(stall.seconds ?? 0) s")\n"
+        }.joined()
+        if problems.isEmpty { return Response(text: "ready\n" + stalls) }
+        return Response(.serviceUnavailable, text: problems.joined(separator: "\n") + "\n" + stalls)
     }
 
     private static func metrics(_ service: ServiceContext) -> Response {

@@ -71,13 +71,14 @@ public struct BrokerAccess: BackgroundBroker {
             return try topology.look(at: queue, on: &connection, channel: PublishingRole.channel)
         } ?? nil
     }
+}
 
-    /// Redeclares a binding that somebody has deleted. If an exchange or queue is missing, the next connection declares
-    /// it.
-    func redeclare(_ part: TopologyDeclaration.Part) async {
-        await connection.perform { role, connection throws(AMQPError) in
-            guard role.isReady, !topology.isHidden(part.name) else { return }
-            try topology.declare(part, on: &connection, channel: PublishingRole.channel, isRepeated: true)
+extension BrokerConnection<PublishingRole> {
+    /// Checks or redeclares a part of the topology, unless a broker alarm blocks this connection.
+    func refresh(_ part: TopologyDeclaration.Part, of topology: TopologyDeclaration) {
+        perform { role, connection throws(AMQPError) in
+            guard role.isReady else { return }
+            try topology.refresh(part, on: &connection, channel: PublishingRole.channel)
         }
     }
 }

@@ -16,7 +16,7 @@ public struct Publisher: Sendable {
         connection = service.connection(
             name,
             PublishingRole { connection throws(AMQPError) in
-                try topology.declareOnce(on: &connection, channel: PublishingRole.channel)
+                try topology.prepare(&connection, channel: PublishingRole.channel)
             })
     }
 
@@ -24,7 +24,7 @@ public struct Publisher: Sendable {
     ///
     /// Messages that are refused, returned as unroutable, or in doubt after a lost connection are published again with
     /// the same bytes and ids, for as long as it takes. Where a listener's queue may be the cause, they take a detour
-    /// (`Publication+Detours.swift`).
+    /// (`Publication+Detours.swift`). Messages that need a missing exchange or queue wait for its return.
     /// - Throws: `CancellationError` if the service stops first.
     public func publish(_ messages: [OutgoingMessage]) async throws(CancellationError) {
         let start = ContinuousClock.now
@@ -64,15 +64,18 @@ public struct Publisher: Sendable {
         _ publications: [Publication], isExpected: @Sendable (Publication) -> Bool = { _ in false }
     ) async throws(CancellationError) {
         let detours = Locked<[Publication]>([])
+        let problem = PublishingProblem(service.health)
+        defer { problem.clear() }
         do {
-            try await connection.publishUntilConfirmed(service.refusals.rerouted(publications)) {
+            let routable = try await waitForTopology(of: service.refusals.rerouted(publications), problem)
+            try await connection.publishUntilConfirmed(routable) {
                 CrashPoints.pass(.published)
             } recover: { unconfirmed, round in
                 let unconfirmed = unconfirmed.filter { !($0.reason.isReturn && isExpected($0.message)) }
                 if let returned = unconfirmed.first(where: { $0.reason.isReturn }) {
                     try await declareAgain(after: returned.message, "\(returned.reason)")
                 }
-                return unconfirmed.flatMap { message, reason -> [Publication] in
+                let again = unconfirmed.flatMap { message, reason -> [Publication] in
                     if let detour = detour(of: message, after: reason, inRound: round) {
                         detours.withLock { $0 += detour }
                         return []
@@ -80,12 +83,35 @@ public struct Publisher: Sendable {
                     // Two connections were lost while publishing it, so it may be larger than the broker accepts.
                     return (round > 0 && reason.isLoss ? message.parts : nil) ?? [message]
                 }
+                if round > 0, !again.isEmpty, let first = unconfirmed.first {
+                    problem.report(first.reason, of: first.message)
+                }
+                return try await waitForTopology(of: again, problem)
             }
         } catch { throw CancellationError() }
         let rest = detours.withLock { $0 }
         if rest.isEmpty { return }
         try await publish(rest)
         await connection.perform { role, connection throws(AMQPError) in try role.renewChannel(on: &connection) }
+    }
+
+    /// Waits while the operator's topology lacks a part that the messages need. The broker would confirm a message that
+    /// reaches only some of its queues.
+    /// - Returns: the messages to publish.
+    private func waitForTopology(of messages: [Publication], _ problem: PublishingProblem) async throws -> [Publication]
+    {
+        let topology = service.topology
+        guard topology.topology.isOperators, !messages.isEmpty else { return messages }
+        while true {
+            // A new connection checks the topology before it is ready.
+            try await connection.ready()
+            guard let part = topology.missingPart(for: messages) else { return messages }
+            let rest = messages.filter { !topology.isUnanswerable($0) }
+            if rest.count < messages.count { return try await waitForTopology(of: rest, problem) }
+            problem.report(part.absence, destination: part.name)
+            try await Task.sleep(for: .seconds(1))
+            await connection.refresh(part, of: topology)
+        }
     }
 
     /// Records a refusal. An event whose confirm times out on a second connection counts as refused, too.

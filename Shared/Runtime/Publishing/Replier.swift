@@ -35,7 +35,9 @@ public final class Replier: Sendable {
     /// Sends queued replies until ``finish()``.
     func run() async {
         for await _ in arrived.rings {
-            while let batch = waiting.withLock({ $0.nextBatch() }) { await publish(batch.map(publication)) }
+            while let batch = waiting.withLock({ $0.nextBatch() }) {
+                await publish(batch.map { Self.publication(of: $0, by: service.name) })
+            }
         }
     }
 
@@ -57,18 +59,28 @@ public final class Replier: Sendable {
     /// - Returns: those that were in flight when the connection was lost.
     private func attempt(_ replies: [Publication]) async -> [Publication] {
         guard !replies.isEmpty, let unconfirmed = try? await connection.publish(replies) else { return [] }
+        reportDenial(among: unconfirmed)
         for failure in unconfirmed where !failure.reason.isLoss {
             drop(to: replies[failure.index].routingKey, "\(failure.reason)")
         }
         return unconfirmed.filter(\.reason.isLoss).map { replies[$0.index] }
     }
 
-    private func publication(of reply: Reply) -> Publication {
+    /// Reports a missing permission. Other failures may be caused by one sender's address.
+    private func reportDenial(among unconfirmed: [Unconfirmed]) {
+        var denial: String?
+        for case .lost(let error?) in unconfirmed.map(\.reason) where error.code == .server(403) {
+            denial = error.description
+        }
+        service.health.report("sending replies", denial, until: .now + .seconds(60))
+    }
+
+    static func publication(of reply: Reply, by appID: String) -> Publication {
         var message = AMQPMessage(
             json: reply.body, type: reply.type, id: MessageID.random(), time: Timestamp.now.unixSeconds)
         message.correlationID = reply.correlationID
         message.headers["traceparent"] = reply.traceparent
-        message.appID = service.name
+        message.appID = appID
         // The broker returns mandatory messages for direct reply-to as unroutable, even those it delivers.
         return Publication(message, to: "", routingKey: reply.address, isMandatory: !Self.isDirect(reply.address))
     }

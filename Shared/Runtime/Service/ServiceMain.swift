@@ -18,7 +18,7 @@ public struct ServiceContext: Sendable {
     /// The runtime's instruments.
     public let telemetry = Telemetry()
     /// Whether it works.
-    public let health = Health()
+    public let health: Health
     /// The delays of retries.
     public let retrySchedule: RetryLadder
     /// What is declared at the broker.
@@ -38,8 +38,11 @@ public struct ServiceContext: Sendable {
         self.settings = settings
         self.registry = registry
         retrySchedule = RetryLadder(fast: settings.fastRetry)
-        topology = TopologyDeclaration(Topology(ladder: retrySchedule, isOperators: settings.checksTopology))
         logger = Logger(label: name)
+        let missing = MissingParts(service: name, logger: logger)
+        health = Health(missing: missing)
+        topology = TopologyDeclaration(
+            Topology(ladder: retrySchedule, isOperators: settings.checksTopology), missing: missing)
         // The main process has logged this already.
         for wrong in tracing.ignored where !QuarantineWorker.isThisProcess {
             logger.warning("a setting of tracing can't be used", metadata: ["setting": "\(wrong)"])

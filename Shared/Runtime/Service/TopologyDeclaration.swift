@@ -8,6 +8,8 @@ public struct TopologyDeclaration: Sendable {
     public let topology: Topology
     /// The routing keys of commands, queries and events for which each queue is bound.
     let keys: [String: Set<String>]
+    /// Always empty unless an operator declares the topology.
+    let missing: MissingParts
     /// The exchanges and queues that this user may not inspect, as found by the latest connection.
     private let hidden = HiddenNames()
 
@@ -19,7 +21,8 @@ public struct TopologyDeclaration: Sendable {
     /// Otherwise they move their consumers to the new queue and drop what it delivers.
     static let redeclareDelay = Duration.milliseconds(200)
 
-    init(_ topology: Topology) {
+    init(_ topology: Topology, missing: MissingParts) {
+        self.missing = missing
         self.topology = topology
         keys = topology.bindings.filter { [Exchange.main, Exchange.eventBundles].contains($0.exchange) }
             .reduce(into: [:]) { keys, binding in
@@ -50,9 +53,9 @@ public struct TopologyDeclaration: Sendable {
             + (topology.isOperators ? [] : topology.bindings.map(Part.binding))
     }
 
-    /// Declares all parts, or checks that an operator has.
-    /// - Throws: ``AMQPError`` if the connection fails, something exists with other arguments (406), or an operator's
-    ///   part is missing (404). Arguments are not compared in a check.
+    /// Declares all parts, or records which parts of an operator's topology are missing.
+    /// - Throws: ``AMQPError`` if the connection fails, or something exists with other arguments (406). Arguments are
+    ///   not compared in a check.
     public func declare(on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
         if topology.isOperators { return try look(on: &connection) }
         for part in parts { try declare(part, on: &connection, channel: channel) }
@@ -64,6 +67,19 @@ public struct TopologyDeclaration: Sendable {
         try shared.once { () throws(AMQPError) in try declare(on: &connection, channel: channel) }
     }
 
+    /// Declares the topology for a new connection that also inspects single parts later.
+    func prepare(_ connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
+        try declareOnce(on: &connection, channel: channel)
+        if topology.isOperators { try connection.openChannel(Self.inspectionChannel) }
+    }
+
+    /// Throws 404 if a queue is known to be missing.
+    package func require(_ queue: String) throws(AMQPError) {
+        if let part = missing.queue(queue) { throw AMQPError(.server(404), part.absence) }
+    }
+
+    /// Stays open for inspecting single parts of an operator's topology, so that a 404 closes no working channel.
+    private static let inspectionChannel: UInt16 = 59
     /// A channel for checks only, because the broker closes it with each refusal.
     private static let checkChannel: UInt16 = 60
 
@@ -74,7 +90,7 @@ public struct TopologyDeclaration: Sendable {
         try connection.openChannel(Self.checkChannel)
         for part in parts where !refused.contains(part.name) {
             do throws(AMQPError) {
-                try declare(part, on: &connection, channel: Self.checkChannel)
+                try check(part, on: &connection, channel: Self.checkChannel)
             } catch {
                 guard error.code == .server(403) else { throw error }
                 refused.insert(part.name)
@@ -83,6 +99,26 @@ public struct TopologyDeclaration: Sendable {
         }
         try connection.closeChannel(Self.checkChannel)
         hidden.names.withLock { [refused] in $0 = refused }
+    }
+
+    /// Records whether a part of an operator's topology exists.
+    private func check(_ part: Part, on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
+        do throws(AMQPError) {
+            try declare(part, on: &connection, channel: channel)
+            missing.recordFound(part)
+        } catch {
+            guard error.code == .server(404) else { throw error }
+            missing.recordMissing(part)
+            try connection.reopenChannel(channel)
+        }
+    }
+
+    /// Checks an exchange or a queue again, or declares a binding again.
+    /// - Throws: 404 for a missing part that the next connection will declare.
+    func refresh(_ part: Part, on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
+        if isHidden(part.name) { return missing.recordFound(part) }
+        if topology.isOperators { return try check(part, on: &connection, channel: Self.inspectionChannel) }
+        try declare(part, on: &connection, channel: channel, isRepeated: true)
     }
 
     /// Whether this user may not inspect an exchange or queue.
@@ -94,23 +130,17 @@ public struct TopologyDeclaration: Sendable {
     /// Declares one part.
     /// - Parameter isRepeated: whether it was declared before. Then only bindings are redeclared, because a missing
     ///   queue may have been deleted a moment ago (``redeclareDelay``).
-    /// - Throws: as ``declare(on:channel:)``.
-    func declare(
+    private func declare(
         _ part: Part, on connection: inout AMQPConnection, channel: UInt16, isRepeated: Bool = false
     ) throws(AMQPError) {
         defer { shared.noteReply() }
         let isPassive = topology.isOperators || isRepeated
         switch part {
         case .exchange(let exchange):
-            try orMissing("exchange", exchange.name) { () throws(AMQPError) in
-                try connection.declareExchange(
-                    exchange.name, type: exchange.type, isPassive: isPassive, channel: channel)
-            }
+            try connection.declareExchange(exchange.name, type: exchange.type, isPassive: isPassive, channel: channel)
         case .queue(let queue):
-            try orMissing("queue", queue.name) { () throws(AMQPError) in
-                _ = try connection.declareQueue(
-                    queue.name, isPassive: isPassive, arguments: queue.arguments.mapValues(\.amqp), channel: channel)
-            }
+            try connection.declareQueue(
+                queue.name, isPassive: isPassive, arguments: queue.arguments.mapValues(\.amqp), channel: channel)
         case .binding(let binding):
             let name = binding.destination
             let source = binding.exchange
@@ -124,24 +154,21 @@ public struct TopologyDeclaration: Sendable {
     }
 
     /// Returns a queue's numbers of ready messages and of consumers. Returns `nil` if the queue is not ours, its leader
-    /// does not reply, or the user may not inspect it.
-    /// - Throws: 404 if the queue was deleted. The next connection declares it again.
+    /// does not reply, the user may not inspect it, or the operator has not declared it.
+    /// - Throws: 404 if the queue was deleted and the next connection will declare it again.
     func look(
         at queue: String, on connection: inout AMQPConnection, channel: UInt16
     ) throws(AMQPError) -> (messages: Int, consumers: Int)? {
-        guard topology.queues.contains(where: { $0.name == queue }), !isHidden(queue) else { return nil }
-        return try orMissing("queue", queue) { () throws(AMQPError) in try connection.look(at: queue, channel: channel)
-        }
-    }
-
-    /// Adds to a 404 that an operator should have declared the missing part.
-    private func orMissing<T>(
-        _ kind: String, _ name: String, _ body: () throws(AMQPError) -> T
-    ) throws(AMQPError) -> T {
-        do { return try body() } catch  where topology.isOperators && error.code == .server(404) {
-            throw AMQPError(
-                error.code,
-                "the \(kind) '\(name)' is missing, and AMQP_TOPOLOGY=check leaves it to the operator to declare it")
+        guard let declared = topology.queues.first(where: { $0.name == queue }), !isHidden(queue),
+            missing.queue(queue) == nil
+        else { return nil }
+        do throws(AMQPError) {
+            return try connection.look(at: queue, channel: topology.isOperators ? Self.inspectionChannel : channel)
+        } catch {
+            guard topology.isOperators, error.code == .server(404) else { throw error }
+            missing.recordMissing(.queue(declared))
+            try connection.reopenChannel(Self.inspectionChannel)
+            return nil
         }
     }
 }

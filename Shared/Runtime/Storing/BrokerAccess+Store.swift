@@ -63,6 +63,6 @@ extension ConsumeRole {
     /// Makes a round trip in the channel of a queue's consumer.
     fileprivate func ping(_ queue: String, on connection: inout AMQPConnection) throws(AMQPError) {
         guard let consumer = consumer(of: queue), consumer.progress != nil else { return }
-        _ = try topology.look(at: queue, on: &connection, channel: consumer.machine.channel)
+        _ = try connection.look(at: queue, channel: consumer.machine.channel)
     }
 }

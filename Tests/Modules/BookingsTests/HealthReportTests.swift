@@ -12,10 +12,10 @@ private struct Situation {
     init() {
         let names = Topology(ladder: RetryLadder(fast: false)).queues.map(\.name)
         let queues = names.filter { $0 != QueueName.deadLetterStore }.map { name in
-            let isIdle = name.hasSuffix(".quarantine") || name.hasPrefix("retry.") || name == QueueName.questions
+            let isIdle = name.hasSuffix(".quarantine") || name.hasPrefix("retry.") || name.hasPrefix("assistant.")
             return ServiceHealth.Queue(name, messages: 0, consumers: isIdle ? 0 : 1)
         }
-        for reporter in HealthReporter.allCases {
+        for reporter in HealthReporter.allCases where reporter != .assistant {
             var health = ServiceHealth(of: reporter, at: Self.now)
             health.dependencies = [ServiceHealth.Dependency("server", problem: nil)]
             health.queues = queues
@@ -85,6 +85,7 @@ private let cases: [Case] = [
         $0.set(QueueName.accepted, messages: 25_000, consumers: 2)
     },
     Case("pricing is stopped", .problem, ["stopped pricing", "booking_waits"], "4 messages wait") {
+        $0.silence(.pricing)
         $0.set("pricing.", consumers: 0)
         $0.set(QueueName.accepted, messages: 4, consumers: 0)
         $0.pend("night1", seconds: 200)
@@ -161,6 +162,33 @@ private let cases: [Case] = [
         $0.set(QueueName.quarantine(of: QueueName.accepted), messages: 1, consumers: 0)
         $0.set("retry.30s", messages: 3, consumers: 0)
     },
+    Case("pricing is frozen", .problem, ["no_reply pricing"]) { $0.silence(.pricing) },
+    Case("pricing 0.5 consumes no health queries", .ok, []) {
+        $0.replies.answers[.pricing] = nil
+        $0.set("pricing.health", consumers: 0)
+    },
+    Case("the login has the permissions of 0.5", .ok, ["not_asked pricing"], "bookings broker setup") {
+        $0.silence(.pricing, by: .refused("access to topic refused"))
+    },
+    Case("the assistant is frozen", .problem, ["no_reply assistant"]) {
+        $0.set("assistant.", consumers: 1)
+        $0.silence(.assistant)
+    },
+    Case("two queues meet the same error", .problem, ["not_ready stats"], "stats.settled: OOM") {
+        $0.replies.answers[.stats]?.problems = [QueueName.figures, QueueName.checkpoints].map {
+            .init($0, error: "OOM")
+        }
+    },
+    Case("a work queue is missing", .problem, ["topology_missing"], "bookings broker setup") {
+        $0.set(QueueName.accepted, messages: nil, consumers: nil)
+        $0.replies.answers[.stats]?.missing = [QueueName.accepted]
+    },
+    Case("unused queues are missing", .ok, ["topology_missing"], QueueName.questions) {
+        $0.replies.answers[.stats]?.missing = [QueueName.questions, "pricing.health"]
+    },
+    Case("a restore has lost data", .ok, ["data_lost booking-intake"], "lost-data.md") {
+        $0.replies.answers[.bookingIntake]?.loss = .init(from: Situation.now, to: Situation.now)
+    },
     Case("nobody replies", .unreachable, ["nobody_replies"]) { $0.silence() },
     Case("the services have never run", .unreachable, ["nobody_replies"]) { $0.silence(by: .nobodyServes("")) },
     Case("the broker is down", .unreachable, ["broker_unreachable"]) { $0.silence(by: .unreachable("down")) },
@@ -181,6 +209,8 @@ private struct HealthReportTests {
         #expect(report.status == example.status)
         let found = report.findings.map { finding in finding.service.map { "\(finding.code) \($0)" } ?? finding.code }
         #expect(found == example.findings)
+        let isWell = example.status == .ok && !found.contains("data_lost booking-intake")
+        #expect((report.summary(in: .english) == "All is well.") == isWell)
         let text = report.findings.map { "\($0.text) \($0.fix)" }.joined(separator: "\n")
         #expect(example.words.isEmpty || text.contains(example.words))
         for (english, spanish) in zip(report.findings, HealthReport(situation.replies, in: .spanish).findings) {

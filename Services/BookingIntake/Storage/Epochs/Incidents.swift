@@ -20,13 +20,20 @@ struct Incidents: Sendable {
         Gauge(label: "caramelo.database.replaced.seconds").record(replacement?.noticedAt.unixSeconds ?? 0)
     }
 
-    /// For `bookings health`, during the day after an incident.
+    /// For how long `bookings health` mentions an incident.
+    private static let reportedSeconds = 86_400
+
+    func recentLoss(at now: Timestamp) -> ServiceHealth.Loss? {
+        guard let loss, loss.noticedAt.advanced(bySeconds: Self.reportedSeconds) > now else { return nil }
+        return ServiceHealth.Loss(from: loss.completeUntil, to: loss.noticedAt)
+    }
+
+    /// The remark about PostgreSQL in `bookings health`.
     func note(at now: Timestamp) -> String? {
-        let yesterday = now.advanced(bySeconds: -86_400)
-        if let loss, loss.noticedAt > yesterday {
-            return "it went back in time: data from \(loss.completeUntil) to \(loss.noticedAt) is missing"
+        if let loss = recentLoss(at: now) {
+            return "it went back in time: data from \(loss.from) to \(loss.to) is missing"
         }
-        guard let replacement, replacement.noticedAt > yesterday else { return nil }
+        guard let replacement, replacement.noticedAt.advanced(bySeconds: Self.reportedSeconds) > now else { return nil }
         return
             "it was restored or failed over at \(replacement.noticedAt), with data until \(replacement.completeUntil)"
     }

@@ -112,6 +112,7 @@ struct TimeTravelTests {
             try await expectOrder(log, [lost, try await work("Eva", system)])
             try await system.expectExactFigures()
             #expect(try await shell.type("bookings health || true").contains("went back in time"))
+            #expect(try await shell.type("bookings health || true").contains("lost-data.md"))
         }
     }
 }

@@ -1,0 +1,66 @@
+import CarameloClient
+import CarameloContract
+
+/// Findings about the errors that replicas also show at `/readyz`.
+extension HealthChecks {
+    /// A service whose server fails is left out, because the finding about that server quotes the errors.
+    var readinessFindings: [Finding] {
+        HealthReporter.allCases.map(\.rawValue).filter { !isFailing($0) }.flatMap { service in
+            distinctErrors(of: service).map { error in
+                let text = say("\(service) is not ready: \(error)", "\(service) no está listo: \(error)")
+                return Finding(level: .problem, code: "not_ready", service: service, text: text, fix: readinessAdvice)
+            }
+        }
+    }
+
+    var readinessAdvice: String {
+        say(
+            "remove the cause of the error; the work then resumes automatically. "
+                + "If RabbitMQ denies access, `bookings broker setup` restores the permissions",
+            "corrija la causa del error; luego el trabajo continúa solo. "
+                + "Si RabbitMQ niega el acceso, `bookings broker setup` restablece los permisos")
+    }
+
+    /// Missing parts are only a note if no work needs them.
+    var topologyFindings: [Finding] {
+        let healthQueues = HealthReporter.allCases.map(QueueName.health)
+        let unused = missing.filter { healthQueues.contains($0) || !isInstalled(HealthStep.service(consuming: $0)) }
+        let findings = [finding(.problem, missing: missing.subtracting(unused)), finding(.note, missing: unused)]
+        return findings.compactMap(\.self) + HealthReporter.allCases.compactMap(unasked)
+    }
+
+    func problems(of service: String) -> [ServiceHealth.Problem] {
+        HealthReporter(rawValue: service).flatMap { replies.answers[$0]?.problems } ?? []
+    }
+
+    /// Each error once, with the first part that has met the error.
+    func distinctErrors(of service: String) -> [String] {
+        var seen: Set<String> = []
+        return problems(of: service).filter { seen.insert($0.error).inserted }.map { "\($0.part): \($0.error)" }
+    }
+
+    /// Whether a problem concerns one of the step's queues, or its whole service.
+    func isUnready(_ step: HealthStep) -> Bool {
+        problems(of: step.service).contains { step.queues.contains($0.part) || queues[$0.part] == nil }
+    }
+
+    private var setupAdvice: String { say("run `bookings broker setup`", "ejecute `bookings broker setup`") }
+
+    private func finding(_ level: Finding.Level, missing names: Set<String>) -> Finding? {
+        if names.isEmpty { return nil }
+        let list = names.sorted().joined(separator: ", ")
+        let text = say("queues or exchanges are missing: \(list)", "faltan colas o exchanges: \(list)")
+        return Finding(level: level, code: "topology_missing", service: nil, text: text, fix: setupAdvice)
+    }
+
+    /// A note about a running service that the query did not reach, usually for lack of a permission or a binding.
+    private func unasked(_ reporter: HealthReporter) -> Finding? {
+        guard let error = replies.failures[reporter], replies.answers[reporter] == nil, replies.isListening(reporter),
+            !isSilent(reporter)
+        else { return nil }
+        let service = reporter.rawValue
+        let text = say(
+            "\(service) is assessed only by its queues: \(error)", "\(service) se evalúa solo por sus colas: \(error)")
+        return Finding(level: .note, code: "not_asked", service: service, text: text, fix: setupAdvice)
+    }
+}

@@ -1,0 +1,55 @@
+import CarameloClient
+import CarameloContract
+import CarameloSupport
+import Foundation
+import Testing
+
+@Suite(
+    "A queue that the operator has not declared", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+struct MissingQueueTests {
+    @Test("does not stop the work that does not need the queue")
+    func unneeded() async throws {
+        try await TestSystem.with([], hasBrokerUsers: true) { system in
+            for queue in [QueueName.questions, "pricing.health"] {
+                try await system.broker("DELETE", "queues/\(system.name)/\(queue)")
+            }
+            for service in TestSystem.services { try system.start(service) }
+            try await system.ready()
+            try await eventually("health has only a note") {
+                let report = try await system.health()
+                return report.isWell && report.text.contains("topology_missing")
+            }
+            for queue in [QueueName.quotes, QueueName.changes] {
+                try await system.broker("DELETE", "queues/\(system.name)/\(queue)")
+            }
+            try await eventually("health names the queues") {
+                let report = try await system.health()
+                return !report.isWell && report.text.contains("missing: booking-intake.changes, pricing.quotes")
+            }
+            #expect(try await system.book().status == .confirmed)
+            try await system.declareTopology()
+            try await eventually("all queues are consumed again") { try await system.health().isWell }
+        }
+    }
+
+    @Test("receives the events that other queues could have taken without it")
+    func shared() async throws {
+        try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: true) { system in
+            let intake = try #require(system.replicas(of: "booking-intake").first)
+            try await system.broker("DELETE", "queues/\(system.name)/\(QueueName.candies)")
+            try await eventually("booking-intake has noticed") { intake.logged.contains("incomplete topology") }
+            try await system.client.publish(ClientMessage("booking.request", SampleRequest().body), timeout: .hang)
+            try await eventually("the confirmation waits") {
+                try await intake.get("readyz").body.contains("publishing to \(QueueName.candies)")
+            }
+            // A slow import must not decide the result: the bindings exist before the service sees the queue.
+            intake.signal(SIGSTOP)
+            try await system.declareTopology()
+            intake.signal(SIGCONT)
+            try await eventually("the confirmation is in the queue") {
+                try await system.health().text.contains("candy-accounting consumes nothing; ")
+            }
+            try await system.ready()
+        }
+    }
+}
