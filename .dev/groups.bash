@@ -8,7 +8,7 @@ demo             change  ./dev demo
 services         change  the other tests of the services: import, mail, traces, language models, users of the broker
 letters          change  dead letters: replays, the store, power cuts, moves, the doctor
 statistics       change  the statistics in Redis: rebuilds, restores, history
-faults           change  alarms, TLS, failovers, quarantine, lost consumers; 80 s of faults; routine operations; a rollout
+faults           change  alarms, TLS, failovers, quarantine, lost consumers; 80 s of faults; routine operations; a rollout; alerts
 examples         change  the contract against running services, the examples in each language, permissions, indexes
 broker           change  the commands that set up and check the broker, and manage publishers
 pages            change  both pages in a browser
@@ -16,7 +16,7 @@ releases         change  what the releases promise: commands, examples, the libr
 chart            change  chart, manifests, alerts and dashboards, also with the values of each release
 kubernetes       change  the chart in a real cluster
 tools            change  the benchmark, and whether the chaos command notices broken consumers
-chaos            night   600 s of all faults
+chaos            night   600 s of all faults; the alerts in all outages
 cluster          night   three nodes of RabbitMQ: restarted in turn, killed, cut off and without power
 updates          night   rollouts at up to 1,000 commands a second; from the previous release and back
 users            night   all tests of the services with the least permissions at the broker
@@ -79,6 +79,7 @@ group_faults() {
         "$folder" --seconds 50 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published,row-locked
     part "Asking for health under load, without faults" break_everything "$folder" --seconds 25 --rate 150 --faults none \
         --require-flight
+    part "Checking the alerts with Prometheus" Tests/Checks/Alerts/check
     part "Replacing every replica under load" break_everything "$folder" --rollout sigterm --rounds 1 --rate 100 --seconds 240
 }
 
@@ -132,6 +133,7 @@ group_chaos() {
     # The faults keep the services from working for most of the time. At the full rate the backlog would only grow.
     rate=$(((rate + 3) / 4))
     part "Breaking everything for 600 s at $rate commands a second" break_everything "$folder" --seconds 600 --rate "$rate"
+    part "Checking the alerts in all outages" Tests/Checks/Alerts/check --all
     part "Finding the faults of broken consumers from outside" Tests/Fakes/Broken/check "$CARAMELO_TEST_FOLDER" --from-outside
 }
 

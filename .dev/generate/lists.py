@@ -31,7 +31,7 @@ def no_consumer_expression() -> str:
 
     def consumer_count(services: list[str]) -> str:
         queues = "|".join(queue.replace(".", r"\\.") for queue, service in consumers.items() if service in services)
-        return f'max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{{queue=~"{queues}"}})'
+        return f'max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_consumers{{queue=~"{queues}"}}[1m]))'
 
     lines = [f"{consumer_count(DEFAULT)} == 0"]
     for name in OPTIONAL:
@@ -41,6 +41,17 @@ def no_consumer_expression() -> str:
                   f'unless on (namespace) up{{service=~"{"|".join(ALL)}"}}',
                   f"and on () count(group by (namespace) ({targets}))",
                   f"> sum({count} > bool 0))"]
+    return expression_block(lines)
+
+
+def missing_service_expression() -> str:
+    """The expression of CarameloServiceMissing, as a YAML block."""
+    first, *others = each('label_replace(caramelo:installations unless on (namespace) up{service="NAME"}, '
+                          '"service", "NAME", "", "")', DEFAULT)
+    return expression_block([first, *(f"or {line}" for line in others)])
+
+
+def expression_block(lines: list[str]) -> str:
     return ">-\n" + "".join(f"          {line}\n" for line in lines)
 
 
@@ -58,6 +69,8 @@ def places() -> list[tuple[str, str, str]]:
     """Each file, a regular expression whose only group matches a list in it, and the list's new text."""
     return [
         (ALERTS, r"alert: CarameloNoConsumer\n(?: *#.*\n)* *expr: (.*\n(?: {10}.*\n)*)", no_consumer_expression()),
+        (ALERTS, r"alert: CarameloServiceMissing\n(?: *#.*\n)* *expr: (.*\n(?: {10}.*\n)*)", missing_service_expression()),
+        (ALERTS, r'"dead-letters\|\((.*?)\)', "|".join(ALL)),
         (ALERTS, r'\(up\{service=~"(.*?)"', "|".join(ALL)),
         ("helm/caramelo/files/dashboards/pipeline.json", r'\(up\{service=~\\"(.*?)\\"', "|".join(ALL)),
         ("helm/caramelo/values.schema.json", r'((?:^ {8}"[\w-]+": \{"\$ref": "#/\$defs/service"\},?\n)+)',

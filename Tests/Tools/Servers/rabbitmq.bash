@@ -23,6 +23,10 @@ loopback_users = none
 disk_free_limit.absolute = 50MB
 collect_statistics_interval = 2000
 END
+    if [[ -n ${CARAMELO_BROKER_METRICS_PORT:-} ]]; then
+        echo '[rabbitmq_management, rabbitmq_prometheus].' >"$1/enabled_plugins"
+        printf 'prometheus.tcp.ip = 127.0.0.1\nprometheus.tcp.port = %s\n' "$CARAMELO_BROKER_METRICS_PORT" >>"$1/rabbitmq.conf"
+    fi
 }
 
 # Prints Erlang's flags for a broker that shares few processors with many others: one scheduler, small tables, and from Erlang 27 on

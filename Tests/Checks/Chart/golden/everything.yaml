@@ -655,7 +655,7 @@ spec:
         app.kubernetes.io/component: rabbitmq
       annotations:
         kubectl.kubernetes.io/default-container: rabbitmq
-        caramelo/policies: b9744bdb7ef59e96
+        caramelo/policies: 64f215ab3786951a
     spec:
       serviceAccountName: caramelo-rabbitmq
       automountServiceAccountToken: false
@@ -885,7 +885,7 @@ data:
       "policies": [
         {"vhost": "/", "name": "caramelo-door", "pattern": "^(booking-intake\\.aftersales|booking-intake\\.groups|booking-intake\\.holds|booking-intake\\.requests)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 1000000, "max-length-bytes": 1073741824, "overflow": "reject-publish", "dead-letter-exchange": "dead-letters", "dead-letter-strategy": "at-least-once", "delivery-limit": 1000000}},
         {"vhost": "/", "name": "caramelo-commands", "pattern": "^(booking-intake\\.changes|booking-intake\\.mails|booking-intake\\.records)$", "apply-to": "queues", "priority": 0, "definition": {"overflow": "reject-publish", "dead-letter-exchange": "dead-letters", "dead-letter-strategy": "at-least-once", "delivery-limit": 1000000}},
-        {"vhost": "/", "name": "caramelo-queries", "pattern": "^(assistant\\.questions|booking-intake\\.aftersales-queries|booking-intake\\.health|booking-intake\\.lists|booking-intake\\.queries|booking-intake\\.searches|dead-letter\\.health|dead-letter\\.operations|notifier\\.health|pricing\\.quotes|stats\\.forecasts|stats\\.health|stats\\.queries)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 10000, "max-length-bytes": 67108864, "overflow": "drop-head", "delivery-limit": 1000000}},
+        {"vhost": "/", "name": "caramelo-queries", "pattern": "^(assistant\\.health|assistant\\.questions|booking-intake\\.aftersales-queries|booking-intake\\.health|booking-intake\\.lists|booking-intake\\.queries|booking-intake\\.searches|candy-accounting\\.health|dead-letter\\.health|dead-letter\\.operations|notifier\\.health|pricing\\.health|pricing\\.quotes|stats\\.forecasts|stats\\.health|stats\\.queries)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 10000, "max-length-bytes": 67108864, "overflow": "drop-head", "delivery-limit": 1000000}},
         {"vhost": "/", "name": "caramelo-letters", "pattern": "^(dead-letters)$", "apply-to": "queues", "priority": 0, "definition": {"max-length": 1000000, "max-length-bytes": 1073741824, "overflow": "reject-publish", "delivery-limit": 1000000}},
         {"vhost": "/", "name": "caramelo-work", "pattern": "^(booking-intake\\.aftersales\\.quarantine|booking-intake\\.changes\\.quarantine|booking-intake\\.groups\\.quarantine|booking-intake\\.holds\\.quarantine|booking-intake\\.mails\\.quarantine|booking-intake\\.priced(\\.quarantine)?|booking-intake\\.records\\.quarantine|booking-intake\\.refused(\\.quarantine)?|booking-intake\\.replays(\\.quarantine)?|booking-intake\\.requests\\.quarantine|candy-accounting\\.checkpoints(\\.quarantine)?|candy-accounting\\.confirmed(\\.quarantine)?|dead-letter\\.replays|notifier\\.changed(\\.quarantine)?|notifier\\.resends(\\.quarantine)?|notifier\\.settled(\\.quarantine)?|notifier\\.welcomes(\\.quarantine)?|pricing\\.accepted(\\.quarantine)?|retry\\.10min|retry\\.1s|retry\\.2min|retry\\.30s|retry\\.5s|stats\\.checkpoints(\\.quarantine)?|stats\\.settled(\\.quarantine)?)$", "apply-to": "queues", "priority": 0, "definition": {"delivery-limit": 1000000}}
       ]
@@ -1295,6 +1295,24 @@ spec:
             summary: '{{ $value }} bookings are pending although nothing waits for them'
             description: booking-intake sends such bookings again, up to five times. That has not helped so far.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelobookingsstuck
+        - alert: CarameloNoConfirmations
+          expr: max by (namespace) (delta(caramelo_stuck_bookings[5m])) > 0 unless sum by (namespace) (rate(caramelo_booking_duration_seconds_count[5m])) > 0
+          for: 6m
+          labels:
+            severity: critical
+          annotations:
+            summary: More and more bookings are stuck, and none is confirmed
+            description: The messages between booking-intake and pricing are lost or become dead letters.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#caramelonoconfirmations
+        - alert: CarameloBookingsStalled
+          expr: max by (namespace, queue) (avg_over_time(caramelo_stalled{ queue=~"booking-intake[.](requests|groups|holds|priced|aftersales|changes)|pricing[.]accepted"}[1m])) > 0.5
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: Messages of {{ $labels.queue }} make no progress or fail repeatedly
+            description: Their senders receive no outcome. Run `bookings health` to see the cause.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#caramelobookingsstalled
         - alert: CarameloDatabaseWentBack
           expr: time() - max by (namespace) (caramelo_database_went_back_seconds > 0) < 6 * 3600
           labels:
@@ -1342,8 +1360,8 @@ spec:
     - name: caramelo.queues
       rules:
         - alert: CarameloNoConsumer
-          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"booking-intake\\.requests|booking-intake\\.groups|booking-intake\\.holds|booking-intake\\.lists|booking-intake\\.priced|booking-intake\\.records|booking-intake\\.changes|booking-intake\\.queries|booking-intake\\.aftersales|booking-intake\\.aftersales-queries|booking-intake\\.searches|booking-intake\\.mails|booking-intake\\.refused|booking-intake\\.replays|pricing\\.accepted|pricing\\.quotes|candy-accounting\\.confirmed|candy-accounting\\.checkpoints|stats\\.settled|stats\\.checkpoints|stats\\.queries|stats\\.forecasts|notifier\\.settled|notifier\\.changed|notifier\\.resends|notifier\\.welcomes|dead-letters|dead-letter\\.operations|dead-letter\\.replays"}) == 0 or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 and on (namespace) up{service="assistant"}) or (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) == 0 unless on (namespace) up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"} and on () count(group by (namespace) (up{service="assistant"})) > sum(max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}) > bool 0))
-          for: 2m
+          expr: max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_consumers{queue=~"booking-intake\\.requests|booking-intake\\.groups|booking-intake\\.holds|booking-intake\\.lists|booking-intake\\.priced|booking-intake\\.records|booking-intake\\.changes|booking-intake\\.queries|booking-intake\\.aftersales|booking-intake\\.aftersales-queries|booking-intake\\.searches|booking-intake\\.mails|booking-intake\\.refused|booking-intake\\.replays|pricing\\.accepted|pricing\\.quotes|candy-accounting\\.confirmed|candy-accounting\\.checkpoints|stats\\.settled|stats\\.checkpoints|stats\\.queries|stats\\.forecasts|notifier\\.settled|notifier\\.changed|notifier\\.resends|notifier\\.welcomes|dead-letters|dead-letter\\.operations|dead-letter\\.replays"}[1m])) == 0 or (max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}[1m])) == 0 and on (namespace) up{service="assistant"}) or (max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}[1m])) == 0 unless on (namespace) up{service=~"booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant"} and on () count(group by (namespace) (up{service="assistant"})) > sum(max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_consumers{queue=~"assistant\\.questions"}[1m])) > bool 0))
+          for: 1m
           labels:
             severity: critical
           annotations:
@@ -1351,8 +1369,8 @@ spec:
             description: What arrives there waits; nothing is lost.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelonoconsumer
         - alert: CarameloPhantomConsumer
-          expr: max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_ready) > 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) == 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
-          for: 3m
+          expr: max by (namespace, vhost, queue) (min_over_time(rabbitmq_detailed_queue_messages_ready{ queue=~"dead-letters|(booking-intake|pricing|candy-accounting|stats|notifier|dead-letter|assistant)[.].*", queue!~"dead-letter[.]store.*"}[1m])) > 0 and max by (namespace, vhost, queue) (max_over_time(rabbitmq_detailed_queue_messages_unacked[1m])) == 0 and max by (namespace, vhost, queue) (rabbitmq_detailed_queue_consumers) > 0
+          for: 2m
           labels:
             severity: critical
           annotations:
@@ -1362,7 +1380,7 @@ spec:
         - record: caramelo:consumed_messages:rate5m
           expr: sum by (namespace, queue) (label_replace(rate(messaging_client_consumed_messages_total[5m]), "queue", "$1", "messaging_destination_name", "(.*)"))
         - alert: CarameloNoProgress
-          expr: (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0 or on (namespace, queue) sum by (namespace, queue) (caramelo_in_flight) > 0) and on (namespace, queue) caramelo:consumed_messages:rate5m == 0 or on (queue) (max by (namespace, vhost, queue) (rabbitmq_detailed_queue_messages_unacked) > 0 and on (queue) sum by (queue) (caramelo:consumed_messages:rate5m) == 0)
+          expr: (max by (namespace, vhost, queue) (min_over_time(rabbitmq_detailed_queue_messages_unacked[1m])) > 0 or on (namespace, queue) sum by (namespace, queue) (min_over_time(caramelo_in_flight[1m])) > 0) and on (namespace, queue) caramelo:consumed_messages:rate5m == 0 or on (queue) (max by (namespace, vhost, queue) (min_over_time(rabbitmq_detailed_queue_messages_unacked[1m])) > 0 and on (queue) sum by (queue) (caramelo:consumed_messages:rate5m) == 0)
           for: 5m
           labels:
             severity: critical
@@ -1490,8 +1508,8 @@ spec:
             description: Connections are lost again and again. Messages in hand are handled twice (which is harmless) and late.
             runbook_url: https://git.example.com/caramelo/helm/README.md#carameloreconnects
         - alert: CarameloPoolExhausted
-          expr: db_client_connection_pending_requests > 0
-          for: 5m
+          expr: min_over_time(db_client_connection_pending_requests[1m]) > 0
+          for: 4m
           labels:
             severity: warning
           annotations:
@@ -1507,6 +1525,35 @@ spec:
             summary: No replica of {{ $labels.service }} answers
             description: Its queues fill; nothing is lost.
             runbook_url: https://git.example.com/caramelo/helm/README.md#carameloservicedown
+        - alert: CarameloServiceNotReady
+          expr: max by (namespace, service) (caramelo_ready) == 0 or max by (namespace, service) (avg_over_time(caramelo_ready[1m])) < 0.5
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: No replica of {{ $labels.service }} is ready
+            description: A server is unavailable, or a queue or a permission is missing. Run `bookings health` to see the error.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#carameloservicenotready
+        - record: caramelo:installations
+          expr: group by (namespace) (last_over_time(caramelo_version[1h]))
+        - alert: CarameloServiceMissing
+          expr: label_replace(caramelo:installations unless on (namespace) up{service="booking-intake"}, "service", "booking-intake", "", "") or label_replace(caramelo:installations unless on (namespace) up{service="pricing"}, "service", "pricing", "", "") or label_replace(caramelo:installations unless on (namespace) up{service="candy-accounting"}, "service", "candy-accounting", "", "") or label_replace(caramelo:installations unless on (namespace) up{service="stats"}, "service", "stats", "", "") or label_replace(caramelo:installations unless on (namespace) up{service="notifier"}, "service", "notifier", "", "") or label_replace(caramelo:installations unless on (namespace) up{service="dead-letter"}, "service", "dead-letter", "", "")
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: Prometheus finds no replica of {{ $labels.service }}
+            description: The service is scaled to zero, cannot be scheduled, or is not scraped.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#carameloservicemissing
+        - alert: CarameloBrokerNotScraped
+          expr: group by (namespace) (caramelo_version) unless on () rabbitmq_detailed_queue_consumers
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: Prometheus has no metrics of RabbitMQ's queues
+            description: The alerts about backlogs, consumers and unread outcomes cannot fire.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#caramelobrokernotscraped
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

@@ -1,0 +1,91 @@
+"""Each outage is a generator: it causes a fault, yields what must report the fault, and then repairs the fault.
+
+It yields the labels of a critical alert, and a text in the output of `bookings health`.
+"""
+
+import signal
+
+from installation import redis
+
+
+def not_ready(service):
+    return f'alertname="CarameloServiceNotReady",service="{service}"'
+
+
+def queue_deleted(system):
+    system.manage("DELETE", "queues/%2F/notifier.settled")
+    yield not_ready("booking-intake"), "the queue 'notifier.settled' is missing"
+    system.import_definitions()
+
+
+def publishing_denied(system):
+    system.manage("PUT", "topic-permissions/%2F/candy-accounting", {"exchange": "bookings", "write": "^$", "read": "^$"})
+    # A channel caches its permissions.
+    system.start("candy-accounting")
+    yield not_ready("candy-accounting"), "refused for user 'candy-accounting'"
+    system.import_definitions()
+
+
+def wrong_database(system):
+    system.start("booking-intake", DATABASE_URL=system.env["DATABASE_URL"] + "_mistyped")
+    yield not_ready("booking-intake"), "bookings_mistyped"
+    system.start("booking-intake")
+
+
+def broker_down(system):
+    system.servers("stop", "rabbitmq")
+    yield not_ready("pricing"), "the broker can't be reached"
+    system.servers("start", "rabbitmq")
+
+
+def scaled_to_zero(system):
+    system.remove("pricing")
+    yield 'alertname="CarameloServiceMissing",service="pricing"', "pricing consumes nothing"
+    system.start("pricing")
+
+
+def replica_frozen(system):
+    system.processes["pricing"].send_signal(signal.SIGSTOP)
+    yield 'alertname="CarameloServiceDown",service="pricing"', "problem: pricing"
+    system.processes["pricing"].send_signal(signal.SIGCONT)
+
+
+def exchange_deleted(system):
+    system.manage("DELETE", "exchanges/%2F/booking_outcomes")
+    yield not_ready("booking-intake"), "missing: booking_outcomes"
+    system.import_definitions()
+
+
+def binding_deleted(system):
+    system.manage("DELETE", "bindings/%2F/e/event_bundles/q/booking-intake.priced/bundled.booking.priced")
+    yield not_ready("pricing"), "no queue is bound for 'bundled.booking.priced'"
+    system.import_definitions()
+
+
+def redis_full(system):
+    redis(system.env["REDIS_URL"], "CONFIG", "SET", "maxmemory", "1")
+    yield not_ready("stats"), "OOM"
+    redis(system.env["REDIS_URL"], "CONFIG", "SET", "maxmemory", "0")
+
+
+def database_read_only(system):
+    system.sql("ALTER SYSTEM SET default_transaction_read_only = on; SELECT pg_reload_conf()")
+    yield not_ready("booking-intake"), "read-only"
+    system.sql("ALTER SYSTEM RESET default_transaction_read_only; SELECT pg_reload_conf()")
+
+
+def standby_absent(system):
+    system.sql("ALTER SYSTEM SET synchronous_standby_names = 'absent'; SELECT pg_reload_conf()")
+    yield 'alertname=~"CarameloBookingsStalled|CarameloServiceNotReady"', "synchronous standby"
+    system.sql("ALTER SYSTEM RESET synchronous_standby_names; SELECT pg_reload_conf()")
+
+
+def requests_fail(system):
+    system.sql("ALTER TABLE bookings ADD CONSTRAINT broken CHECK (status <> 'pending') NOT VALID")
+    yield 'alertname="CarameloBookingsStalled",queue="booking-intake.requests"', 'constraint "broken"'
+    system.sql("ALTER TABLE bookings DROP CONSTRAINT broken")
+
+
+QUICK = [queue_deleted, publishing_denied, wrong_database, broker_down]
+ALL = [*QUICK, scaled_to_zero, replica_frozen, exchange_deleted, binding_deleted, redis_full, database_read_only, standby_absent,
+       requests_fail]
