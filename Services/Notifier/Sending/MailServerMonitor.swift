@@ -71,7 +71,8 @@ final class MailServerMonitor: Sendable {
         defer { progress.withLock { $0.endAttempt(begunAt: start) } }
         do {
             let result = try await client.send(
-                mail, priority: delivery.priority, wasThrottled: delivery.wasThrottled, patience: delivery.patience)
+                mail, priority: delivery.priority, wasThrottled: delivery.wasThrottled,
+                allowedWait: delivery.allowedWait)
             note(result, address: address, firstAttempt: start - retryAge)
             return result
         } catch {

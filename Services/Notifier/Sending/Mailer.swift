@@ -50,7 +50,7 @@ final class Mailer: Sendable {
         guard let address = notification.email.flatMap(MailAddress.init) else { return nil }
         let pause = await settings.server.pause(
             for: address, priority: delivery.priority, wasThrottled: delivery.wasThrottled)
-        if pause <= min(SMTPClient.maxPause, delivery.patience) { return nil }
+        if pause <= min(SMTPClient.maxPause, delivery.allowedWait) { return nil }
         return retryQueues.postpone(delivery, for: .throttling, pause: pause)
     }
 

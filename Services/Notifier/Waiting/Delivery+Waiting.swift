@@ -10,8 +10,8 @@ enum WaitReason: String {
 }
 
 extension Delivery {
-    private static let patienceHeader = "caramelo-patient-until"
-    private static let maxPatienceMilliseconds: Int64 = 900
+    private static let waitHeader = "caramelo-may-wait-until"
+    private static let maxWaitMilliseconds: Int64 = 900
 
     /// The time since the mail was first postponed for this reason; nil if it never was.
     func timeWaited(for reason: WaitReason) -> Duration? { age(ofHeader: reason.rawValue) }
@@ -22,9 +22,9 @@ extension Delivery {
     ///
     /// The time counts from the mail's return to its queue. So however many such mails a queue holds, together they
     /// delay a later mail by less than a second.
-    var patience: Duration {
-        let rest = .zero - (age(ofHeader: Self.patienceHeader) ?? .zero)
-        return min(max(.zero, rest), .milliseconds(Self.maxPatienceMilliseconds))
+    var allowedWait: Duration {
+        let rest = .zero - (age(ofHeader: Self.waitHeader) ?? .zero)
+        return min(max(.zero, rest), .milliseconds(Self.maxWaitMilliseconds))
     }
 
     /// The event, addressed to a retry queue.
@@ -33,8 +33,8 @@ extension Delivery {
         var next = unbundled().message
         if timeWaited(for: reason) == nil { next.headers[reason.rawValue] = .int(now) }
         // Random, so that mails that were postponed together do not keep returning together.
-        let patience = Int64.random(in: 0...Self.maxPatienceMilliseconds)
-        next.headers[Self.patienceHeader] = .int(now + Int64(delay.milliseconds) + patience)
+        let allowedWait = Int64.random(in: 0...Self.maxWaitMilliseconds)
+        next.headers[Self.waitHeader] = .int(now + Int64(delay.milliseconds) + allowedWait)
         return OutgoingMessage(to: delay.name, routingKey: queue, message: next)
     }
 

@@ -1,6 +1,6 @@
 /// How the client keeps to the server's rate limits.
 extension SMTPClient {
-    /// The longest pause that ``send(_:priority:wasThrottled:patience:)`` waits for.
+    /// The longest pause that ``send(_:priority:wasThrottled:allowedWait:)`` waits for.
     public static let maxPause = Duration.milliseconds(250)
     /// The lowest rate for all mails while a limit for the account is only suspected, in mails a second.
     private static let cautiousRate = 10.0
@@ -15,8 +15,8 @@ extension SMTPClient {
 
     /// Waits until a mail to a throttled recipient may begin.
     /// - Returns: false if that would take too long.
-    func keepPace(for address: MailAddress, _ priority: MailPriority, patience: Duration) async -> Bool {
-        let deadline = ContinuousClock.now + patience
+    func keepPace(for address: MailAddress, _ priority: MailPriority, allowedWait: Duration) async -> Bool {
+        let deadline = ContinuousClock.now + allowedWait
         while case let pause = throttled.pause(for: address, priority), pause > .zero {
             guard pause <= min(Self.maxPause, deadline - .now), (try? await Task.sleep(for: pause)) != nil else {
                 return false

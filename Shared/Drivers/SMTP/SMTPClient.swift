@@ -39,14 +39,14 @@ public actor SMTPClient {
     ///   - mail: the mail.
     ///   - priority: its place among the mails that wait for a connection.
     ///   - wasThrottled: whether the mail has been throttled or withheld before, by any client.
-    ///   - patience: how long a mail to a throttled recipient may wait for its turn before it is withheld.
+    ///   - allowedWait: how long a mail to a throttled recipient may wait for its turn before it is withheld.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not about this mail.
     public func send(
-        _ mail: Mail, priority: MailPriority = .normal, wasThrottled: Bool = false, patience: Duration = .zero
+        _ mail: Mail, priority: MailPriority = .normal, wasThrottled: Bool = false, allowedWait: Duration = .zero
     ) async throws(SMTPUnavailable) -> SMTPResult {
         let address = mail.to.address
         let isPaced = wasThrottled || throttled.contains(address)
-        if isPaced, await !keepPace(for: address, priority, patience: patience) { return .withheld }
+        if isPaced, await !keepPace(for: address, priority, allowedWait: allowedWait) { return .withheld }
         let deadline = ContinuousClock.now + timeouts.queueWait
         while let connection = try await borrow(priority) {
             do throws(SMTPUnavailable) {
