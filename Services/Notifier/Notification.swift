@@ -114,8 +114,8 @@ extension Notification {
             let change = try BookingChanged(bodyOf: delivery)
             guard change.reason.rawValue == change.rawReason else { throw Self.unknown(reason: change.rawReason) }
             self = .change(change)
-        case RoutingKey.mailRequested: self = .resent(try MailRequest(bodyOf: delivery))
-        case FollowUp.routingKey: self = .followUp(try FollowUp(bodyOf: delivery))
+        case RoutingKey.mailRequested: self = .resent(try JSON.decode(MailRequest.self, from: delivery.body))
+        case FollowUp.routingKey: self = .followUp(try JSON.decode(FollowUp.self, from: delivery.body))
         default: self = .outcome(try BookingOutcome(bodyOf: delivery))
         }
         // A header line of a mail has at most 998 characters, and reports have bounds.

@@ -12,8 +12,8 @@ package struct ReceivedEvent<Message: Sendable>: Sendable {
     }
 }
 
-extension Decodable {
-    /// Decodes the JSON body of an event.
+extension Event {
+    /// Decodes the JSON body of an event, and checks that its numbers are in range.
     package init(bodyOf delivery: Delivery) throws(Unreadable) {
         self = try JSON.decode(Self.self, from: delivery.body)
     }
