@@ -7,7 +7,7 @@ import Testing
         return try FlightSchedule.read(body("{\(required), \(fields)}"))
     }
 
-    @Test("an omitted field is kept, null removes a value, and the arrival follows the departure")
+    @Test("an omitted field is kept, null removes a value, and the other times follow the departure")
     func updates() throws {
         let command = try schedule(#""base_fare": null, "tax": 0"#)
         #expect(try FlightSchedule.read(JSON.encode(command)) == command)
@@ -24,7 +24,7 @@ import Testing
         #expect(terms.arrivesAt == command.departsAt.advanced(bySeconds: 3_600))
         #expect(terms.baseFare == nil)
         #expect(terms.tax == 0)
-        #expect(terms.saleEndsAt == former)
+        #expect(terms.saleEndsAt == command.departsAt)
     }
 
     @Test(
