@@ -41,6 +41,7 @@ package struct Definition: Sendable {
     /// A copy with another value in an existing field.
     package func setting(_ name: String, to value: some Encodable) -> Definition {
         guard let json = JSON.value(encoded(replacing: [name: JSON.encode(value)]))?.object else {
+            // Both the object and the new value are valid JSON.
             preconditionFailure("\(title) does not encode")
         }
         return Definition(kind, json)

@@ -32,6 +32,7 @@ package enum ShippedDefinitions {
 
     private static func objects(in section: String, for publisher: String = "@") -> [JSON.Object] {
         let text = String(decoding: file?[section]?.spelling ?? [], as: UTF8.self).replacing("@", with: publisher)
+        // The file is generated and embedded, and callers validate the name.
         guard let list = JSON.value(text)?.array else { preconditionFailure("shipped.json lacks \(section)") }
         return list.compactMap(\.object)
     }
