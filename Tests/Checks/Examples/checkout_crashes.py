@@ -88,7 +88,7 @@ class CheckoutTests(Stage):
         self.prepare()
         self.crash(HELD)
         self.sql("""UPDATE checkouts SET sale = sale
-            || jsonb_build_object('expires_at', date_trunc('second', now() + interval '5 minutes'))""")
+            || jsonb_build_object('expires_at', date_trunc('second', now() + interval '5 minutes')) RETURNING id""")
         self.expect_recovery("failed", "hold_expired")
 
     def test_expired_hold_is_booked_if_paid(self):
