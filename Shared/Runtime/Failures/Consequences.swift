@@ -36,9 +36,9 @@ extension ServiceContext {
     }
 
     /// Reports a failed attempt of a stored message, which its service retries by itself.
-    func noteRetry(of delivery: Delivery, after error: String) {
+    func noteRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
         log(delivery, "failed", error)
-        if let delay = retrySchedule.rung(after: delivery.attempts) {
+        if !isRefusal, let delay = retrySchedule.rung(after: delivery.attempts) {
             health.workload(of: delivery.queue)?.recordFailure(
                 error, failures: delivery.attempts + 1, retryingIn: .milliseconds(delay.milliseconds))
         }

@@ -19,8 +19,8 @@ extension BrokerAccess: StoreBroker {
 
     package func watching<T>(_ handler: () async throws -> T) async rethrows -> T { try await watchdog.time(handler) }
 
-    package func noteRetry(of delivery: Delivery, after error: String) {
-        service.noteRetry(of: delivery, after: error)
+    package func noteRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
+        service.noteRetry(of: delivery, after: error, isRefusal: isRefusal)
     }
 
     package func consumers(ofEmpty queue: String) async -> Int? {

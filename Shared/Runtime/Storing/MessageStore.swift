@@ -20,7 +20,8 @@ package protocol StoreBroker: Sendable {
     func watching<T>(_ handler: () async throws -> T) async rethrows -> T
 
     /// Logs and counts a failed attempt.
-    func noteRetry(of delivery: Delivery, after error: String)
+    /// - Parameter isRefusal: whether the sender has caused the failure, which then does not affect health.
+    func noteRetry(of delivery: Delivery, after error: String, isRefusal: Bool)
 
     /// The number of a queue's consumers; `nil` unless it has some, and no message is ready in it or its quarantine.
     func consumers(ofEmpty queue: String) async -> Int?

@@ -2,6 +2,7 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 import CarameloSupport
+import Synchronization
 import Testing
 
 @testable import CarameloBookingIntake
@@ -143,6 +144,24 @@ struct InboxTests {
             }
             #expect(reasons == ["retries_exhausted", nil])
             #expect(try await intake.booking(request).passengerName == "Whole")
+        }
+    }
+
+    @Test("the retry of a sender's mistake does not count against health, unlike that of a database error")
+    func health() async throws {
+        try await Intake.with { intake in
+            let requests = [SampleRequest(), SampleRequest()]
+            for request in requests { try await intake.book(request) }
+            try await intake.execute("ALTER TABLE bookings ADD CHECK (passenger_name <> 'Broken')")
+            var refused = requests[0].command("booking.change", #""flight_id": "none""#)
+            refused.message.replyTo = nil
+            for (command, counts) in [(refused, false), (requests[1].renaming("Broken"), true)] {
+                let broker = InboxBroker()
+                try await intake.deliver([command])
+                try await intake.executeInbox(broker)
+                let failures = broker.failures.load(ordering: .relaxed)
+                #expect((failures > 0) == counts)
+            }
         }
     }
 

@@ -19,6 +19,9 @@ final class InboxBroker: StoreBroker {
     private let parts = Atomic(0)
     private let concluded = Mutex<[Conclusion]>([])
 
+    /// The retries that count against the service's health.
+    let failures = Atomic(0)
+
     var conclusions: [Conclusion] { concluded.withLock { $0 } }
 
     /// - Parameters:
@@ -41,7 +44,9 @@ final class InboxBroker: StoreBroker {
         return try await handler()
     }
 
-    func noteRetry(of delivery: Delivery, after error: String) {}
+    func noteRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
+        if !isRefusal { failures.add(1, ordering: .relaxed) }
+    }
 
     func consumers(ofEmpty queue: String) -> Int? { consumers }
 

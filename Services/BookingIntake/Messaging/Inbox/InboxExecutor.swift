@@ -149,7 +149,9 @@ struct InboxExecutor: Sendable {
     }
 
     private func report(_ wait: Wait, of entry: InboxEntry, _ broker: any StoreBroker) {
-        if case .retry(_, let error) = wait { broker.noteRetry(of: entry.delivery, after: error) }
+        if case .retry(_, let error, let isRefusal) = wait {
+            broker.noteRetry(of: entry.delivery, after: error, isRefusal: isRefusal)
+        }
         if case .newerReplica = wait, !entry.hasWaited { entry.delivery.logAsUnknown(to: store.logger) }
         inbox.waiting.ring()
     }

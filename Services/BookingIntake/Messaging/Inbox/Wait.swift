@@ -13,8 +13,8 @@ enum Wait: Sendable {
     case predecessor(Int)
     /// See ``Footprint/followsSchedules``.
     case schedules
-    /// The next attempt, after this error.
-    case retry(milliseconds: Int, error: String)
+    /// The next attempt, after an error or a refusal.
+    case retry(milliseconds: Int, error: String, isRefusal: Bool)
     /// A replica that knows the command.
     case newerReplica
     /// A locked row. The command is tried again soon, which is not an attempt.
@@ -30,7 +30,7 @@ enum Wait: Sendable {
         case .outcome(let subject): "state = 'outcome', awaits = \(subject.key)"
         case .predecessor(let number): "state = 'predecessor', behind = \(number)"
         case .schedules: "state = 'schedules', behind = NULL, not_before = stored_at"
-        case .retry(let delay, let error):
+        case .retry(let delay, let error, _):
             "\(retry(in: delay)), properties = \(StoredMessage(entry.delivery, failedWith: error).properties)"
         // With a fixed delay, the same replica could be the first to poll each time.
         case .newerReplica: retry(in: .random(in: 500...1_500))

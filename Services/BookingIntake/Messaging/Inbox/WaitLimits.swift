@@ -30,17 +30,17 @@ struct WaitLimits: Sendable {
             guard isRetried, step.entry.age < grace, delivery.attempts < Self.maxRetriesOfRefusal else {
                 return execution
             }
-            return retry(step.entry, after: result.reply?.detail ?? "")
+            return retry(step.entry, after: result.reply?.detail ?? "", isRefusal: true)
         default:
             return execution
         }
     }
 
     /// The command keeps its place while it waits for its next attempt.
-    func retry(_ entry: InboxEntry, after error: String) -> Execution {
+    func retry(_ entry: InboxEntry, after error: String, isRefusal: Bool = false) -> Execution {
         guard !entry.delivery.isReplay, let delay = retrySchedule.rung(after: entry.delivery.attempts) else {
             return .done(CommandResult(failure: DeadLetterReason.exhausted, error))
         }
-        return .waits(.retry(milliseconds: delay.milliseconds, error: error))
+        return .waits(.retry(milliseconds: delay.milliseconds, error: error, isRefusal: isRefusal))
     }
 }
