@@ -98,14 +98,14 @@ extension Flights {
                 free = other.seats - other.seatsInUse
             }
             let passengers = try await Manifest(of: id, hasLostSeats: false, broker).passengers
-            let (moving, staying) = FlightCancel.share(free, among: passengers) {
+            let (shares, staying) = FlightCancel.share([free], among: passengers) {
                 FlightCancel.Traveller(group: $0.groupID, email: $0.email, age: $0.passengerAge)
             }
             let phone = passengers.contains { $0.phone != nil } ? "PHONE" : ""
             var table = Table([
                 .text("WOULD"), .number("BOOKING"), .text("PASSENGER"), .text("GROUP"), .text("E-MAIL"), .text(phone),
             ])
-            for (fate, passenger) in moving.map({ ("move", $0) }) + staying.map({ ("be cancelled", $0) }) {
+            for (fate, passenger) in shares[0].map({ ("move", $0) }) + staying.map({ ("be cancelled", $0) }) {
                 let cells = [
                     fate, "\(passenger.bookingNumber)", passenger.passengerName, passenger.groupID ?? "",
                     passenger.email, passenger.phone ?? "",

@@ -16,23 +16,25 @@ extension FlightCancel {
         }
     }
 
-    /// Assigns the other flight's free seats in the order of the bookings.
+    /// Assigns the free seats of the other flights, in the order of the bookings.
     ///
-    /// A party moves as a whole or not at all, and has its turn with its first booking. A group is a party, and so are
-    /// up to nine bookings under an e-mail address that a child has. Parties with a booking in common are one.
-    /// - Returns: both lists in the order of `bookings`.
+    /// A party moves as a whole to the first flight that has seats for it, and has its turn with its first booking. A
+    /// group is a party, and so are up to nine bookings under an e-mail address that a child has. Parties with a booking
+    /// in common are one.
+    /// - Parameter free: the free seats of each flight.
+    /// - Returns: the bookings that move to each flight, and the rest; all in the order of `bookings`.
     package static func share<Booking>(
-        _ free: Int, among bookings: [Booking], as traveller: (Booking) -> Traveller
-    ) -> (moving: [Booking], staying: [Booking]) {
-        var moves = [Bool](repeating: false, count: bookings.count)
+        _ free: [Int], among bookings: [Booking], as traveller: (Booking) -> Traveller
+    ) -> (moving: [[Booking]], staying: [Booking]) {
+        var targets = [Int?](repeating: nil, count: bookings.count)
         var seats = free
-        for party in parties(of: bookings.map(traveller)) where party.count <= seats {
-            seats -= party.count
-            for index in party { moves[index] = true }
+        for party in parties(of: bookings.map(traveller)) {
+            guard let flight = seats.firstIndex(where: { party.count <= $0 }) else { continue }
+            seats[flight] -= party.count
+            for index in party { targets[index] = flight }
         }
-        let moving = bookings.indices.filter { moves[$0] }
-        let staying = bookings.indices.filter { !moves[$0] }
-        return (moving.map { bookings[$0] }, staying.map { bookings[$0] })
+        func assigned(to flight: Int?) -> [Booking] { zip(bookings, targets).filter { $1 == flight }.map(\.0) }
+        return (free.indices.map(assigned), assigned(to: nil))
     }
 
     /// The indices of each party, by its first member. A breadth-first search takes each group and family once.

@@ -1,10 +1,15 @@
-/// The command `flight.cancel`: cancels a flight. Its passengers move to another flight while that has seats. The other
-/// bookings are cancelled.
+/// The command `flight.cancel`: cancels a flight. Its passengers move to other flights while those have seats. The
+/// remaining bookings are cancelled.
 public struct FlightCancel: TableMessage {
     /// The flight that ends.
     public var flightID = ""
-    /// A flight to the same destination.
-    public var moveTo: String?
+    /// Up to 20 flights to the same destination. Each party moves to the first flight that has seats for it.
+    public var alternatives: [String] = []
+    /// The first of the ``alternatives``. Setting this property replaces all of them.
+    public var moveTo: String? {
+        get { alternatives.first }
+        set { alternatives = newValue.map { [$0] } ?? [] }
+    }
     /// Whether to say only what would happen. It is also true if the message has `"dry_run": true`.
     public var preview: Bool?
     /// Whether to cancel a flight that has left. Without it the command is refused with `flight_departed`.
@@ -29,7 +34,7 @@ public struct FlightCancel: TableMessage {
     /// Its fields.
     public static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
-        MessageField("move_to", \Self.moveTo, Rules.flightID),
+        MessageField("move_to", oneOrList: \Self.alternatives, upTo: 20, Rules.flightID),
         MessageField("preview", dryRun: \Self.preview),
         MessageField("force", \Self.force, Rules.flag),
     ]
@@ -37,7 +42,8 @@ public struct FlightCancel: TableMessage {
     /// Reads a body.
     public static func read(_ body: [UInt8]) throws(CommandError) -> FlightCancel {
         try readFields(body) { command, fields in
-            if command.moveTo == command.flightID { fields.report("move_to", "must be another flight", .notAllowed) }
+            guard command.alternatives.contains(command.flightID) else { return }
+            fields.report("move_to", "must be another flight", .notAllowed)
         }
     }
 }
@@ -88,6 +94,8 @@ public struct Passenger: Codable, Sendable, Equatable {
     public let publisher: String?
     /// The phone number, if the booking has one.
     public var phone: String?
+    /// What the booking has cost, in minor units; absent unless it was confirmed.
+    public var totalPrice: Int?
 
     /// A passenger as it is now.
     public init(
@@ -113,6 +121,7 @@ public struct Passenger: Codable, Sendable, Equatable {
         case hasPet = "has_pet"
         case groupID = "group_id"
         case publisher, phone
+        case totalPrice = "total_price"
     }
 }
 

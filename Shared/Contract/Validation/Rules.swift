@@ -69,6 +69,27 @@ extension Rule<[JSON.Object]> {
     }
 }
 
+extension Rule<[String]> {
+    /// A list of so many different texts.
+    static func distinct(_ sizes: ClosedRange<Int>, _ element: Rule<String>) -> Rule {
+        Rule(
+            expectation:
+                "a list of \(sizes.lowerBound) to \(sizes.upperBound) different ids, each \(element.expectation)",
+            flaw: { value in
+                guard let values = value.array else { return .wrongType }
+                guard sizes.contains(values.count) else {
+                    return values.count < sizes.lowerBound ? .tooShort : .tooLong
+                }
+                return values.first { element.read($0) == nil }.map(element.flaw) ?? .notAllowed
+            }
+        ) { value in
+            guard let values = value.array, sizes.contains(values.count) else { return nil }
+            let texts = values.compactMap(element.read)
+            return Set(texts).count == values.count ? texts : nil
+        }
+    }
+}
+
 extension JSON.Value {
     fileprivate var isText: Bool { kind == .string || kind == .escapedString }
 
@@ -89,6 +110,8 @@ enum Rules {
         guard let text = $0.string, 1...64 ~= text.utf8.count, text.utf8.allSatisfy(isOfRequestID) else { return nil }
         return text
     }
+
+    static let requestIDs = Rule.distinct(BookingGroup.sizes, requestID)
 
     /// As the name of a publisher's user, or as booking-intake makes it of an `app_id`.
     static let publisher = Rule<String>(

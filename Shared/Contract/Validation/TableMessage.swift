@@ -115,6 +115,24 @@ public struct MessageField<Message>: Sendable {
         compared = { String(decoding: $0[keyPath: property].flatMap { JSON.encode($0) }, as: UTF8.self) }
     }
 
+    /// An optional field with one text, or a list of different texts. A single text is written without a list.
+    init(_ name: String, oneOrList property: Property<[String]>, upTo limit: Int, _ rule: Rule<String>) {
+        self.name = name
+        self.property = property
+        read = { fields, message in
+            let isList = fields[name]?.array != nil
+            let texts =
+                isList ? fields.optional(name, .distinct(1...limit, rule)) : fields.optional(name, rule).map { [$0] }
+            message[keyPath: property] = texts ?? []
+        }
+        write = { message, container in
+            let texts = message[keyPath: property]
+            if texts.count == 1 { try container.write(texts[0], as: name) }
+            if texts.count > 1 { try container.write(texts, as: name) }
+        }
+        compared = { $0[keyPath: property].description }
+    }
+
     /// A field that must be there.
     init<Value: Encodable>(_ name: String, required property: Property<Value>, _ rule: Rule<Value>) {
         self.init(name, property, rule) { $0.required(name, rule) }

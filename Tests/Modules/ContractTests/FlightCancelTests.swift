@@ -14,7 +14,8 @@ import Testing
 
     /// The indices of those who move.
     private func moving(_ free: Int, _ travellers: [Traveller]) -> [Int] {
-        let (moving, staying) = FlightCancel.share(free, among: Array(travellers.indices)) { travellers[$0] }
+        let (shares, staying) = FlightCancel.share([free], among: Array(travellers.indices)) { travellers[$0] }
+        let moving = shares[0]
         let moved = Set(moving)
         #expect(staying == travellers.indices.filter { !moved.contains($0) })
         return moving

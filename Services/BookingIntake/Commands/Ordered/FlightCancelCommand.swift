@@ -8,7 +8,7 @@ struct FlightCancelCommand: OrderedCommand {
     let received: Received<FlightCancel>
 
     var footprint: Footprint {
-        let targets = message.moveTo.map { [$0] } ?? []
+        let targets = message.alternatives
         return Footprint(
             changes: ([message.flightID] + targets).map(Subject.seats),
             seats: .vacated(flight: message.flightID, to: targets), followsSchedules: true)
@@ -37,12 +37,8 @@ struct FlightCancelCommand: OrderedCommand {
             return .reply(error)
         }
         var result = CommandResult(rebooking.reply.ignoring(received.ignored))
-        let new = (rebooking.target?.stored).map {
-            TripLeg(flightID: $0.flightID, departsAt: $0.departsAt, arrivesAt: $0.arrivesAt)
-        }
-        result.reply?.list(
-            try connection.brokenTrips(
-                on: flight.stored, moving: rebooking.moving, to: new, staying: rebooking.stranded))
+        let moves = rebooking.moves.map { (leg: TripLeg?(TripLeg($0.target.stored)), bookings: $0.bookings) }
+        result.reply?.list(try connection.brokenTrips(on: flight.stored, after: moves + [(nil, rebooking.stranded)]))
         if message.preview != true { try store(rebooking, of: flight, work, in: &result, on: connection) }
         return .done(result)
     }
@@ -52,8 +48,9 @@ struct FlightCancelCommand: OrderedCommand {
         on connection: isolated PostgresConnection
     ) throws(PostgresError) {
         let author = received.author
-        if let target = message.moveTo.map(StoredKey.init) {
-            result.changes = try connection.move(rebooking.moving, to: target, from: flight.departsAt, by: author)
+        for (target, bookings) in rebooking.moves {
+            let id = StoredKey(target.stored.flightID)
+            result.changes += try connection.move(bookings, to: id, from: flight.departsAt, by: author)
         }
         let pending = rebooking.stranded.filter { $0.status == .pending }
         let rejected = try connection.reject(

@@ -38,7 +38,7 @@ struct FlightScheduleCommand: OrderedCommand {
         // Read after the update, so that the bookings have the new schedule.
         let passengers = try connection.passengers(of: StoredKey(old.flightID))
         let new = TripLeg(flightID: old.flightID, departsAt: message.departsAt, arrivesAt: terms.arrivesAt)
-        result.reply?.list(try connection.brokenTrips(on: old, moving: passengers.map(\.booking), to: new, staying: []))
+        result.reply?.list(try connection.brokenTrips(on: old, after: [(new, passengers.map(\.booking))]))
         if old.departsAt != message.departsAt {
             var before = PassengerDetails()
             before.departsAt = old.departsAt

@@ -9,6 +9,12 @@ struct TripLeg: Hashable {
     func endsBefore(_ next: TripLeg) -> Bool { (arrivesAt ?? departsAt) < next.departsAt }
 }
 
+extension TripLeg {
+    init(_ flight: Flight) {
+        self.init(flightID: flight.flightID, departsAt: flight.departsAt, arrivesAt: flight.arrivesAt)
+    }
+}
+
 extension BrokenTrip {
     /// A trip with other flights breaks if it loses a flight, or if its flights can no longer be taken in the order in
     /// which they were sold. The current order would not do, because an earlier delay may have reversed it.

@@ -1,10 +1,10 @@
 import CarameloContract
 
-/// What the cancellation of a flight means for its passengers. They move to the other flight while it has seats, in the
-/// order of their bookings, and families together.
+/// What the cancellation of a flight means for its passengers. They move to the first of the other flights that has
+/// seats, in the order of their bookings, and families together.
 struct Rebooking {
-    let target: SeatedFlight?
-    let moving: [Booking]
+    /// Each of the other flights, with the bookings that move there.
+    let moves: [(target: SeatedFlight, bookings: [Booking])]
     /// The bookings that lose their seats.
     let stranded: [Booking]
 
@@ -15,18 +15,23 @@ struct Rebooking {
         if flight.hasDeparted, command.force != true {
             throw .failed(.flightDeparted, "\(command.flightID) has left: only force cancels it")
         }
-        target = seats[command.moveTo]
         let demand = SeatDemand(
             destination: flight.stored.destination, origin: flight.stored.origin, seats: 0, isByAirline: true)
-        if let id = command.moveTo, let refusal = demand.refusal(by: target) { throw refusal.reply(about: id) }
-        (moving, stranded) = FlightCancel.share(target?.free ?? 0, among: passengers) {
+        for id in command.alternatives {
+            if let refusal = demand.refusal(by: seats[id]) { throw refusal.reply(about: id) }
+        }
+        let targets = command.alternatives.compactMap { seats[$0] }
+        let shares = FlightCancel.share(targets.map(\.free), among: passengers) {
             FlightCancel.Traveller(group: $0.groupID, email: $0.email, age: $0.passengerAge)
         }
+        moves = Array(zip(targets, shares.moving))
+        stranded = shares.staying
     }
 
     var reply: CommandReply {
-        var reply = CommandReply.cancelled(moved: moving.count, cancelled: stranded.count)
-        if let target, target.held > 0 { reply.seatsHeld = target.held }
+        var reply = CommandReply.cancelled(moved: moves.reduce(0) { $0 + $1.bookings.count }, cancelled: stranded.count)
+        let held = moves.reduce(0) { $0 + $1.target.held }
+        if held > 0 { reply.seatsHeld = held }
         return reply
     }
 }

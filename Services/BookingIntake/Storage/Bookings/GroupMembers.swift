@@ -43,14 +43,17 @@ extension PostgresConnection {
     }
 
     /// The trips that break when a flight is cancelled or gets new times, by group id.
+    /// - Parameter moves: the flight's passengers, by what replaces the flight; nil for those who lose their seats.
     func brokenTrips(
-        on flight: Flight, moving: [Booking], to new: TripLeg?, staying: [Booking]
+        on flight: Flight, after moves: [(leg: TripLeg?, bookings: [Booking])]
     ) throws(PostgresError) -> [BrokenTrip] {
-        let stranded = Set(staying.compactMap(\.groupID))
-        let groups = try members(ofGroups: Array(stranded.union(moving.compactMap(\.groupID))))
-        return groups.sorted { $0.key < $1.key }.compactMap { id, members in
-            BrokenTrip(
-                group: id, members: members.map(\.booking), replacing: flight, with: stranded.contains(id) ? nil : new)
+        // The members of a group move together, so each group has one leg.
+        var legs: [String: TripLeg?] = [:]
+        for (leg, bookings) in moves {
+            for id in bookings.compactMap(\.groupID) { legs.updateValue(leg, forKey: id) }
+        }
+        return try members(ofGroups: Array(legs.keys)).sorted { $0.key < $1.key }.compactMap { id, members in
+            BrokenTrip(group: id, members: members.map(\.booking), replacing: flight, with: legs[id] ?? nil)
         }
     }
 }

@@ -75,8 +75,8 @@ struct SeatRuleTests {
             let result = ruling {
                 let command = FlightCancel(flightID: "A", moveTo: "B")
                 let seats = SeatInventory(of: [target])
-                moved = try Rebooking(command, of: .sample("A"), passengers: passengers, seats: seats).moving.map(
-                    \.number)
+                let rebooking = try Rebooking(command, of: .sample("A"), passengers: passengers, seats: seats)
+                moved = rebooking.moves.flatMap(\.bookings).map(\.number)
             }
             #expect(result == expected && moved == numbers)
         }
