@@ -43,11 +43,13 @@ public struct BookingChange: TableMessage {
 
     /// Reads a body, which must change something.
     public static func read(_ body: [UInt8]) throws(CommandError) -> BookingChange {
-        try readFields(body) { change, fields in
-            let values = [change.passengerName, change.email, change.flightID, change.phone, change.language]
-            guard values.allSatisfy({ $0 == nil }) else { return }
-            fields.report("passenger_name", "is missing, as are email and flight_id: nothing would change", .missing)
-        }
+        try readFields(body) { change, fields in change.requireValue(&fields) }
+    }
+
+    /// Reports a change that sets no field.
+    func requireValue(_ fields: inout Fields) {
+        guard [passengerName, email, flightID, phone, language].allSatisfy({ $0 == nil }) else { return }
+        fields.report("passenger_name", "is missing, as are email and flight_id: nothing would change", .missing)
     }
 }
 

@@ -1,7 +1,7 @@
 /// The command `booking.group`: books all of its requests, or none.
-public struct BookingGroup: Sendable, Equatable {
+public struct BookingGroup: Encodable, Sendable, Equatable {
     /// How many requests a group has.
-    public static let sizes = 2...50
+    public static let sizes = 1...50
 
     /// The idempotency key of the group. It follows the same rule as a `request_id`.
     public let groupID: String
@@ -38,6 +38,20 @@ public struct BookingGroup: Sendable, Equatable {
         }
         return hash.value
     }
+
+    /// Writes the id and the requests.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: FieldName.self)
+        try container.encode(groupID, forKey: FieldName(stringValue: "group_id"))
+        try container.encode(requests.map(\.contents.request), forKey: FieldName(stringValue: "requests"))
+    }
+}
+
+extension BookingGroup {
+    /// A group to send. booking-intake validates the requests.
+    public init(groupID: String, requests: [BookingRequest]) {
+        self.init(groupID: groupID, requests: requests.map(ReceivedRequest.init(unchecked:)))
+    }
 }
 
 /// The reply to `booking.group`.
@@ -46,6 +60,8 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
     public struct Line: Codable, Sendable, Equatable {
         /// The request.
         public let requestID: String
+        /// The booking's number; absent in the replies of releases up to 0.5.
+        public package(set) var bookingNumber: Int?
         /// What became of it.
         public let status: BookingLine.Status
         /// In minor units; absent unless it was confirmed.
@@ -67,6 +83,7 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
 
         private enum CodingKeys: String, CodingKey {
             case requestID = "request_id"
+            case bookingNumber = "booking_number"
             case status
             case totalPrice = "total_price"
             case rawReason = "reason"

@@ -40,6 +40,17 @@ public struct ReceivedRequest: Sendable, Equatable {
         source = fields.problems.isEmpty ? nil : fields
     }
 
+    /// A request that is about to be sent.
+    init(unchecked request: BookingRequest) {
+        contents = BookingContents(request: request, invalid: [])
+        problems = []
+        contentHash = request.contentHash
+        formerHash = nil
+        literalHash = contentHash
+        ignored = []
+        source = nil
+    }
+
     /// The ``contentHash`` that the request would have with another `expires_at`.
     package func contentHash(expiringAt deadline: Timestamp?) -> Int {
         var request = contents.request

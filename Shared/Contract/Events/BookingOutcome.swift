@@ -83,6 +83,10 @@ public struct BookingOutcome: Event {
     public var departsAt: Timestamp?
     /// The group with which it was booked.
     public var groupID: String?
+    /// The `request_id` of the booking that this booking replaces, if it was requested by `trip.exchange`.
+    public var replaces: String?
+    /// The `request_id` of the booking that has replaced this booking; only with the reason `exchanged`.
+    public var replacedBy: String?
     /// Where its flight departs, if the flight has an origin.
     public var origin: String?
     /// When its flight arrives, if the flight has an arrival.
@@ -203,6 +207,8 @@ public struct BookingOutcome: Event {
         // The departure of a change is ``BookingChanged/departsAt``.
         departsAt = event == RoutingKey.bookingChanged ? nil : try members[.departsAt]
         groupID = try members[.groupID]
+        replaces = try members[.replaces]
+        replacedBy = try members[.replacedBy]
         origin = try members[.origin]
         arrivesAt = try members[.arrivesAt]
         language = try members[.language]
@@ -246,6 +252,8 @@ public struct BookingOutcome: Event {
         case flightID = "flight_id"
         case departsAt = "departs_at"
         case groupID = "group_id"
+        case replaces
+        case replacedBy = "replaced_by"
         case origin
         case arrivesAt = "arrives_at"
         case language

@@ -29,7 +29,19 @@ public enum RoutingKey {
     public static let seatsHold = "seats.hold"
     /// Command: release the unused seats of a hold (``SeatRelease``).
     public static let seatsRelease = "seats.release"
+    /// Command: change several bookings of a trip (``TripChange``).
+    public static let tripChange = "trip.change"
+    /// Command: cancel several bookings of a trip (``TripCancel``).
+    public static let tripCancel = "trip.cancel"
+    /// Command: replace bookings of a trip with new bookings (``TripExchange``).
+    public static let tripExchange = "trip.exchange"
 
+    /// Query: all bookings of a trip (``TripQuery``).
+    public static let queryTrip = "query.trip"
+    /// Query: the ledger of sales and refunds (``SalesQuery``).
+    public static let querySales = "query.sales"
+    /// Query: the sums of the ledger for each route (``RevenueQuery``).
+    package static let queryRevenue = "query.revenue"
     /// Query: bookings by number, id, address or name (``FindQuery``).
     public static let queryFind = "query.find"
     /// Query: what has happened to a booking (``HistoryQuery``).

@@ -64,6 +64,9 @@ package enum UnknownFields {
             case is BookingGroup.Type:
                 fields = BookingGroup.fieldNames
                 list = ("requests", BookingRequest.ignoredNames)
+            case is TripExchange.Type:
+                fields = TripExchange.fieldNames
+                list = ("requests", TripExchange.Replacement.ignoredNames)
             case is AlikeQuery.Type:
                 fields = ["rows"]
                 list = ("rows", { Spellings(of: $0, fields: AlikeQuery.Row.fieldNames).unknown })

@@ -1,0 +1,88 @@
+/// The section of ``RouteTable`` for the trips after their sale, and for the ledger.
+package struct TripRoutes: Sendable {
+    package let tripChange = TypedRoute(
+        .command, RoutingKey.tripChange, TripChange.read, to: QueueName.aftersales, from: .upstreamAndOperator,
+        named: .init(
+            queue: QueueName.aftersales, senders: .everybody,
+            details: "Other bookings get `not_found`. After departure, a new flight or name gets `flight_departed`."),
+        documentation: .init(
+            title: "Trip change", summary: "Change several bookings of a trip: either all of them or none.",
+            details: """
+                A single transaction changes each booking as `booking.change` would, with the same refusals and the same
+                rules for `revision` and duplicates. In addition, the key without a publisher's name can move passengers
+                off a flight that has departed.
+
+                The command is refused with `invalid_request` if the bookings belong to different trips, or if it has a
+                `passenger_name` and the bookings have different names. The reply has `broken_trips` if the change puts
+                a passenger's flights out of order; the change is applied nevertheless.
+                """))
+
+    package let tripCancel = TypedRoute(
+        .command, RoutingKey.tripCancel, TripCancel.read, to: QueueName.aftersales, from: .upstreamAndOperator,
+        named: .init(queue: QueueName.aftersales, senders: .everybody, details: "Other bookings get `not_found`."),
+        documentation: .init(
+            title: "Trip cancellation", summary: "Cancel several bookings of a trip: either all of them or none.",
+            details: """
+                A single transaction cancels each booking as `booking.cancel` would, with the same refusals. In addition,
+                every sender gets `flight_departed` for a booking whose flight has departed, and `invalid_request` if the
+                bookings belong to different trips.
+                """))
+
+    package let tripExchange = TypedRoute(
+        .command, RoutingKey.tripExchange, TripExchange.read, to: QueueName.aftersales, from: .upstreamAndOperator,
+        named: .init(queue: QueueName.aftersales, senders: .everybody, details: "Other bookings get `not_found`."),
+        documentation: .init(
+            title: "Trip exchange", summary: "Replace bookings of a trip with new bookings at the current price.",
+            details: """
+                Use an exchange for any change that affects the price, such as a more expensive date or a pet. A single
+                transaction accepts the requests as a group would, and cancels the replaced bookings with the reason
+                `exchanged`. The seats of the replaced bookings count as free for the requests. A `hold_id` names a hold
+                of the sender. The new bookings belong to the same trip and publisher, and have `replaces`.
+
+                If one request cannot be booked, all are stored as rejected, the trip is unchanged, and nobody is mailed.
+                A new attempt needs new request ids. If `reply_to` is set, the reply is sent when all new bookings have
+                an outcome. Sending the same exchange again changes nothing, and returns the current state of its
+                bookings.
+
+                The command is refused, and nothing is stored, in these cases:
+
+                - `not_found`, `not_confirmed`: a replaced booking is unknown, cancelled or rejected.
+                - `flight_departed`: the flight of a replaced booking has departed.
+                - `request_id_reused`: a new `request_id` is repeated or already in use.
+                - `invalid_request`: an id is unusable, a booking is replaced twice, or the replaced bookings belong to
+                  different trips.
+                """))
+
+    package let queryTrip = TypedRoute(
+        .query, RoutingKey.queryTrip, TripQuery.read, to: QueueName.aftersalesQueries, from: .upstreamAndOperator,
+        named: .init(
+            queue: QueueName.aftersalesQueries, senders: .everybody, details: "Other trips get `not_found`."),
+        documentation: .init(
+            title: "Trip query", summary: "Get all bookings of a trip.",
+            details: """
+                A trip is a group, or a booking without a group, together with the bookings that have replaced them. The
+                query names the trip by exactly one of `group_id`, `request_id` and `booking_number`. The bookings are
+                paginated and sorted by booking number. An unknown trip gets `not_found`.
+                """))
+
+    package let querySales = TypedRoute(
+        .query, RoutingKey.querySales, SalesQuery.read, to: QueueName.searches, from: [.operator],
+        named: .init(
+            queue: QueueName.searches, senders: .publisherAndOperator,
+            details: "The name in the key overrides any publisher in the body."),
+        documentation: .init(
+            title: "Ledger query", summary: "List the sales and refunds of a period.",
+            details: """
+                The ledger has a `sale` for each confirmation, and a `refund` with negative amounts for each
+                cancellation. `from` and `to` are dates in `REPORT_TIME_ZONE`. The totals equal `sold` and `refunded` of
+                the report with the same filters.
+
+                The rows are paginated, oldest first. With a filter, a page can be empty and still have a `next`.
+                """))
+
+    package let queryRevenue = TypedRoute(
+        .query, RoutingKey.queryRevenue, RevenueQuery.read, to: QueueName.searches, from: [.operator],
+        documentation: .init(
+            title: "Revenue query", summary: "From stats to booking-intake: sum the ledger for each route.",
+            isInternal: true))
+}
