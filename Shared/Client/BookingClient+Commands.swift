@@ -51,6 +51,15 @@ extension Answer {
         // Lists may be longer than other messages.
         do { self = try JSON.decode(Self.self, from: body, limit: .max) } catch { throw .unreadable("\(error)") }
     }
+
+    /// The value of a successful reply.
+    /// - Throws: the refusal; compare its `rawCode` with the constants of ``RawCode``.
+    public func get() throws(CommandReply) -> Value {
+        switch self {
+        case .answered(let value): return value
+        case .failed(let refusal): throw refusal
+        }
+    }
 }
 
 // MARK: What can be asked

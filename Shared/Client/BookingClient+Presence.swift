@@ -46,7 +46,7 @@ extension BookingClient {
         await connection.perform { [sender] _, connection throws(AMQPError) in
             // Another task may have looked meanwhile.
             guard sender.hasOwnQueue == nil else { return }
-            let presence = try Self.look(at: sender.ownQueue, on: &connection)
+            let presence = try Self.look(at: Sender.queue(of: sender.login), on: &connection)
             sender.hasOwnQueue = presence != .missing && presence != .forbidden
         }
     }

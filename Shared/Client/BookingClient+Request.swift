@@ -36,10 +36,7 @@ extension BookingClient {
     /// - Returns: the reply's body (``GroupAnswer``), or a reply with `"ok": false`.
     /// - Throws: as ``request(_:requestID:timeout:)``.
     public func requestGroup(_ body: [UInt8], timeout: Duration) async throws(ClientError) -> [UInt8] {
-        try await ask(RoutingKey.bookingGroup, body, timeout: timeout) { answer in
-            let bookings = (try? JSON.object(answer))?["bookings"]?.array ?? []
-            return !bookings.contains { $0.object?["status"]?.string == "pending" }
-        }
+        try await ask(RoutingKey.bookingGroup, body, timeout: timeout, takes: Self.hasNoPendingBooking)
     }
 
     /// Whether a reply is final: the booking is no longer pending.

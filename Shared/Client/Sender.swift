@@ -35,8 +35,8 @@ final class Sender: Sendable {
         state = Locked(State(hasOwnQueue: isService || Self.sharedLogins.contains(login) ? false : nil))
     }
 
-    /// The queue that `helm/publishers` makes with the user.
-    var ownQueue: String { login + ".outcomes" }
+    /// The queue that `helm/publishers` makes with a publisher's user.
+    static func queue(of publisher: String) -> String { publisher + ".outcomes" }
 
     var hasOwnQueue: Bool? {
         get { state.withLock(\.hasOwnQueue) }
@@ -51,13 +51,21 @@ final class Sender: Sendable {
         requests.contains(message.routingKey) || RoutingKey.hasOwnForm(message.routingKey)
     }
 
+    /// Whether a shared login must leave out `user_id`, so that the client's name is the message's publisher. An
+    /// exchange needs that name only to find its hold.
+    private static func usesPublisherName(_ message: ClientMessage) -> Bool {
+        guard message.routingKey == RoutingKey.tripExchange else { return requests.contains(message.routingKey) }
+        let replacements = (try? TripExchange.read(message.body))?.requests ?? []
+        return replacements.contains { $0.request.valid?.holdID != nil }
+    }
+
     /// The message as it is published now.
     func publication(of message: ClientMessage, replyTo: String?) -> Publication {
         let publication = message.publication(by: name, replyTo: replyTo)
         guard message.isOwnCommand else { return publication }
         let key = message.routingKey
         var sent = publication.message
-        if !state.withLock(\.isLoginRefused), isPublisher || !Self.requests.contains(key) { sent.login = login }
+        if !state.withLock(\.isLoginRefused), isPublisher || !Self.usesPublisherName(message) { sent.login = login }
         let usual = hasOwnQueue == true && RoutingKey.hasOwnForm(key) ? RoutingKey.own(key, of: login) : key
         return Publication(
             sent, to: publication.exchange, routingKey: state.withLock { $0.preferredKeys[key] } ?? usual)

@@ -1,0 +1,89 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloLocking
+
+/// An event from a publisher's durable queue.
+public struct OutcomeEvent: Sendable {
+    /// The booking after the event. Duplicates have the same `eventID`.
+    public let booking: BookingOutcome
+    /// The number, reason and departure of a `booking.changed`; nil for the other events.
+    public let change: BookingChanged?
+    /// The original message.
+    public let message: AMQPMessage
+
+    /// - Returns: nil if this version does not know the event, or can't read the message.
+    fileprivate init?(_ announcement: Announcement) {
+        guard announcement.isKnown, let booking = try? announcement.outcome() else { return nil }
+        self.booking = booking
+        message = announcement.message
+        let isChange = booking.event == RoutingKey.bookingChanged
+        change = isChange ? try? JSON.decode(BookingChanged.self, from: message.body) : nil
+        if isChange, change == nil { return nil }
+    }
+}
+
+extension BookingClient {
+    /// Consumes the publisher's durable queue `NAME.outcomes` until the task is cancelled. The queue keeps the events
+    /// that are published while the program is not running.
+    ///
+    /// Messages are handled one at a time, and each is acknowledged after its handler has returned. At most 100
+    /// messages are prefetched. A lost connection is reopened, and the unacknowledged messages are delivered again, so
+    /// handlers must be idempotent.
+    /// - Parameters:
+    ///   - publisher: the owner of the queue; by default the login.
+    ///   - handle: processes an outcome, change or cancellation.
+    ///   - unknown: processes any other message: an event of a later version, a reply that was directed to the queue,
+    ///     or an unreadable body. Log or store the message, because it is then acknowledged too.
+    ///   - onInterruption: called with the reason when the connection is lost or can't be reopened, and with nil after
+    ///     reconnecting. It must not block.
+    /// - Throws: a handler's error; that message and all later messages stay in the queue. ``ClientError`` if the first
+    ///   connection fails, for example because the queue does not exist.
+    public nonisolated(nonsending) func consumeOutcomes(
+        of publisher: String? = nil, _ handle: (OutcomeEvent) async throws -> Void,
+        unknown: (Announcement) async throws -> Void,
+        onInterruption: @escaping @Sendable (ClientError?) -> Void = { _ in }
+    ) async throws {
+        // A connection has at most `prefetch` deliveries here, so the buffer drops only those of lost connections.
+        let (deliveries, continuation) = AsyncStream<QueueRole.Delivery>.makeStream(
+            bufferingPolicy: .bufferingNewest(Int(QueueRole.prefetch)))
+        let role = QueueRole(queue: Sender.queue(of: publisher ?? sender.login), deliveries: continuation)
+        let connection = BrokerConnection(
+            name, to: addresses, role: role, maxBackoff: .seconds(5), report: Self.reporter(onInterruption))
+        do {
+            do throws(AMQPError) { try await connection.connect() } catch { throw ClientError(error) }
+            for await delivery in deliveries {
+                if Task.isCancelled { break }
+                guard await connection.perform({ role, _ in role.isCurrent(delivery) }) == true else { continue }
+                let announcement = Announcement(message: delivery.message)
+                if let event = OutcomeEvent(announcement) {
+                    try await handle(event)
+                } else {
+                    try await unknown(announcement)
+                }
+                await connection.perform { role, connection throws(AMQPError) in
+                    try role.acknowledge(delivery, on: &connection)
+                }
+            }
+        } catch {
+            await connection.stop()
+            throw error
+        }
+        await connection.stop()
+    }
+
+    /// Reports the events that follow the first connection. A failure of the first connection is thrown instead.
+    private static func reporter(
+        _ onInterruption: @escaping @Sendable (ClientError?) -> Void
+    ) -> @Sendable (ConnectionEvent) -> Void {
+        let hasConnected = Locked(false)
+        return { event in
+            let isLater = hasConnected.withLock { $0 }
+            switch event {
+            case .connected where isLater: onInterruption(nil)
+            case .connected: hasConnected.withLock { $0 = true }
+            case .lost(let error) where isLater: onInterruption(ClientError(error))
+            case .lost, .ready, .blocked, .unblocked: break
+            }
+        }
+    }
+}

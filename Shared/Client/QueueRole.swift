@@ -1,0 +1,50 @@
+import CarameloAMQP
+
+/// Consumes an existing queue with acknowledgements. It declares nothing, because a publisher has no permission to.
+struct QueueRole: ConnectionRole {
+    struct Delivery: Sendable {
+        let message: AMQPMessage
+        fileprivate let tag: UInt64
+        fileprivate let epoch: Int
+    }
+
+    /// The maximum number of unacknowledged messages.
+    static let prefetch: UInt16 = 100
+    private static let channel: UInt16 = 1
+
+    private let queue: String
+    private let deliveries: AsyncStream<Delivery>.Continuation
+    /// Counts the lost connections. A delivery tag is valid only on the connection that delivered the message.
+    private var epoch = 0
+
+    init(queue: String, deliveries: AsyncStream<Delivery>.Continuation) {
+        self.queue = queue
+        self.deliveries = deliveries
+    }
+
+    func open(on connection: inout AMQPConnection) throws(AMQPError) {
+        try connection.openChannel(Self.channel)
+        try connection.consume(queue, prefetch: Self.prefetch, channel: Self.channel)
+    }
+
+    func receive(_ incoming: AMQPIncoming, on _: inout AMQPConnection) throws(AMQPError) {
+        switch incoming {
+        case .delivery(let delivery):
+            deliveries.yield(Delivery(message: delivery.message, tag: delivery.tag, epoch: epoch))
+        case .consumerCancelled:
+            // Reconnecting subscribes again, or reports that the queue was deleted.
+            throw AMQPError(.connectionLost, "the broker has cancelled the consumer of '\(queue)'")
+        case .confirmed, .refused, .returned, .empty, .blocked, .unblocked: break
+        }
+    }
+
+    mutating func lose(_: AMQPError?) { epoch += 1 }
+
+    /// Whether the message was delivered on the open connection. Otherwise the broker delivers the message again.
+    func isCurrent(_ delivery: Delivery) -> Bool { delivery.epoch == epoch }
+
+    func acknowledge(_ delivery: Delivery, on connection: inout AMQPConnection) throws(AMQPError) {
+        guard isCurrent(delivery) else { return }
+        try connection.acknowledge(delivery.tag, multiple: false, channel: Self.channel)
+    }
+}
