@@ -47,7 +47,7 @@ extension BookingStore {
         let seated: PostgresStatement = "status IN ('pending', 'confirmed')"
         let rows = try await run(
             """
-            SELECT request_id, number, passenger_name, passenger_age, email, has_pet, group_id, publisher,
+            SELECT request_id, number, passenger_name, passenger_age, email, has_pet, group_id, publisher, total_price,
                 CASE WHEN erased_at IS NULL THEN phone END AS phone
             FROM bookings
             WHERE flight_id = \(query.flightID) AND \(query.lostSeat == true ? lost : seated) AND number > \(after)
@@ -61,6 +61,7 @@ extension BookingStore {
                 hasPet: try row.bool("has_pet"), groupID: try row.optionalString("group_id"),
                 publisher: try row.optionalString("publisher"))
             passenger.phone = try row.optionalString("phone")
+            passenger.totalPrice = try row.optionalInt("total_price")
             return passenger
         }
         let page = Array(found.prefix(Page.count(of: found.prefix(Self.maxPageSize))))

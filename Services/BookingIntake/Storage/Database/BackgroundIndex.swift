@@ -19,7 +19,14 @@ struct BackgroundIndex: Sendable {
     /// Finds the bookings of an address. Until it is built, an address is searched like a name.
     static let addresses = BackgroundIndex(
         title: "index of addresses", name: "bookings_of_addresses", columns: "(\(.addressKey(of: "email")), number)")
-    static let all = [flights, addresses]
+    /// These two indexes order the ledger. Until they are built, each page of the ledger reads the whole table.
+    static let sales = BackgroundIndex(
+        title: "index of sales", name: "bookings_by_sale", columns: "(settled_at, number) WHERE total_price IS NOT NULL"
+    )
+    static let refunds = BackgroundIndex(
+        title: "index of refunds", name: "bookings_by_refund",
+        columns: "(cancelled_at, number) WHERE cancelled_at IS NOT NULL")
+    static let all = [flights, addresses, sales, refunds]
 
     /// For a new database, within its migration. Replicas that start together would deadlock over a concurrent build.
     var creation: PostgresStatement { "CREATE INDEX \(name) ON bookings \(columns)" }

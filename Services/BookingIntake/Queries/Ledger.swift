@@ -1,0 +1,125 @@
+import CarameloContract
+import CarameloPostgres
+import CarameloTime
+
+/// A part of the ledger. The ledger is not stored: each confirmed booking is a sale at `settled_at`, and each cancelled
+/// booking is also a refund at `cancelled_at`. Neither time changes, and neither do the amounts.
+struct Ledger {
+    private let query: SalesQuery
+    private let period: Range<Timestamp>?
+
+    /// The most entries that are read for one page. A publisher may have few among very many.
+    private static let maxScan = 10_000
+    /// About as many entries fit into a message.
+    private static let maxPageSize = 200
+
+    init(_ query: SalesQuery, _ clock: LocalClock) {
+        self.query = query
+        period = query.days.map { clock.time(of: $0) }
+    }
+
+    /// The page after the query's cursor.
+    func page(in store: BookingStore) async throws -> SalesList {
+        // The entry at the scan's limit is returned even if it is not wanted, because the next page begins there.
+        let rows = try await store.run(
+            """
+            SELECT e.*, \(milliseconds: "e.at") AS at_ms, schedule_of(e.flight_id) AS schedule FROM (
+                SELECT * FROM (
+                    SELECT *, \(isWanted) AS is_wanted,
+                        row_number() OVER (ORDER BY at, number, is_refund ROWS UNBOUNDED PRECEDING) AS place
+                    FROM \(entries(limit: "ORDER BY 1, 2 LIMIT \(constant: Self.maxScan)"))
+                    ORDER BY at, number, is_refund LIMIT \(constant: Self.maxScan)) scanned
+                WHERE is_wanted OR place = \(constant: Self.maxScan)
+                ORDER BY at, number, is_refund LIMIT \(constant: Self.maxPageSize)) e
+            ORDER BY e.at, e.number, e.is_refund
+            """)
+        let wanted = try rows.filter { try $0.bool("is_wanted") }.map(LedgerEntry.init)
+        let page = Array(wanted.prefix(Page.count(of: wanted)))
+        var end: LedgerEntry?
+        if page.count < wanted.count {
+            end = page.last
+        } else if let last = rows.last, try rows.count == Self.maxPageSize || last.int("place") == Self.maxScan {
+            end = try LedgerEntry(last)
+        }
+        let next = end.map { LedgerCursor(at: $0.at, bookingNumber: $0.bookingNumber, kind: $0.kind).text }
+        return SalesList(sales: page, currency: Contract.currency, next: next)
+    }
+
+    /// The sums for each route.
+    func revenue(in store: BookingStore) async throws -> RevenueList {
+        let rows = try await store.run(
+            """
+            SELECT origin, destination, sum(sales)::bigint AS sales, sum(refunds)::bigint AS refunds,
+                sum(sold)::bigint AS sold, sum(refunded)::bigint AS refunded, count(*) OVER () AS routes
+            FROM (
+                SELECT (SELECT origin FROM flights f WHERE f.flight_id = entries.flight_id), destination,
+                    count(*) FILTER (WHERE NOT is_refund) AS sales, count(*) FILTER (WHERE is_refund) AS refunds,
+                    coalesce(sum(total_price) FILTER (WHERE NOT is_refund), 0) AS sold,
+                    coalesce(sum(total_price) FILTER (WHERE is_refund), 0) AS refunded
+                FROM \(entries()) WHERE \(isWanted) GROUP BY flight_id, destination) by_flight
+            GROUP BY origin, destination ORDER BY sum(sold - refunded) DESC, destination, origin
+            LIMIT \(constant: BookingStore.maxPageSize)
+            """)
+        let routes = try rows.map { row in
+            RouteRevenue(
+                origin: try row.optionalString("origin"), destination: try row.string("destination"),
+                sales: try row.int("sales"), refunds: try row.int("refunds"), sold: try row.int("sold"),
+                refunded: try row.int("refunded"))
+        }
+        let count = Page.count(of: routes)
+        return RevenueList(routes: Array(routes.prefix(count)), omitted: (try rows.first?.int("routes") ?? 0) - count)
+    }
+
+    /// The table `entries`: the sales and refunds of the period that follow the cursor.
+    /// - Parameter limit: applies to the sales and to the refunds.
+    private func entries(limit: PostgresStatement = "") -> PostgresStatement {
+        let cursor = query.after.flatMap { LedgerCursor($0) }
+        func select(at time: PostgresStatement, kind: LedgerEntry.Kind, where exists: PostgresStatement)
+            -> PostgresStatement
+        {
+            var condition = exists
+            // With both lower bounds, the index scan might begin at the start of the period on every page.
+            if let cursor, period.map({ cursor.at >= $0.lowerBound }) ?? true {
+                let number = cursor.bookingNumber - (kind == .refund && cursor.kind == .sale ? 1 : 0)
+                condition = "\(condition) AND (\(time), number) > (\(time: cursor.at), \(number)::bigint)"
+            } else if let period {
+                condition = "\(condition) AND \(time) >= \(time: period.lowerBound)"
+            }
+            if let period { condition = "\(condition) AND \(time) < \(time: period.upperBound)" }
+            let isRefund: PostgresStatement = kind == .refund ? "true" : "false"
+            return """
+                (SELECT \(time) AS at, number, \(isRefund) AS is_refund, request_id, destination, base_fare, discount,
+                    tax, pet_tax, total_price, publisher, group_id, flight_id
+                FROM bookings WHERE \(condition) \(limit))
+                """
+        }
+        let sales = select(at: "settled_at", kind: .sale, where: "total_price IS NOT NULL")
+        let refunds = select(at: "cancelled_at", kind: .refund, where: "cancelled_at IS NOT NULL")
+        return "(\(sales) UNION ALL \(refunds)) entries"
+    }
+
+    /// The query's filters. As in the report, a test destination counts only if the query names that destination.
+    private var isWanted: PostgresStatement {
+        let destination: PostgresStatement =
+            query.destination.map { "destination = \($0)" } ?? "NOT starts_with(destination, \(Contract.testPrefix))"
+        return query.publisher.map { "(\(destination) AND publisher = \($0)) IS TRUE" } ?? "(\(destination))"
+    }
+}
+
+extension LedgerEntry {
+    fileprivate init(_ row: PostgresRow) throws(PostgresError) {
+        self.init(
+            at: try row.time("at_ms"), kind: try row.bool("is_refund") ? .refund : .sale,
+            bookingNumber: try row.int("number"), requestID: try row.string("request_id"),
+            destination: try row.string("destination"),
+            price: Price(
+                baseFare: try row.int("base_fare"), discount: try row.int("discount"), tax: try row.int("tax"),
+                petTax: try row.int("pet_tax")))
+        let schedule = Schedule(try row.optionalString("schedule"))
+        publisher = try row.optionalString("publisher")
+        groupID = try row.optionalString("group_id")
+        flightID = try row.optionalString("flight_id")
+        origin = schedule?.origin
+        departsAt = schedule?.departsAt
+    }
+}
