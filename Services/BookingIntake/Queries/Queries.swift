@@ -13,6 +13,9 @@ struct Queries: Sendable {
         [
             Handler(\.queryBooking, booking),
             Handler(\.queryBookings, bookings),
+            Handler(\.queryTrip) { $0.reply(ifFound: try await store.trip($0.message, for: $0.publisher)) },
+            Handler(\.querySales, sales),
+            Handler(\.queryRevenue) { $0.reply(try await Ledger($0.message.ledger, clock).revenue(in: store)) },
             Handler(\.queryFind) { $0.reply(try await Search(store: store).page($0.message)) },
             Handler(\.queryHistory) { $0.reply(ifFound: try await store.history($0.message, for: $0.publisher)) },
             Handler(\.queryQuote, quote),
@@ -46,6 +49,12 @@ struct Queries: Sendable {
         var filter = query.message
         if let publisher = query.publisher { filter.publisher = publisher }
         return query.reply(try await store.bookings(filter, clock))
+    }
+
+    private func sales(_ query: Received<SalesQuery>) async throws -> Verdict {
+        var filter = query.message
+        if let publisher = query.publisher { filter.publisher = publisher }
+        return query.reply(try await Ledger(filter, clock).page(in: store))
     }
 
     private func destinations(_ query: Received<DestinationsQuery>) async throws -> Verdict {

@@ -15,6 +15,9 @@ struct Decision {
     var changes: [Change] = []
     var cancellations: [Booking] = []
     var comments: [(booking: Booking, comment: BookingComment)] = []
+
+    /// The bookings that get another flight.
+    var moved: [Booking] { changes.filter { $0.before.flightID != nil }.map(\.booking) }
 }
 
 extension BookingCommand {

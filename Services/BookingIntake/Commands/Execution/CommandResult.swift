@@ -14,6 +14,10 @@ struct CommandResult: Sendable {
     /// Those of them that this execution has cancelled, for the metrics.
     var cancelled: [StoredBooking] = []
     var changes: [BookingChanged] = []
+    /// The bookings that the command has requested, whether accepted or rejected.
+    var requested: [StoredBooking] = []
+    /// The state of an exchange. It is the reply, unless that has to wait for the prices of ``requested``.
+    var exchange: ExchangeAnswer?
     /// For others than its sender. Like all replies they are best effort, so they are not stored.
     var replies: [Reply] = []
     /// dead-letter replies to `customer.forget`, and adds the letters that contain the address.
@@ -40,6 +44,8 @@ struct StoredResult: Codable, Sendable {
     private var isHarmless = false
     private var settled: [Int] = []
     private var changes: [ChangeID] = []
+    private var requested: [Int]?
+    private var exchange: ExchangeAnswer?
     private var erasure: CustomerForgotten?
     private var failure: CommandResult.Failure?
 
@@ -48,6 +54,8 @@ struct StoredResult: Codable, Sendable {
         isHarmless = result.isHarmless
         settled = result.settled.map(\.number)
         changes = result.changes.map(ChangeID.init)
+        requested = result.requested.isEmpty ? nil : result.requested.map(\.number)
+        exchange = result.exchange
         erasure = result.erasure
         failure = result.failure
     }
@@ -69,6 +77,10 @@ struct StoredResult: Codable, Sendable {
             result.settled = try await store.bookings(where: "number = ANY(\(settled)::bigint[]) ORDER BY number")
         }
         if !changes.isEmpty { result.changes = try await store.changesInOutbox(changes) }
+        if let requested {
+            result.requested = try await store.bookings(where: "number = ANY(\(requested)::bigint[]) ORDER BY number")
+        }
+        result.exchange = exchange
         result.erasure = erasure
         result.failure = failure
         return result
@@ -83,11 +95,16 @@ extension CommandResult {
         if let reply, !reply.ok, !isHarmless { return .answer(delivery, reply) }
         var messages = store.messages(for: changes, causedBy: delivery)
         messages += settled.flatMap { $0.latestEvents(causedBy: delivery) }
+        messages += requested.filter { $0.status == .pending }.map { .event($0.accepted, causedBy: delivery) }
+        var replies = replies + (reply.map { Reply.to(delivery, $0) } ?? [])
+        if let exchange, requested.isEmpty || !exchange.bookings.contains(where: { $0.status == .pending }) {
+            replies += Reply.to(delivery, exchange)
+        }
         if let erasure {
             let replyTo = delivery.message.replyTo
             messages.append(
                 .between(services: RoutingKey.customerForgotten, erasure, causedBy: delivery, replyTo: replyTo))
         }
-        return .done(messages, replies: replies + (reply.map { Reply.to(delivery, $0) } ?? []))
+        return .done(messages, replies: replies)
     }
 }

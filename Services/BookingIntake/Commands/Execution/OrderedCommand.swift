@@ -23,6 +23,7 @@ protocol OrderedCommand: Sendable {
 /// All ordered commands.
 let orderedCommands: [any OrderedCommand.Type] = [
     BookingCancelCommand.self, GroupCancelCommand.self, BookingChangeCommand.self, BookingCommentCommand.self,
+    TripChangeCommand.self, TripCancelCommand.self, TripExchangeCommand.self,
     DestinationSetCommand.self, FlightScheduleCommand.self, FlightCancelCommand.self, CustomerForgetCommand.self,
 ]
 

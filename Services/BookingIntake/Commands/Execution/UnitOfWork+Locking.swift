@@ -1,14 +1,20 @@
 import CarameloContract
 import CarameloPostgres
+import Logging
 
 extension UnitOfWork {
     /// Takes all locks of a transaction at once, in the order of ``BookingStore``. Command by command, the locks would
     /// come in any order, and deadlock with requests and prices.
     /// - Parameter footprints: any number of batched footprints, or a single other footprint.
-    init(locking footprints: [Footprint], on connection: isolated PostgresConnection) throws(PostgresError) {
+    init(
+        locking footprints: [Footprint], sale: SaleSettings, logger: Logger, on connection: isolated PostgresConnection
+    ) throws(PostgresError) {
         let clock = connection.enqueue("SELECT \(milliseconds: "now()") AS now_ms")
-        self.init(state: Reservations(now: .now))
-        try lockBookings(of: footprints.flatMap(\.changes), on: connection)
+        self.init(sale: sale, logger: logger, state: Reservations(now: .now))
+        for footprint in footprints where !footprint.creates.isEmpty {
+            connection.lockGroups(ofBookings: state.requestIDs(of: footprint.changes))
+        }
+        try lockBookings(of: footprints.flatMap { $0.changes + $0.creates }, on: connection)
         var cancelled: [Booking] = []
         var flights: [String?] = []
         for footprint in footprints {
@@ -20,6 +26,9 @@ extension UnitOfWork {
             case .moved(let target):
                 let moving = state.bookings(of: footprint.changes).filter { !$0.isOnFlight(target) }
                 flights += moving.flatMap { [$0.flightID, target] }
+            case .exchanged(let targets):
+                cancelled += state.bookings(of: footprint.changes)
+                flights += targets
             case .scheduled(let flight, let departure):
                 let stored = try connection.run("SELECT \(milliseconds: "departure_of(\(flight))") AS departs_ms")
                 if let former = try stored[0].optionalTime("departs_ms"), former != departure {
@@ -51,6 +60,11 @@ extension UnitOfWork {
         let ids = state.requestIDs(of: subjects)
         if ids.isEmpty { return }
         update(try connection.bookings(where: "request_id = ANY(\(ids)::text[]) ORDER BY number FOR UPDATE"))
+        // An exchange may have added members to a group while this transaction waited for the locks.
+        let hasNewMembers = state.groups.values.contains { members in
+            !Set(members.compactMap { state.bookings[$0]?.replacedBy }).isSubset(of: members)
+        }
+        if hasNewMembers { try lockBookings(of: subjects, on: connection) }
     }
 
     private mutating func lockPassengers(

@@ -1,12 +1,15 @@
 import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
+import Logging
 
 /// What a transaction of ordered commands has locked, and the decisions that it has not stored yet.
 ///
 /// Consecutive commands about different bookings form a *round*. All that they share is seats, which ``state`` counts.
 /// So they are decided one by one, and then stored together with a few statements.
 struct UnitOfWork {
+    let sale: SaleSettings
+    let logger: Logger
     var state: Reservations
     /// The rows of the bookings in ``state``, by request id.
     private(set) var rows: [String: StoredBooking] = [:]
@@ -49,8 +52,14 @@ struct UnitOfWork {
         for (booking, comment) in decided.flatMap(\.decision.comments) { connection.store(comment, about: booking) }
         try storeCancellations(on: connection)
         let events = Dictionary(grouping: try storeChanges(on: connection), by: \.booking.bookingNumber)
+        let trips = try connection.trips(of: decided.flatMap(\.decision.moved))
         for (delivery, _, decision) in decided {
             var result = CommandResult(decision.reply)
+            if let trip = decision.moved.first?.groupID.flatMap({ trips[$0] }),
+                let broken = BrokenTrip(trip, afterMoving: Set(decision.moved.map(\.requestID)))
+            {
+                result.reply?.list([broken])
+            }
             result.changes = decision.changes.flatMap { events[$0.booking.number] ?? [] }
             result.cancelled = rows(of: decision.cancellations.filter { $0.status == .confirmed })
             // A message that release 0.3 has left in the queue may have taken effect without its events.

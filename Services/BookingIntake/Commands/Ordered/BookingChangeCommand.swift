@@ -6,25 +6,46 @@ struct BookingChangeCommand: BookingCommand {
     static let route = RouteTable.routes.bookingChange
     let received: Received<BookingChange>
 
-    var footprint: Footprint {
-        Footprint(
-            changes: [.booking(message.requestID)], reads: message.email.map { [.person(email: $0)] } ?? [],
-            seats: message.flightID.map(Footprint.Seats.moved) ?? .untouched)
-    }
+    var footprint: Footprint { message.footprint(on: [message.requestID]) }
 
     var edits: [Edit] { [Edit(message, in: delivery)] }
 
     func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
-        let booking = bookings[0]
         var ignored = received.ignored
-        if !ignored.isEmpty, let row = work.rows[booking.requestID] {
+        if !ignored.isEmpty, let row = work.rows[message.requestID] {
             ignored = BookingChange.differences(among: ignored, in: received.contents, from: row.current)
         }
-        let earlier = work.editLog[booking]
-        if earlier.isApplied { return Decision(reply: .repeated.ignoring(ignored)) }
-        guard let change = try work.state.change(booking, as: message, after: earlier, by: received.publisher) else {
-            return Decision(reply: .superseded.ignoring(ignored))
+        return try work.decide(message, on: bookings, by: received.publisher, ignoring: ignored)
+    }
+}
+
+extension BookingChange {
+    /// The footprint of this change when it is applied to some bookings.
+    func footprint(on requestIDs: [String]) -> Footprint {
+        Footprint(
+            changes: requestIDs.map(Subject.booking), reads: email.map { [.person(email: $0)] } ?? [],
+            seats: flightID.map(Footprint.Seats.moved) ?? .untouched)
+    }
+}
+
+extension UnitOfWork {
+    /// Decides the same change for each of some bookings, unless the command is a duplicate.
+    /// - Parameter move: what a booking's state must allow for another flight.
+    mutating func decide(
+        _ change: BookingChange, on bookings: [Booking], by publisher: String?, ignoring ignored: [String],
+        move: BookingState.Action = .changeFlight
+    ) throws(Obstacle) -> Decision {
+        if bookings.contains(where: { editLog[$0].isApplied }) { return Decision(reply: .repeated.ignoring(ignored)) }
+        if change.passengerName != nil { try bookings.requireOneName() }
+        var changes: [Change] = []
+        for booking in bookings {
+            let allowed = try state.change(booking, as: change, after: editLog[booking], by: publisher, move: move)
+            if let allowed { changes.append(allowed) }
         }
-        return Decision(reply: .done.ignoring(ignored + change.outdated), changes: [change])
+        if changes.isEmpty { return Decision(reply: .superseded.ignoring(ignored)) }
+        // A booking that is missing from the changes has later values in all of the fields.
+        let outdated =
+            changes.count < bookings.count ? PassengerDetails(change).fields.map(\.name) : changes.flatMap(\.outdated)
+        return Decision(reply: .done.ignoring(ignored + outdated), changes: changes)
     }
 }

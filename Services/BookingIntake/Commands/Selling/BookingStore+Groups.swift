@@ -72,7 +72,7 @@ extension BookingStore {
             for changed in try connection.seat(new.map(members), logger: logger) {
                 bookings[changed.requestID] = changed
             }
-            try connection.storeReplyAddresses(ofGroups: new.filter { members(of: $0).hasPending })
+            try connection.storeReplyAddresses(ofGroups: new.filter { members(of: $0).hasPending }.map(\.awaited))
             return Dictionary(uniqueKeysWithValues: new.map { ($0.delivery.id, members(of: $0)) })
         }
     }
@@ -82,15 +82,19 @@ extension BookingStore {
         let group = command.message
         return try await inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             // The lock keeps the last booking from being settled before the reply address is stored.
-            let bookings = try connection.lockMembers(of: group.groupID)
+            let bookings = try connection.lockMembers(of: group.groupID).filter { $0.replaces == nil }
             guard bookings.map(\.requestID) == group.requests.map(\.requestID) else { return .otherContents }
             for (request, booking) in zip(group.requests, bookings) {
                 if try !connection.isDuplicate(request, from: command.sender, of: booking) { return .otherContents }
             }
-            if bookings.hasPending { try connection.storeReplyAddresses(ofGroups: [command]) }
+            if bookings.hasPending { try connection.storeReplyAddresses(ofGroups: [command.awaited]) }
             return .stored(bookings, isNew: false)
         }
     }
+}
+
+extension Groups.Entry {
+    fileprivate var awaited: AwaitedGroup { (message.groupID, delivery, ignored) }
 }
 
 extension BookingGroup {

@@ -44,20 +44,3 @@ struct Groups: Sendable {
                 ? Reply.to(delivery, GroupAnswer(group.groupID, bookings, ignoring: command.ignored)) : [])
     }
 }
-
-extension GroupAnswer {
-    init(_ groupID: String, _ bookings: [StoredBooking], ignoring names: [String]) {
-        self.init(
-            groupID: groupID,
-            bookings: bookings.map { booking in
-                var line = Line(
-                    requestID: booking.requestID, status: booking.status.line,
-                    totalPrice: booking.settlement?.totalPrice,
-                    reason: nil)
-                line.rawReason = booking.reason
-                line.currentTotal = booking.settlement?.currentTotal
-                return line
-            })
-        if !names.isEmpty { ignored = UnknownFields.listed(names) }
-    }
-}

@@ -17,7 +17,7 @@ struct Prices: Sendable {
     private func handle(_ batch: [ReceivedEvent<BookingPriced>], lockWait: Duration) async throws -> [Verdict?] {
         let settled = try await store.settle(batch.map(\.message), lockWait: lockWait)
         counters.confirmed(settled.confirmed.compactMap { settled.bookings[$0] })
-        let groups = Set(settled.bookings.values.compactMap(\.groupID))
+        let groups = Set(settled.bookings.values.compactMap(\.partyID))
         var groupReplies = groups.isEmpty ? [] : try await store.replies(toGroups: groups, causedBy: batch[0].delivery)
         let isAnyUnknown = batch.contains { settled.bookings[$0.message.bookingNumber] == nil }
         let gaps = isAnyUnknown ? try await store.gaps() : []

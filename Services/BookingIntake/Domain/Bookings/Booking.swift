@@ -12,6 +12,14 @@ struct Booking: Sendable {
     /// Who requested the booking. Nil for bookings stored by 0.1, whose outcomes keep their bytes.
     var publisher: String?
     var groupID: String?
+    /// The request id of the booking that this booking was requested to replace.
+    var replaces: String?
+    /// The request id of the booking that has replaced this booking.
+    var replacedBy: String?
+    /// Identifies the exchange that requested the booking.
+    var exchangeID: String?
+    /// For a replacement without a group, the number of the trip's first booking.
+    var tripStart: Int?
     var details = PassengerDetails()
     // These four values are nil where the request had an invalid value.
     var passengerAge: Int?
@@ -37,6 +45,8 @@ struct Booking: Sendable {
     var email: String? { details.email }
     var flightID: String? { details.flightID }
     var departsAt: Timestamp? { schedule?.departsAt }
+    /// The group or exchange with which the booking was requested. Its reply waits for all of its bookings.
+    var partyID: String? { exchangeID ?? groupID }
 
     /// Whether a message whose key names this publisher, or none, may act on the booking.
     func isVisible(to publisher: String?) -> Bool { publisher == nil || self.publisher == publisher }

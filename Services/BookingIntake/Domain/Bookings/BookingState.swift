@@ -20,12 +20,17 @@ enum BookingState: Equatable, Sendable {
 
     enum Action: CaseIterable, Sendable {
         case cancel
+        /// `trip.cancel`, which never cancels a flown booking.
+        case cancelUnflown
+        case exchange
         /// Any `booking.change`, even one that sets what is so already.
         case change
         case changeName
         /// Of the e-mail address or the phone number.
         case changeAddress
         case changeFlight
+        /// Another flight by `trip.change`, with which the airline also moves a passenger who has missed the flight.
+        case rebook
         case comment
         case resend
     }
@@ -41,17 +46,18 @@ enum BookingState: Equatable, Sendable {
     func permits(_ action: Action, isPublisher: Bool) -> Permission {
         switch (self, action) {
         // It is remembered, and carried out with the confirmation.
-        case (.pending, .cancel): .allowed
+        case (.pending, .cancel), (.pending, .cancelUnflown): .allowed
         case (.pending, .resend): .refused(.failed(.notConfirmed, "the booking is not decided yet"))
         case (.pending, _): .later
 
         case (.confirmed, _): .allowed
 
-        case (.flown, .changeFlight): Self.departed
-        case (.flown, .cancel), (.flown, .changeName): isPublisher ? Self.departed : .allowed
+        case (.flown, .changeFlight), (.flown, .cancelUnflown), (.flown, .exchange): Self.departed
+        case (.flown, .cancel), (.flown, .changeName), (.flown, .rebook): isPublisher ? Self.departed : .allowed
         case (.flown, .change), (.flown, .changeAddress), (.flown, .comment), (.flown, .resend): .allowed
 
-        case (.cancelled, .cancel), (.cancelled, .resend), (.cancelled(byAirline: true), .comment): .allowed
+        case (.cancelled, .cancel), (.cancelled, .cancelUnflown), (.cancelled, .resend): .allowed
+        case (.cancelled(byAirline: true), .comment): .allowed
         case (.cancelled, _): .refused(.failed(.notConfirmed, "the booking is cancelled"))
 
         case (.rejected, .resend): .allowed
@@ -59,7 +65,8 @@ enum BookingState: Equatable, Sendable {
 
         case (.erased, .changeName), (.erased, .changeAddress), (.erased, .comment), (.erased, .resend):
             .refused(.erased)
-        case (.erased, .cancel), (.erased, .change), (.erased, .changeFlight): .allowed
+        case (.erased, .cancel), (.erased, .cancelUnflown), (.erased, .exchange): .allowed
+        case (.erased, .change), (.erased, .changeFlight), (.erased, .rebook): .allowed
         }
     }
 

@@ -16,9 +16,11 @@ struct Change {
 
 extension Reservations {
     /// Decides a change of the passenger's details or of the flight, and moves the seat.
+    /// - Parameter move: what the booking's state must allow for another flight.
     /// - Returns: nil if later commands have set all of its fields.
     mutating func change(
-        _ booking: Booking, as command: BookingChange, after earlier: EarlierEdits, by publisher: String?
+        _ booking: Booking, as command: BookingChange, after earlier: EarlierEdits, by publisher: String?,
+        move: BookingState.Action = .changeFlight
     ) throws(Obstacle) -> Change? {
         var change = Change(booking: booking, revisions: earlier.revisions)
         for field in PassengerField.all {
@@ -32,7 +34,8 @@ extension Reservations {
             let differs = field.action == .changeFlight ? !booking.isOnFlight(value) : value != former
             if differs { change.before[field] = former ?? "" }
         }
-        try allow([.change] + change.before.fields.map(\.action), on: booking, by: publisher)
+        let actions = change.before.fields.map { $0.action == .changeFlight ? move : $0.action }
+        try allow([.change] + actions, on: booking, by: publisher)
         if change.values.fields.isEmpty { return nil }
         // The stored address is exempt, because publishers send unchanged fields along.
         if change.before.email != nil, let email = change.values.email, !AddressSyntax.isUsable(email) {

@@ -9,6 +9,8 @@ struct Footprint: Sendable {
         case freed
         /// The command moves its bookings to a flight.
         case moved(to: String)
+        /// The command cancels its bookings, and takes one seat for each entry of a list of flights.
+        case exchanged(for: [String])
         /// The command sets a flight's terms. Another departure changes all bookings of the flight.
         case scheduled(flight: String, departure: Timestamp)
         /// The command moves the passengers of a flight to other flights, or cancels their bookings.
@@ -17,6 +19,9 @@ struct Footprint: Sendable {
 
     /// Later commands that depend on one of these subjects wait for the command.
     var changes: [Subject]
+    /// The bookings that the command requests. Later commands about them wait, too. Earlier commands about them are
+    /// waiting for the request, so the command does not depend on these subjects.
+    var creates: [Subject] = []
     /// Further subjects on which the command depends.
     var reads: [Subject] = []
     var seats: Seats
@@ -26,12 +31,13 @@ struct Footprint: Sendable {
 
     /// Whether the command changes only bookings that it names, so that it can share a transaction with others.
     var isBatched: Bool {
-        changes.allSatisfy { subject in
-            switch subject {
-            case .booking, .group: true
-            case .destination, .flight, .seats, .passengers, .person, .erasures: false
+        creates.isEmpty
+            && changes.allSatisfy { subject in
+                switch subject {
+                case .booking, .group: true
+                case .destination, .flight, .seats, .passengers, .person, .erasures: false
+                }
             }
-        }
     }
 
     /// The subjects whose earlier commands must take effect first.
@@ -50,6 +56,11 @@ struct Footprint: Sendable {
             return own
         case .moved(let target):
             return own + needing(bookings.count { !$0.isOnFlight(target) }, on: target)
+        case .exchanged(let targets):
+            return own
+                + Set(targets).flatMap { target in
+                    needing(targets.count { $0 == target } - bookings.count { $0.isOnFlight(target) }, on: target)
+                }
         case .vacated(let flight, let targets):
             let count = state.seats[flight]?.taken ?? 0
             return own + [.passengers(flight: flight)] + targets.flatMap { needing(count, on: $0) }

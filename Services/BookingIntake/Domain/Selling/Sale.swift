@@ -17,9 +17,13 @@ struct Sale {
     struct Request {
         let booking: Booking
         var holdID: String?
+        /// Whose hold the request names, if that is not the booking's publisher.
+        var holder: String?
 
         var hold: HeldSeats.Key? {
-            guard let holdID, let publisher = booking.publisher, let flight = booking.flightID else { return nil }
+            guard let holdID, let publisher = holder ?? booking.publisher, let flight = booking.flightID else {
+                return nil
+            }
             return HeldSeats.Key(hold: HoldKey(publisher: publisher, id: holdID), flight: StoredKey(flight))
         }
     }
@@ -34,7 +38,9 @@ struct Sale {
 
     /// Books a party as a whole or not at all.
     /// - Parameter party: the members of a group, or a single request.
-    mutating func decide(_ party: [Request]) {
+    /// - Returns: whether the party is booked.
+    @discardableResult
+    mutating func decide(_ party: [Request]) -> Bool {
         var seated: [Request] = []
         for request in party where request.booking.status == .pending {
             if let rejection = takeSeat(for: request) {
@@ -43,7 +49,7 @@ struct Sale {
                 seated.append(request)
             }
         }
-        if seated.count == party.count { return }
+        if seated.count == party.count { return true }
         for request in seated {
             let isHeld = prices.removeValue(forKey: request.booking.number)?.hold != nil
             seats.freeSeat(on: request.booking.flightID, isHeld: isHeld)
@@ -51,7 +57,22 @@ struct Sale {
             rejections[request.booking.number] = Rejection(reason: BookingOutcome.Reason.group.rawValue)
         }
         // The shop shows the new price to the customer, so a mail about the rejection would only confuse.
-        guard party.contains(where: { rejections[$0.booking.number]?.currentTotal != nil }) else { return }
+        if party.contains(where: { rejections[$0.booking.number]?.currentTotal != nil }) { omitMails(to: party) }
+        return false
+    }
+
+    /// Books a party in place of other bookings, whose seats count as free for the party. If the party is rejected, the
+    /// other bookings keep their seats, and there is nothing to tell the passengers.
+    /// - Returns: whether the party is booked.
+    mutating func decide(_ party: [Request], replacing replaced: [Booking]) -> Bool {
+        for booking in replaced { seats.freeSeat(on: booking.flightID) }
+        if decide(party) { return true }
+        for booking in replaced { seats.takeSeat(on: booking.flightID) }
+        omitMails(to: party)
+        return false
+    }
+
+    private mutating func omitMails(to party: [Request]) {
         for booking in party.map(\.booking) {
             rejections[booking.number, default: Rejection(reason: booking.reason)].isUnmailed = true
         }

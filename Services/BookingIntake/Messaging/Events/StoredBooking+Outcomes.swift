@@ -12,6 +12,7 @@ extension StoredBooking {
             let confirmation = confirmation
             var cancelled = current.cancelled(at: cancellation?.at ?? confirmation.occurredAt)
             cancelled.rawReason = booking.reason
+            cancelled.replacedBy = booking.replacedBy
             cancelled.departsAt = cancellation?.departure
             cancelled.setRoute(cancellation?.schedule)
             return [confirmation, cancelled.inEpoch(cancellation?.epoch)]
@@ -88,6 +89,7 @@ extension StoredBooking {
         outcome.hasPromotion = booking.hasPromotion
         outcome.publisher = booking.publisher
         outcome.groupID = booking.groupID
+        outcome.replaces = booking.replaces
         // The outcomes of release 0.1 had no flight.
         if booking.publisher == nil { outcome.flightID = nil }
         return outcome.inEpoch(settlement?.epoch)

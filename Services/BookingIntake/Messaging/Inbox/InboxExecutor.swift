@@ -103,7 +103,7 @@ struct InboxExecutor: Sendable {
         func commit(_ steps: [Step], lockWait: Duration?, fallback: (@Sendable (InboxEntry) -> Execution)? = nil)
             async throws
         {
-            let transaction = InboxTransaction(steps: steps, limits: limits, fallback: fallback)
+            let transaction = InboxTransaction(steps: steps, limits: limits, store: store, fallback: fallback)
             let committed = try await store.inTransaction(lockWait: lockWait) {
                 [order] connection throws(PostgresError) in
                 try transaction.run(after: order, on: connection)
@@ -144,7 +144,11 @@ struct InboxExecutor: Sendable {
 
     private func count(_ result: CommandResult, of delivery: Delivery) {
         counters.cancelled(result.cancelled)
-        guard let ignored = result.reply?.ignored ?? result.erasure?.ignored else { return }
+        for booking in result.requested {
+            counters.stored(booking, by: delivery)
+            store.witness.saw(booking: booking.number)
+        }
+        guard let ignored = result.reply?.ignored ?? result.erasure?.ignored ?? result.exchange?.ignored else { return }
         if let key = RouteTable.find(delivery.routingKey)?.route.key { IgnoredFields.count(ignored, in: key) }
     }
 

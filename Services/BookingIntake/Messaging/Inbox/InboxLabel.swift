@@ -35,8 +35,9 @@ extension InboxLabel {
         let name = RouteTable.find(delivery.routingKey)?.publisher.map(Delivery.publisher)
         let footprint = command.footprint
         self.init(publisher: name ?? delivery.publisher, subject: footprint.changes.first)
-        if footprint.changes.count > 1 || footprint.followsSchedules {
-            affects = String(decoding: JSON.encode(footprint.changes.map(\.key)), as: UTF8.self)
+        let affected = footprint.changes + footprint.creates
+        if affected.count > 1 || footprint.followsSchedules {
+            affects = String(decoding: JSON.encode(affected.map(\.key)), as: UTF8.self)
         }
     }
 }

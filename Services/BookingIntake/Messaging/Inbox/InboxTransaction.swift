@@ -8,6 +8,7 @@ struct InboxTransaction: Sendable {
     /// Commands about bookings and groups, or one other command.
     let steps: [Step]
     let limits: WaitLimits
+    let store: BookingStore
     /// Set if the commands have just failed or met a lock. Then nothing is executed, and this decides their fate.
     var fallback: (@Sendable (InboxEntry) -> Execution)?
 
@@ -19,7 +20,8 @@ struct InboxTransaction: Sendable {
         var order = order
         let ownRows = lockOwnRows(on: connection)
         let candidates = candidates(after: order.finished)
-        var work = try UnitOfWork(locking: candidates.values.map(\.footprint), on: connection)
+        var work = try UnitOfWork(
+            locking: candidates.values.map(\.footprint), sale: store.sale, logger: store.logger, on: connection)
         let rows = try connection.rows(of: ownRows)
         let due = Set(try rows.map { row throws(PostgresError) in try row.optionalInt("due") })
         let drainedAt = try rows.first?.optionalTime("drained_ms")

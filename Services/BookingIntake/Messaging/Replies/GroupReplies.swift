@@ -2,14 +2,18 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-// A group is answered when its last booking is decided. Until then its reply addresses are in the table `group_askers`.
+// A group or an exchange is answered when its last booking is decided. Until then its reply addresses are in the table
+// `group_askers`.
+
+/// A command that waits for the bookings of a row of `groups`, with the names for its reply's `ignored`.
+typealias AwaitedGroup = (id: String, delivery: Delivery, ignored: [String])
 
 extension PostgresConnection {
     /// Stores the reply addresses of those commands that have one.
-    func storeReplyAddresses(ofGroups commands: [Groups.Entry]) throws(PostgresError) {
+    func storeReplyAddresses(ofGroups commands: [AwaitedGroup]) throws(PostgresError) {
         let waiting = commands.compactMap { command in
             ReplyAddress(command.delivery).map {
-                (groupID: command.message.groupID, address: $0, ignored: command.ignored)
+                (groupID: command.id, address: $0, ignored: command.ignored)
             }
         }
         if waiting.isEmpty { return }
@@ -40,11 +44,19 @@ extension BookingStore {
                 )
             }
             let groups = try connection.members(ofGroups: waiting.map(\.groupID))
-            return waiting.compactMap { groupID, address, ignored in
-                guard let members = groups[groupID], !members.hasPending else { return nil }
-                let body = JSON.encode(GroupAnswer(groupID, members, ignoring: ignored))
-                return address.reply(type: RoutingKey.bookingGroup + ".answer", body: body, causedBy: delivery)
+            var replies: [Reply] = []
+            for (id, address, ignored) in waiting {
+                let members = (groups[id] ?? []).filter { $0.partyID == id }
+                guard let first = members.first, !members.hasPending else { continue }
+                var key = RoutingKey.bookingGroup
+                var answer: any Encodable = GroupAnswer(id, members, ignoring: ignored)
+                if first.exchangeID != nil {
+                    key = RoutingKey.tripExchange
+                    answer = try connection.answer(toExchangeOf: members, inGroup: first.groupID, ignoring: ignored)
+                }
+                replies.append(address.reply(type: key + ".answer", body: JSON.encode(answer), causedBy: delivery))
             }
+            return replies
         }
     }
 }

@@ -16,6 +16,7 @@ extension StoredBooking {
         b.cancel_requested, b.has_askers, b.reason, b.customer, \(PassengerField.all.list { "b.\(sql: $0.column)" }),
         b.passenger_age, b.destination, b.has_pet, b.has_promotion, b.base_fare, b.tax, b.pet_tax, b.discount,
         b.total_price, b.loyalty_points, b.first_booking, b.problems, b.is_record, b.publisher, b.group_id,
+        b.replaces, b.replaced_by, b.exchange_id, b.trip_start,
         b.confirmed_as, b.reads_spellings, b.accepted_epoch, b.settled_epoch, b.cancelled_epoch,
         b.promised_total, b.current_total, b.is_unmailed, b.moved_from, \(latestChange) AS latest_change,
         \(schedule) AS schedule, b.confirmed_schedule, b.cancelled_schedule, b.held_departure_ms,
@@ -51,6 +52,10 @@ extension Booking {
         try self.init(generated: row)
         publisher = try row.optionalString("publisher")
         groupID = try row.optionalString("group_id")
+        replaces = try row.optionalString("replaces")
+        replacedBy = try row.optionalString("replaced_by")
+        exchangeID = try row.optionalString("exchange_id")
+        tripStart = try row.optionalInt("trip_start")
         details = try PassengerDetails { field throws(PostgresError) in try row.optionalString(field.name) }
         passengerAge = try row.optionalInt("passenger_age")
         destination = try row.optionalString("destination")

@@ -1,7 +1,8 @@
 import CarameloContract
 import CarameloPostgres
 
-/// The column `groups.members`: the numbers of a group's bookings, in the order of its requests.
+/// The column `groups.members`: the numbers of a group's bookings in the order of its requests, followed by the bookings
+/// that have replaced them. An exchange also has a row in `groups`, which lists its requests.
 extension PostgresConnection {
     /// - Parameter bookings: all of some new groups, each group's in their order.
     func storeMembers(_ bookings: [StoredBooking]) throws(PostgresError) {
@@ -22,14 +23,21 @@ extension PostgresConnection {
     func members(ofGroups ids: [String]) throws(PostgresError) -> [String: [StoredBooking]] {
         if ids.isEmpty { return [:] }
         // LIMIT keeps PostgreSQL from joining the whole table.
-        let members = try bookings(
-            returnedBy: """
-                SELECT \(StoredBooking.columns)
-                FROM groups g CROSS JOIN LATERAL unnest(g.members) WITH ORDINALITY AS m(number, place)
-                CROSS JOIN LATERAL (SELECT * FROM bookings WHERE number = m.number LIMIT 1) b
-                WHERE g.group_id = ANY(\(ids)::text[]) ORDER BY m.place
-                """)
-        return Dictionary(grouping: members) { $0.groupID ?? "" }
+        let rows = try run(
+            """
+            SELECT g.group_id AS listed_in, \(StoredBooking.columns)
+            FROM groups g CROSS JOIN LATERAL unnest(g.members) WITH ORDINALITY AS m(number, place)
+            CROSS JOIN LATERAL (SELECT * FROM bookings WHERE number = m.number LIMIT 1) b
+            WHERE g.group_id = ANY(\(ids)::text[]) ORDER BY m.place
+            """)
+        var members: [String: [StoredBooking]] = [:]
+        for row in rows { members[try row.string("listed_in"), default: []].append(try StoredBooking(row)) }
+        return members
+    }
+
+    /// The trips of those bookings that have a group, by group id.
+    func trips(of bookings: [Booking]) throws(PostgresError) -> [String: Trip] {
+        try members(ofGroups: bookings.compactMap(\.groupID)).mapValues { Trip($0.map(\.booking)) }
     }
 
     /// Locks the bookings of a group in the order of their numbers, and returns them in the group's order.

@@ -9,12 +9,25 @@ extension PostgresConnection {
     func seat(_ parties: [[StoredBooking]], logger: Logger) throws(PostgresError) -> [StoredBooking] {
         let parties = parties.map { $0.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID) } }
         let pending = parties.joined().filter { $0.booking.status == .pending }
-        var sale = Sale(seats: try lockSeats(on: pending.compactMap(\.booking.flightID)))
-        let named = pending.compactMap(\.hold)
-        sale.holds = try heldSeats(named, on: sale.seats)
-        try reportUnknown(holds: named.filter { sale.holds[$0] == nil }.map(\.hold), to: logger)
+        var sale = try beginSale(to: pending, of: lockSeats(on: pending.compactMap(\.booking.flightID)), logger: logger)
         for party in parties { sale.decide(party) }
         store(sale.seats)
+        return try storeExceptSeats(sale)
+    }
+
+    /// Reads the holds that requests name.
+    /// - Parameter seats: has the requests' flights, which are locked.
+    func beginSale(to requests: [Sale.Request], of seats: SeatInventory, logger: Logger) throws(PostgresError) -> Sale {
+        let named = requests.filter { $0.booking.status == .pending }.compactMap(\.hold)
+        let holds = try heldSeats(named, on: seats)
+        try reportUnknown(holds: named.filter { holds[$0] == nil }.map(\.hold), to: logger)
+        return Sale(seats: seats, holds: holds)
+    }
+
+    /// Stores the used holds, the rejections and the prices.
+    /// - Returns: the bookings that were rejected or repriced, as they are stored now.
+    @discardableResult
+    func storeExceptSeats(_ sale: Sale) throws(PostgresError) -> [StoredBooking] {
         try store(sale.holds)
         return try reject(sale.rejections) + reprice(sale.prices)
     }

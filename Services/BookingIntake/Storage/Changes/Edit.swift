@@ -28,6 +28,18 @@ extension Edit {
             identity: delivery.identity(with: JSON.encode(change)), revision: change.revision, email: change.email)
     }
 
+    /// One edit for each booking of a trip's change. Each identity depends on the whole command.
+    static func all(of trip: TripChange, in delivery: Delivery) -> [Edit] {
+        let contents = String(ContentHash(of: [JSON.encode(trip)]).bits, radix: 16)
+        let fields = PassengerDetails(trip.change(of: "")).fields.map(\.name)
+        return trip.requestIDs.map { id in
+            Edit(
+                delivery: delivery, requestID: id, fields: fields,
+                identity: delivery.identity(with: Array("\(contents) \(id)".utf8)), revision: trip.revision,
+                email: trip.email)
+        }
+    }
+
     init(_ comment: BookingComment, in delivery: Delivery) {
         self.init(
             delivery: delivery, requestID: comment.requestID, fields: [Self.comment],

@@ -1,0 +1,16 @@
+import CarameloContract
+import CarameloRuntime
+
+/// `trip.cancel`: `booking.cancel` for several bookings of a trip, none of which has been flown.
+struct TripCancelCommand: BookingCommand {
+    static let route = RouteTable.routes.tripCancel
+    let received: Received<TripCancel>
+
+    var footprint: Footprint { Footprint(changes: message.requestIDs.map(Subject.booking), seats: .freed) }
+
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
+        try bookings.requireOneTrip(namedIn: "request_ids")
+        try work.state.cancel(bookings, as: .cancelUnflown, by: received.publisher)
+        return Decision(reply: done, cancellations: bookings)
+    }
+}

@@ -1,0 +1,87 @@
+import CarameloContract
+import CarameloPostgres
+import CarameloRuntime
+
+/// `trip.exchange`: books requests as a group would, and cancels the bookings that they replace. Like a group, an
+/// accepted exchange gets its reply when its last booking is priced.
+struct TripExchangeCommand: OrderedCommand {
+    static let route = RouteTable.routes.tripExchange
+    let received: Received<TripExchange>
+
+    private static let reused = CommandReply.failed(
+        .requestIDReused, "a request_id is twice in the exchange, or was used before")
+
+    private var requests: [ReceivedRequest] { message.requests.map(\.request) }
+
+    var footprint: Footprint {
+        Footprint(
+            changes: message.requests.map { .booking($0.replaces) }, creates: requests.map { .booking($0.requestID) },
+            seats: .exchanged(for: requests.compactMap(\.contents.flightID)))
+    }
+
+    func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
+        -> Execution
+    {
+        if !work.state.bookings(of: footprint.creates).isEmpty { return try answerDuplicate(in: work, on: connection) }
+        let replaced: [Booking]
+        do throws(Obstacle) {
+            replaced = try work.state.find(footprint.changes, for: received.publisher)
+            try replaced.requireOneTrip(namedIn: "requests")
+            for booking in replaced { try work.state.allow([.exchange], on: booking, by: received.publisher) }
+        } catch {
+            return Execution(error)
+        }
+        let publisher = replaced[0].publisher ?? received.sender
+        let new = requests.map { NewBooking(request: work.sale.validated($0), publisher: publisher) }
+        guard let inserted = try connection.insertAllOrNone(new) else { return .reply(Self.reused) }
+
+        let holder = received.publisher ?? received.sender
+        let party = inserted.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID, holder: holder) }
+        var sale = try connection.beginSale(to: party, of: work.state.seats, logger: work.logger)
+        let isBooked = sale.decide(party, replacing: replaced)
+        work.state.seats = sale.seats
+        try connection.storeExceptSeats(sale)
+
+        var result = CommandResult()
+        result.requested = try connection.storeExchange(
+            message.id, of: replaced, for: inserted.map(\.booking), isBooked: isBooked)
+        if isBooked {
+            connection.takePointsBack(of: work.rows(of: replaced))
+            result.cancelled = try connection.markCancelled(work.rows(of: replaced).map { ($0, received.author) })
+        }
+        result.settled = isBooked ? result.cancelled : result.requested
+        result.exchange = try answer(with: result.requested, in: work, on: connection)
+        return .done(result)
+    }
+
+    /// A duplicate publishes nothing, and gets the current state of its bookings.
+    private func answerDuplicate(in work: UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
+        -> Execution
+    {
+        let stored = try connection.members(ofGroups: [message.id])[message.id] ?? []
+        let isDuplicate = stored.elementsEqual(message.requests) { row, replacement in
+            row.requestID == replacement.request.requestID && row.replaces == replacement.replaces
+                && replacement.request.matches(row) && row.booking.isVisible(to: received.publisher)
+        }
+        guard isDuplicate else { return .reply(Self.reused) }
+        var result = CommandResult()
+        result.exchange = try answer(with: stored, in: work, on: connection)
+        return .done(result)
+    }
+
+    /// The state of the exchange. While it is pending, the sender's address is stored for the final reply.
+    private func answer(
+        with bookings: [StoredBooking], in work: UnitOfWork, on connection: isolated PostgresConnection
+    ) throws(PostgresError) -> ExchangeAnswer {
+        if bookings.hasPending {
+            try connection.storeReplyAddresses(ofGroups: [(message.id, delivery, received.ignored)])
+        }
+        let groupID = work.state.bookings(of: footprint.changes).first?.groupID
+        return try connection.answer(toExchangeOf: bookings, inGroup: groupID, ignoring: received.ignored)
+    }
+}
+
+extension TripExchange {
+    /// The key of the exchange in the table `groups`. No `group_id` has a space.
+    fileprivate var id: String { "exchange " + requests[0].request.requestID }
+}

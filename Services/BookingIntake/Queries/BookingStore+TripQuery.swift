@@ -1,0 +1,42 @@
+import CarameloContract
+import CarameloPostgres
+
+extension BookingStore {
+    /// A page of a trip's bookings; nil if the trip is unknown, or is not this publisher's.
+    func trip(_ query: TripQuery, for publisher: String?) async throws -> TripBookings? {
+        guard let member = try await member(namedBy: query), member.booking.isVisible(to: publisher) else { return nil }
+        // One statement reads all members, so that a page never shows half of a command.
+        let found = try await bookings(
+            where: """
+                number = ANY(ARRAY(\(Self.numbers(of: member.tripID)))) AND number > \(query.after.flatMap { Int($0) } ?? 0)
+                ORDER BY number LIMIT \(constant: Self.maxPageSize)
+                """)
+        let page = found.prefix(Page.count(of: found.lazy.map(\.reply)))
+        let isLast = page.count == found.count && found.count < Self.maxPageSize
+        return TripBookings(
+            groupID: member.groupID, bookings: page.map(\.reply), next: isLast ? nil : page.last.map { "\($0.number)" })
+    }
+
+    private func member(namedBy query: TripQuery) async throws -> StoredBooking? {
+        if let requestID = query.requestID { return try await booking(requestID) }
+        if let number = query.bookingNumber { return try await bookings(where: "number = \(number)").first }
+        return try await bookings(where: "number = (SELECT members[1] FROM groups WHERE group_id = \(query.groupID))")
+            .first
+    }
+
+    /// Selects the numbers of a trip's bookings.
+    private static func numbers(of trip: Trip.ID) -> PostgresStatement {
+        switch trip {
+        case .group(let id):
+            "SELECT unnest(members) FROM groups WHERE group_id = \(id)"
+        case .single(let firstNumber):
+            """
+            WITH RECURSIVE chain AS (
+                SELECT number, replaced_by FROM bookings WHERE number = \(firstNumber)
+                UNION ALL SELECT n.number, n.replaced_by FROM chain c, LATERAL (
+                    SELECT number, replaced_by FROM bookings WHERE request_id = c.replaced_by LIMIT 1) n)
+            SELECT number FROM chain
+            """
+        }
+    }
+}
