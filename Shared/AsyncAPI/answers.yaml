@@ -376,6 +376,73 @@ queryOpinionsAnswer:
     amqp: {messageType: query.opinions.answer, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
   x-internal: true
+tripChangeAnswer:
+  name: trip.change.answer
+  title: Reply to trip.change
+  summary: Sent to the `reply_to` queue of `trip.change`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/trip.change.answer.json}
+  bindings:
+    amqp: {messageType: trip.change.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+tripCancelAnswer:
+  name: trip.cancel.answer
+  title: Reply to trip.cancel
+  summary: Sent to the `reply_to` queue of `trip.cancel`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/trip.cancel.answer.json}
+  bindings:
+    amqp: {messageType: trip.cancel.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+tripExchangeAnswer:
+  name: trip.exchange.answer
+  title: Reply to trip.exchange
+  summary: Sent to the `reply_to` queue of `trip.exchange`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/trip.exchange.answer.json}
+  bindings:
+    amqp: {messageType: trip.exchange.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+queryTripAnswer:
+  name: query.trip.answer
+  title: Reply to query.trip
+  summary: Sent to the `reply_to` queue of `query.trip`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.trip.answer.json}
+  bindings:
+    amqp: {messageType: query.trip.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+querySalesAnswer:
+  name: query.sales.answer
+  title: Reply to query.sales
+  summary: Sent to the `reply_to` queue of `query.sales`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.sales.answer.json}
+  bindings:
+    amqp: {messageType: query.sales.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+queryRevenueAnswer:
+  name: query.revenue.answer
+  title: Reply to query.revenue
+  summary: Sent to the `reply_to` queue of `query.revenue`.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.revenue.answer.json}
+  bindings:
+    amqp: {messageType: query.revenue.answer, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/answer}
+  x-internal: true
 deadLetterListAnswer:
   name: dead-letter.list.answer
   title: Reply to dead-letter.list

@@ -43,22 +43,22 @@ info:
     | code | meaning | in replies to |
     |---|---|---|
     | `invalid_request` | The body is invalid. `problems` describes the error in each field. | all |
-    | `not_found` | The booking, group, customer, destination, flight or dead letter does not exist. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `query.booking`, `query.destination`, `query.flight`, `query.customer`, `query.passengers`, `query.history`, `dead-letter.show`, `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
-    | `not_confirmed` | The booking was rejected. A change or comment also gets this code for a cancelled booking, and a change of the flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking is pending, was backfilled, or has no e-mail address. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend` |
+    | `not_found` | The booking, group, customer, destination, flight or dead letter does not exist. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `query.booking`, `query.destination`, `query.flight`, `query.customer`, `query.passengers`, `query.history`, `trip.change`, `trip.cancel`, `trip.exchange`, `query.trip`, `dead-letter.show`, `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
+    | `not_confirmed` | The booking was rejected. A change, exchange or comment also gets this code for a cancelled booking, and a change of the flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking is pending, was backfilled, or has no e-mail address. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `booking.comment`, `booking.resend`, `trip.change`, `trip.cancel`, `trip.exchange` |
     | `unknown_destination` | The destination is not registered. | `flight.schedule`, `query.quote` |
-    | `unknown_flight` | The flight is not scheduled. | `booking.change`, `flight.cancel`, `seats.hold` |
-    | `flight_cancelled` | The flight was cancelled. For `flight.cancel`, this is the flight in `move_to`. | `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold` |
-    | `wrong_destination` | The new flight goes to a different destination. | `booking.change`, `flight.cancel` |
-    | `wrong_origin` | The new flight departs from a different origin. | `booking.change`, `flight.cancel` |
-    | `flight_departed` | The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. The cancellation of a booking or group gets this code only if its key has a publisher's name. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold` |
-    | `sale_closed` | The flight's `sale_ends_at` has passed. | `booking.change`, `seats.hold` |
-    | `flight_full` | The flight has too few free seats. | `booking.change`, `seats.hold` |
-    | `price_changed` | The new flight costs more than the booking, and the key has a publisher's name. | `booking.change` |
+    | `unknown_flight` | The flight is not scheduled. | `booking.change`, `flight.cancel`, `seats.hold`, `trip.change` |
+    | `flight_cancelled` | The flight was cancelled. For `flight.cancel`, this is a flight in `move_to`. | `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `trip.change` |
+    | `wrong_destination` | The new flight goes to a different destination. | `booking.change`, `flight.cancel`, `trip.change` |
+    | `wrong_origin` | The new flight departs from a different origin. | `booking.change`, `flight.cancel`, `trip.change` |
+    | `flight_departed` | The booking's flight, or a flight in the command, has departed, or a new departure time requires `force`. `booking.cancel` and `booking.group_cancel` get this code only if the key has a publisher's name. | `booking.cancel`, `booking.group_cancel`, `booking.change`, `flight.schedule`, `flight.cancel`, `seats.hold`, `trip.change`, `trip.cancel`, `trip.exchange` |
+    | `sale_closed` | The flight's `sale_ends_at` has passed. | `booking.change`, `seats.hold`, `trip.change` |
+    | `flight_full` | The flight has too few free seats. | `booking.change`, `seats.hold`, `trip.change` |
+    | `price_changed` | The new flight costs more than the booking, and the key has a publisher's name. | `booking.change`, `trip.change` |
     | `too_many_holds` | The publisher would hold more than `HOLD_MAX_SEATS` seats. | `seats.hold` |
     | `seats_below_taken` | The new number of seats is less than the number of seats taken or held. | `flight.schedule` |
     | `seats_taken` | The flight's destination or origin cannot be replaced, because seats are taken or held. | `flight.schedule` |
-    | `request_id_reused` | The id was already used with different contents, belongs to another publisher's verified or erased booking, or occurs twice in a group. | `booking.request`, `booking.group`, `booking.record`, `seats.hold` |
-    | `erased` | `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address, phone number or comment, and no mail is sent for it. | `booking.change`, `booking.comment`, `booking.resend` |
+    | `request_id_reused` | The id was already used with different contents, belongs to another publisher's verified or erased booking, or occurs twice in a group or exchange. | `booking.request`, `booking.group`, `booking.record`, `seats.hold`, `trip.exchange` |
+    | `erased` | `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address, phone number or comment, and no mail is sent for it. | `booking.change`, `booking.comment`, `booking.resend`, `trip.change` |
     | `not_understood` | No query answers the question. `suggestions` lists questions that can be answered. | `query.ask` |
     | `unavailable` | No separate statistics are kept for the publisher, too many questions are in progress, or a service that the question needs is unavailable. | `query.report`, `query.ask` |
     | `wrong_state` | The state of the dead letter, action or replay does not allow the operation. | `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
@@ -127,6 +127,17 @@ channels:
   queryChanges: {$ref: channels.yaml#/queryChanges}
   queryComments: {$ref: channels.yaml#/queryComments}
   queryOpinions: {$ref: channels.yaml#/queryOpinions}
+  tripChange: {$ref: channels.yaml#/tripChange}
+  tripOwnChange: {$ref: channels.yaml#/tripOwnChange}
+  tripCancel: {$ref: channels.yaml#/tripCancel}
+  tripOwnCancel: {$ref: channels.yaml#/tripOwnCancel}
+  tripExchange: {$ref: channels.yaml#/tripExchange}
+  tripOwnExchange: {$ref: channels.yaml#/tripOwnExchange}
+  queryTrip: {$ref: channels.yaml#/queryTrip}
+  queryOwnTrip: {$ref: channels.yaml#/queryOwnTrip}
+  querySales: {$ref: channels.yaml#/querySales}
+  queryOwnSales: {$ref: channels.yaml#/queryOwnSales}
+  queryRevenue: {$ref: channels.yaml#/queryRevenue}
   bookingAccepted: {$ref: channels.yaml#/bookingAccepted}
   bookingPriced: {$ref: channels.yaml#/bookingPriced}
   bookingRecorded: {$ref: channels.yaml#/bookingRecorded}
@@ -308,8 +319,9 @@ operations:
     channel: {$ref: '#/channels/bookingGroupCancel'}
     summary: Cancel all bookings of a group.
     description: |-
-      A single transaction cancels each booking as `booking.cancel` would. If the group was rejected, the
-      command is refused with `not_confirmed`.
+      A single transaction cancels each booking as `booking.cancel` would, including the replacements from
+      `trip.exchange`. If the group was rejected, the command is refused with `not_confirmed`. The key without
+      a publisher's name also cancels flown bookings; `trip.cancel` never does.
     messages:
     - {$ref: '#/channels/bookingGroupCancel/messages/bookingGroupCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -346,8 +358,9 @@ operations:
       with `sale_closed` after the new flight's `sale_ends_at`, and with `price_changed` if either flight has
       its own fare and the new fare and tax exceed the booking's.
 
-      To change a field that affects the price, cancel the booking and book again. The reply lists such fields
-      in `ignored` if they differ from the booking's values.
+      To change a field that affects the price, use `trip.exchange`. The reply lists such fields in `ignored`
+      if they differ from the booking's values. It has `broken_trips` if a new flight puts the passenger's
+      flights out of order. To change several bookings together, use `trip.change`.
 
       `revision` is tracked per field, so a delayed change still sets the fields that no newer change has set.
       A change with the same `message_id` and contents as an applied change is a duplicate, regardless of its
@@ -480,10 +493,11 @@ operations:
     channel: {$ref: '#/channels/flightCancel'}
     summary: Cancel a flight.
     description: |-
-      A single transaction moves the flight's bookings to the flight `move_to`, in order of booking number,
-      while seats are available. The remaining bookings are cancelled, or rejected if they are still pending.
-      A group moves together or not at all, and so does a family with a child that was booked with separate
-      requests. `move_to` must have the same destination and, if both flights have an origin, the same origin.
+      A single transaction moves the flight's bookings, in order of booking number, to the first flight in
+      `move_to` that has seats for them. The remaining bookings are cancelled, or rejected if they are still
+      pending. A group moves together or not at all, and so does a family with a child that was booked with
+      separate requests. Each flight in `move_to` must have the same destination and, if both flights have an
+      origin, the same origin.
 
       Holds on the flight end. In the reply, `broken_trips` lists the groups with other flights that lose a
       seat, or whose new flight conflicts with another flight of the group.
@@ -909,6 +923,171 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/queryCommentsAnswer'}
+  receiveTripChange:
+    action: receive
+    channel: {$ref: '#/channels/tripChange'}
+    summary: 'Change several bookings of a trip: either all of them or none.'
+    description: |-
+      A single transaction changes each booking as `booking.change` would, with the same refusals and the same
+      rules for `revision` and duplicates. In addition, the key without a publisher's name can move passengers
+      off a flight that has departed.
+
+      The command is refused with `invalid_request` if the bookings belong to different trips, or if it has a
+      `passenger_name` and the bookings have different names. The reply has `broken_trips` if the change puts
+      a passenger's flights out of order; the change is applied nevertheless.
+    messages:
+    - {$ref: '#/channels/tripChange/messages/tripChange'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/tripChangeAnswer'}
+  receiveTripOwnChange:
+    action: receive
+    channel: {$ref: '#/channels/tripOwnChange'}
+    summary: Like `trip.change`, but limited to one publisher's data.
+    description: Other bookings get `not_found`. After departure, a new flight or name gets `flight_departed`.
+    messages:
+    - {$ref: '#/channels/tripOwnChange/messages/tripChange'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/tripChangeAnswer'}
+  receiveTripCancel:
+    action: receive
+    channel: {$ref: '#/channels/tripCancel'}
+    summary: 'Cancel several bookings of a trip: either all of them or none.'
+    description: |-
+      A single transaction cancels each booking as `booking.cancel` would, with the same refusals. In addition,
+      every sender gets `flight_departed` for a booking whose flight has departed, and `invalid_request` if the
+      bookings belong to different trips.
+    messages:
+    - {$ref: '#/channels/tripCancel/messages/tripCancel'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/tripCancelAnswer'}
+  receiveTripOwnCancel:
+    action: receive
+    channel: {$ref: '#/channels/tripOwnCancel'}
+    summary: Like `trip.cancel`, but limited to one publisher's data.
+    description: Other bookings get `not_found`.
+    messages:
+    - {$ref: '#/channels/tripOwnCancel/messages/tripCancel'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/tripCancelAnswer'}
+  receiveTripExchange:
+    action: receive
+    channel: {$ref: '#/channels/tripExchange'}
+    summary: Replace bookings of a trip with new bookings at the current price.
+    description: |-
+      Use an exchange for any change that affects the price, such as a more expensive date or a pet. A single
+      transaction accepts the requests as a group would, and cancels the replaced bookings with the reason
+      `exchanged`. The seats of the replaced bookings count as free for the requests. A `hold_id` names a hold
+      of the sender. The new bookings belong to the same trip and publisher, and have `replaces`.
+
+      If one request cannot be booked, all are stored as rejected, the trip is unchanged, and nobody is mailed.
+      A new attempt needs new request ids. If `reply_to` is set, the reply is sent when all new bookings have
+      an outcome. Sending the same exchange again changes nothing, and returns the current state of its
+      bookings.
+
+      The command is refused, and nothing is stored, in these cases:
+
+      - `not_found`, `not_confirmed`: a replaced booking is unknown, cancelled or rejected.
+      - `flight_departed`: the flight of a replaced booking has departed.
+      - `request_id_reused`: a new `request_id` is repeated or already in use.
+      - `invalid_request`: an id is unusable, a booking is replaced twice, or the replaced bookings belong to
+        different trips.
+    messages:
+    - {$ref: '#/channels/tripExchange/messages/tripExchange'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/tripExchangeAnswer'}
+  receiveTripOwnExchange:
+    action: receive
+    channel: {$ref: '#/channels/tripOwnExchange'}
+    summary: Like `trip.exchange`, but limited to one publisher's data.
+    description: Other bookings get `not_found`.
+    messages:
+    - {$ref: '#/channels/tripOwnExchange/messages/tripExchange'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/tripExchangeAnswer'}
+  receiveQueryTrip:
+    action: receive
+    channel: {$ref: '#/channels/queryTrip'}
+    summary: Get all bookings of a trip.
+    description: |-
+      A trip is a group, or a booking without a group, together with the bookings that have replaced them. The
+      query names the trip by exactly one of `group_id`, `request_id` and `booking_number`. The bookings are
+      paginated and sorted by booking number. An unknown trip gets `not_found`.
+    messages:
+    - {$ref: '#/channels/queryTrip/messages/queryTrip'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryTripAnswer'}
+  receiveQueryOwnTrip:
+    action: receive
+    channel: {$ref: '#/channels/queryOwnTrip'}
+    summary: Like `query.trip`, but limited to one publisher's data.
+    description: Other trips get `not_found`.
+    messages:
+    - {$ref: '#/channels/queryOwnTrip/messages/queryTrip'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryTripAnswer'}
+  receiveQuerySales:
+    action: receive
+    channel: {$ref: '#/channels/querySales'}
+    summary: List the sales and refunds of a period.
+    description: |-
+      The ledger has a `sale` for each confirmation, and a `refund` with negative amounts for each
+      cancellation. `from` and `to` are dates in `REPORT_TIME_ZONE`. The totals equal `sold` and `refunded` of
+      the report with the same filters.
+
+      The rows are paginated, oldest first. With a filter, a page can be empty and still have a `next`.
+    messages:
+    - {$ref: '#/channels/querySales/messages/querySales'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/querySalesAnswer'}
+  receiveQueryOwnSales:
+    action: receive
+    channel: {$ref: '#/channels/queryOwnSales'}
+    summary: Like `query.sales`, but limited to one publisher's data.
+    description: The name in the key overrides any publisher in the body.
+    messages:
+    - {$ref: '#/channels/queryOwnSales/messages/querySales'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/querySalesAnswer'}
   sendBookingAccepted:
     action: send
     channel: {$ref: '#/channels/bookingAccepted'}

@@ -276,6 +276,78 @@ queryOpinions:
     queryOpinions: {$ref: requests.yaml#/queryOpinions}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
   x-internal: true
+tripChange:
+  address: trip.change
+  description: 'Change several bookings of a trip: either all of them or none.'
+  messages:
+    tripChange: {$ref: requests.yaml#/tripChange}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+tripOwnChange:
+  address: trip.change.*
+  description: Like `trip.change`, with a publisher's name in place of the `*`. The message applies only to that publisher's
+    data, regardless of its body.
+  messages:
+    tripChange: {$ref: requests.yaml#/tripChange}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+tripCancel:
+  address: trip.cancel
+  description: 'Cancel several bookings of a trip: either all of them or none.'
+  messages:
+    tripCancel: {$ref: requests.yaml#/tripCancel}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+tripOwnCancel:
+  address: trip.cancel.*
+  description: Like `trip.cancel`, with a publisher's name in place of the `*`. The message applies only to that publisher's
+    data, regardless of its body.
+  messages:
+    tripCancel: {$ref: requests.yaml#/tripCancel}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+tripExchange:
+  address: trip.exchange
+  description: Replace bookings of a trip with new bookings at the current price.
+  messages:
+    tripExchange: {$ref: requests.yaml#/tripExchange}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+tripOwnExchange:
+  address: trip.exchange.*
+  description: Like `trip.exchange`, with a publisher's name in place of the `*`. The message applies only to that publisher's
+    data, regardless of its body.
+  messages:
+    tripExchange: {$ref: requests.yaml#/tripExchange}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryTrip:
+  address: query.trip
+  description: Get all bookings of a trip.
+  messages:
+    queryTrip: {$ref: requests.yaml#/queryTrip}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryOwnTrip:
+  address: query.trip.*
+  description: Like `query.trip`, with a publisher's name in place of the `*`. The message applies only to that publisher's
+    data, regardless of its body.
+  messages:
+    queryTrip: {$ref: requests.yaml#/queryTrip}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+querySales:
+  address: query.sales
+  description: List the sales and refunds of a period.
+  messages:
+    querySales: {$ref: requests.yaml#/querySales}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryOwnSales:
+  address: query.sales.*
+  description: Like `query.sales`, with a publisher's name in place of the `*`. The message applies only to that publisher's
+    data, regardless of its body.
+  messages:
+    querySales: {$ref: requests.yaml#/querySales}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+queryRevenue:
+  address: query.revenue
+  description: 'From stats to booking-intake: sum the ledger for each route.'
+  messages:
+    queryRevenue: {$ref: requests.yaml#/queryRevenue}
+  bindings: {$ref: common.yaml#/channelBindings/bookings}
+  x-internal: true
 bookingAccepted:
   address: booking.accepted
   description: A request was stored and is pending.
@@ -613,6 +685,12 @@ replies:
     queryChangesAnswer: {$ref: answers.yaml#/queryChangesAnswer}
     queryCommentsAnswer: {$ref: answers.yaml#/queryCommentsAnswer}
     queryOpinionsAnswer: {$ref: answers.yaml#/queryOpinionsAnswer}
+    tripChangeAnswer: {$ref: answers.yaml#/tripChangeAnswer}
+    tripCancelAnswer: {$ref: answers.yaml#/tripCancelAnswer}
+    tripExchangeAnswer: {$ref: answers.yaml#/tripExchangeAnswer}
+    queryTripAnswer: {$ref: answers.yaml#/queryTripAnswer}
+    querySalesAnswer: {$ref: answers.yaml#/querySalesAnswer}
+    queryRevenueAnswer: {$ref: answers.yaml#/queryRevenueAnswer}
     deadLetterListAnswer: {$ref: answers.yaml#/deadLetterListAnswer}
     deadLetterSummaryAnswer: {$ref: answers.yaml#/deadLetterSummaryAnswer}
     deadLetterShowAnswer: {$ref: answers.yaml#/deadLetterShowAnswer}

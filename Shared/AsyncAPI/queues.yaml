@@ -161,7 +161,7 @@ bookingIntakeAftersalesQueue:
     bindings:
     - exchange: bookings
       routingKeys: [booking.cancel.*, booking.group_cancel.*, booking.change, booking.change.*, booking.comment, booking.comment.*,
-        flight.cancel, customer.forget]
+        flight.cancel, customer.forget, trip.change, trip.change.*, trip.cancel, trip.cancel.*, trip.exchange, trip.exchange.*]
   messages:
     bookingCancel: {$ref: requests.yaml#/bookingCancel}
     bookingGroupCancel: {$ref: requests.yaml#/bookingGroupCancel}
@@ -169,6 +169,9 @@ bookingIntakeAftersalesQueue:
     bookingComment: {$ref: requests.yaml#/bookingComment}
     flightCancel: {$ref: requests.yaml#/flightCancel}
     customerForget: {$ref: requests.yaml#/customerForget}
+    tripChange: {$ref: requests.yaml#/tripChange}
+    tripCancel: {$ref: requests.yaml#/tripCancel}
+    tripExchange: {$ref: requests.yaml#/tripExchange}
 bookingIntakeAftersalesQueriesQueue:
   address: booking-intake.aftersales-queries
   description: Queries about confirmed bookings and their flights. Messages expire after 30 s.
@@ -183,7 +186,8 @@ bookingIntakeAftersalesQueriesQueue:
     arguments: {x-queue-type: quorum, x-message-ttl: 30000}
     bindings:
     - exchange: bookings
-      routingKeys: [query.booking.*, query.alike, query.passengers, query.changes, query.comments, query.opinions]
+      routingKeys: [query.booking.*, query.alike, query.passengers, query.changes, query.comments, query.opinions, query.trip,
+        query.trip.*]
   messages:
     queryBooking: {$ref: requests.yaml#/queryBooking}
     queryAlike: {$ref: requests.yaml#/queryAlike}
@@ -191,6 +195,7 @@ bookingIntakeAftersalesQueriesQueue:
     queryChanges: {$ref: requests.yaml#/queryChanges}
     queryComments: {$ref: requests.yaml#/queryComments}
     queryOpinions: {$ref: requests.yaml#/queryOpinions}
+    queryTrip: {$ref: requests.yaml#/queryTrip}
 bookingIntakeSearchesQueue:
   address: booking-intake.searches
   description: Booking searches and history queries. Messages expire after 30 s.
@@ -205,10 +210,12 @@ bookingIntakeSearchesQueue:
     arguments: {x-queue-type: quorum, x-message-ttl: 30000}
     bindings:
     - exchange: bookings
-      routingKeys: [query.find, query.history, query.history.*]
+      routingKeys: [query.find, query.history, query.history.*, query.sales, query.sales.*, query.revenue]
   messages:
     queryFind: {$ref: requests.yaml#/queryFind}
     queryHistory: {$ref: requests.yaml#/queryHistory}
+    querySales: {$ref: requests.yaml#/querySales}
+    queryRevenue: {$ref: requests.yaml#/queryRevenue}
 bookingIntakeMailsQueue:
   address: booking-intake.mails
   description: Commands to resend a mail, and the delivery results of mails.

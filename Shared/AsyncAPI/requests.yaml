@@ -376,6 +376,73 @@ queryOpinions:
     amqp: {messageType: query.opinions, bindingVersion: 0.3.0}
   x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
   x-internal: true
+tripChange:
+  name: trip.change
+  title: Trip change
+  summary: 'Change several bookings of a trip: either all of them or none.'
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/trip.change.json}
+  bindings:
+    amqp: {messageType: trip.change, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
+tripCancel:
+  name: trip.cancel
+  title: Trip cancellation
+  summary: 'Cancel several bookings of a trip: either all of them or none.'
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/trip.cancel.json}
+  bindings:
+    amqp: {messageType: trip.cancel, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
+tripExchange:
+  name: trip.exchange
+  title: Trip exchange
+  summary: Replace bookings of a trip with new bookings at the current price.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/trip.exchange.json}
+  bindings:
+    amqp: {messageType: trip.exchange, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/command}
+queryTrip:
+  name: query.trip
+  title: Trip query
+  summary: Get all bookings of a trip.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.trip.json}
+  bindings:
+    amqp: {messageType: query.trip, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+querySales:
+  name: query.sales
+  title: Ledger query
+  summary: List the sales and refunds of a period.
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.sales.json}
+  bindings:
+    amqp: {messageType: query.sales, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+queryRevenue:
+  name: query.revenue
+  title: Revenue query
+  summary: 'From stats to booking-intake: sum the ledger for each route.'
+  contentType: application/json
+  correlationId: {$ref: common.yaml#/correlationId}
+  headers: {$ref: schemas/headers.json}
+  payload: {$ref: schemas/query.revenue.json}
+  bindings:
+    amqp: {messageType: query.revenue, bindingVersion: 0.3.0}
+  x-amqp-properties: {$ref: schemas/properties.json#/$defs/query}
+  x-internal: true
 deadLetterList:
   name: dead-letter.list
   title: Dead letter list

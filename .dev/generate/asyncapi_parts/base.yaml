@@ -72,17 +72,17 @@ codes:
   invalid_request: The body is invalid. `problems` describes the error in each field.
   not_found: The booking, group, customer, destination, flight or dead letter does not exist.
   not_confirmed: >-
-    The booking was rejected. A change or comment also gets this code for a cancelled booking, and a change of the
+    The booking was rejected. A change, exchange or comment also gets this code for a cancelled booking, and a change of the
     flight gets it for a backfilled booking. For `booking.resend`, the code means that the booking is pending, was
     backfilled, or has no e-mail address.
   unknown_destination: The destination is not registered.
   unknown_flight: The flight is not scheduled.
-  flight_cancelled: The flight was cancelled. For `flight.cancel`, this is the flight in `move_to`.
+  flight_cancelled: The flight was cancelled. For `flight.cancel`, this is a flight in `move_to`.
   wrong_destination: The new flight goes to a different destination.
   wrong_origin: The new flight departs from a different origin.
   flight_departed: >-
     The booking's flight, or a flight in the command, has departed, or a new departure time requires
-    `force`. The cancellation of a booking or group gets this code only if its key has a publisher's name.
+    `force`. `booking.cancel` and `booking.group_cancel` get this code only if the key has a publisher's name.
   sale_closed: The flight's `sale_ends_at` has passed.
   flight_full: The flight has too few free seats.
   price_changed: The new flight costs more than the booking, and the key has a publisher's name.
@@ -91,7 +91,7 @@ codes:
   seats_taken: The flight's destination or origin cannot be replaced, because seats are taken or held.
   request_id_reused: >-
     The id was already used with different contents, belongs to another publisher's verified or erased booking, or
-    occurs twice in a group.
+    occurs twice in a group or exchange.
   erased: >-
     `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address,
     phone number or comment, and no mail is sent for it.

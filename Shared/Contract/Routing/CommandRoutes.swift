@@ -77,8 +77,9 @@ package struct CommandRoutes: Sendable {
         documentation: .init(
             title: "Group cancellation", summary: "Cancel all bookings of a group.",
             details: """
-                A single transaction cancels each booking as `booking.cancel` would. If the group was rejected, the
-                command is refused with `not_confirmed`.
+                A single transaction cancels each booking as `booking.cancel` would, including the replacements from
+                `trip.exchange`. If the group was rejected, the command is refused with `not_confirmed`. The key without
+                a publisher's name also cancels flown bookings; `trip.cancel` never does.
                 """))
 
     package let bookingChange = TypedRoute(
@@ -99,8 +100,9 @@ package struct CommandRoutes: Sendable {
                 with `sale_closed` after the new flight's `sale_ends_at`, and with `price_changed` if either flight has
                 its own fare and the new fare and tax exceed the booking's.
 
-                To change a field that affects the price, cancel the booking and book again. The reply lists such fields
-                in `ignored` if they differ from the booking's values.
+                To change a field that affects the price, use `trip.exchange`. The reply lists such fields in `ignored`
+                if they differ from the booking's values. It has `broken_trips` if a new flight puts the passenger's
+                flights out of order. To change several bookings together, use `trip.change`.
 
                 `revision` is tracked per field, so a delayed change still sets the fields that no newer change has set.
                 A change with the same `message_id` and contents as an applied change is a duplicate, regardless of its
@@ -180,10 +182,11 @@ package struct CommandRoutes: Sendable {
         documentation: .init(
             title: "Flight cancellation", summary: "Cancel a flight.",
             details: """
-                A single transaction moves the flight's bookings to the flight `move_to`, in order of booking number,
-                while seats are available. The remaining bookings are cancelled, or rejected if they are still pending.
-                A group moves together or not at all, and so does a family with a child that was booked with separate
-                requests. `move_to` must have the same destination and, if both flights have an origin, the same origin.
+                A single transaction moves the flight's bookings, in order of booking number, to the first flight in
+                `move_to` that has seats for them. The remaining bookings are cancelled, or rejected if they are still
+                pending. A group moves together or not at all, and so does a family with a child that was booked with
+                separate requests. Each flight in `move_to` must have the same destination and, if both flights have an
+                origin, the same origin.
 
                 Holds on the flight end. In the reply, `broken_trips` lists the groups with other flights that lose a
                 seat, or whose new flight conflicts with another flight of the group.

@@ -28,7 +28,7 @@ FIELDS = {
 }
 KEYWORDS = set(
     "$schema $id $defs $ref title description default type enum const minimum maximum minLength maxLength pattern "
-    "format minItems maxItems items required properties additionalProperties allOf anyOf oneOf if then else".split()
+    "format minItems maxItems uniqueItems items required properties additionalProperties allOf anyOf oneOf if then else".split()
 )
 
 
