@@ -31,7 +31,7 @@ The senders are [users of the broker](../operating/broker-users.md): `operator`,
 In a key that ends in `.NAME`, NAME is a publisher's name, and the message applies only to that publisher's data."""
 MAX_EXAMPLE_LINES = 120
 # Fields of public messages that only the services use. The reference omits them.
-INTERNAL_FIELDS = {"with_trip", "trip"}
+INTERNAL_FIELDS = {"with_trip", "trip_at", "trip"}
 SECTIONS = ["Commands", "Queries", "Events", "Dead letters", "Between the services"]
 
 

@@ -103,7 +103,7 @@ public struct BookingOutcome: Event {
     public var phone: String?
     /// The number of the latest `booking.changed`; only in replies, and absent if the booking has not changed.
     public var change: Int?
-    /// The bookings that share its confirmation mail; only in the reply to a `query.booking` with `with_trip`.
+    /// The bookings that share its mails; only in the reply to a `query.booking` with `with_trip`.
     package var trip: [TripMember]?
     /// Stands for ``Reason/flightCancelled``; see ``forServices``.
     private var isFlightCancelled: Bool?

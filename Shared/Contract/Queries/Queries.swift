@@ -4,6 +4,9 @@ public struct BookingQuery: TableMessage {
     public var requestID = ""
     /// Asks for ``BookingOutcome/trip``. Releases up to 0.4 ignore this field.
     package var withTrip: Bool?
+    /// Makes the trip describe the transaction of the booking's latest event up to this time. Without it, and in
+    /// release 0.5, the trip has only confirmations.
+    package var tripAt: Timestamp?
 
     /// A message without fields.
     public init() {}
@@ -15,6 +18,7 @@ public struct BookingQuery: TableMessage {
     public static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
         MessageField("with_trip", \Self.withTrip, Rules.flag),
+        MessageField("trip_at", \Self.tripAt, Rules.time),
     ]
 }
 
