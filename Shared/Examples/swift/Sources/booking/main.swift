@@ -3,8 +3,8 @@
 // Listens to all outcomes and cancellations until Ctrl-C:
 //     swift run booking listen
 //
-// AMQP_URL names the broker, by default amqp://guest:guest@127.0.0.1:5672/. PUBLISHER is the name of your publisher's user, which may
-// listen to its own outcomes only; without it the program listens to those of all customers.
+// AMQP_URL names the broker, by default amqp://guest:guest@127.0.0.1:5672/. PUBLISHER is the name of your publisher's user, whose
+// durable queue `listen` consumes; without it the program listens to the outcomes of all customers.
 // Exit status: 0 done, 1 rejected or refused, 2 or more unknown: run it again with the same REQUEST_ID.
 import CarameloClient  // BookingClient
 import CarameloContract  // the messages
@@ -16,7 +16,7 @@ do {
     let client = try BookingClient(name: publisher ?? "booking-example")
     try await client.connect()  // without it, a wrong URL is noticed only when the time for the first answer is over
     if CommandLine.arguments.dropFirst().first == "listen" {
-        try await listen(client)
+        if publisher == nil { try await listen(client) } else { try await consume(client) }
     } else {
         try await book(client, Array(CommandLine.arguments.dropFirst()))
     }
@@ -56,20 +56,37 @@ func book(_ client: BookingClient, _ arguments: [String]) async throws {
     await client.close()
 }
 
-func listen(_ client: BookingClient) async throws {
-    let announcements = try await client.outcomes(of: publisher) { error in
-        print(error.map { "interrupted: \($0)" } ?? "connected again")
+/// Also receives the events that were published while the program was not running.
+func consume(_ client: BookingClient) async throws {
+    say("listening")
+    try await client.consumeOutcomes { event in
+        // Store the event here. It is acknowledged when this closure returns, and stays in the queue if it throws.
+        say("\(event.booking.event) \(event.booking.requestID)" + (event.change.map { " change \($0.change)" } ?? ""))
+    } unknown: { announcement in
+        say("skipped the unknown message \(announcement.message.messageID ?? "without an id")")
+    } onInterruption: { error in
+        report(error)
     }
-    print("listening")
-    fflush(nil)
+}
+
+/// Misses the events that are published while the program is not connected.
+func listen(_ client: BookingClient) async throws {
+    let announcements = try await client.outcomes(onInterruption: report)
+    say("listening")
     for await announcement in announcements {
         // The stream leaves out events that this version doesn't know. A known one may still have a new status.
         guard let outcome = try? announcement.outcome() else { continue }
         // It may come twice, with the same eventID. Of a booking's changes the one with the highest number is the latest.
         let changed = try? JSON.decode(BookingChanged.self, from: announcement.message.body)
-        print(outcome.event, outcome.requestID + (changed.map { " change \($0.change)" } ?? ""))
-        fflush(nil)
+        say("\(outcome.event) \(outcome.requestID)" + (changed.map { " change \($0.change)" } ?? ""))
     }
+}
+
+func report(_ error: ClientError?) { say(error.map { "interrupted: \($0)" } ?? "connected again") }
+
+func say(_ line: String) {
+    print(line)
+    fflush(nil)
 }
 
 /// An amount in hundredths, such as 395600.00.
