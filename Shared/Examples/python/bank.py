@@ -1,5 +1,6 @@
-"""A stand-in for a payment provider, used by checkout.py. It moves no money, and records payments in a table.
+"""A stand-in for a payment provider, used by checkout.py and manage.py.
 
+It moves no money, and records payments in a table.
 A real provider must offer the same operations: an idempotent charge, an idempotent refund, and a lookup by key.
 """
 
@@ -28,5 +29,6 @@ class Bank:
         return self.rows.fetchone() is not None
 
     def refund(self, key: str, amount: int) -> None:
-        """Refunds at most once for each key."""
-        self.rows.execute("UPDATE payments SET refunded = %s WHERE key = %s AND refunded = 0", (amount, key))
+        """Refunds at most once for each key. The key needs no charge of its own."""
+        self.rows.execute("""INSERT INTO payments VALUES (%s, 0, %s) ON CONFLICT (key)
+            DO UPDATE SET refunded = excluded.refunded WHERE payments.refunded = 0""", (key, amount))

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Step 2: a booking that survives what can go wrong between you and the broker.
 
-    apt-get install python3-pika        # or: pip install pika
+    apt-get install python3-pika        # or: pip install 'pika<2'
     python3 robust.py [DESTINATION [AGE [EMAIL]]]
 
 Environment: AMQP_URL (several, separated by commas, are the nodes of one cluster), TIMEOUT in seconds (60), and

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """What a shop needs: orders from an outbox table, a listener that misses nothing, a family, and the nightly check.
 
-    apt-get install python3-pika python3-psycopg2        # or: pip install pika psycopg2
+    apt-get install python3-pika python3-psycopg2        # or: pip install 'pika<2' psycopg2
     python3 shop.py publish | listen | family | check
 
-checkout.py adds the sale itself: search, hold, payment and booking.
+checkout.py adds the sale itself: search, hold, payment and booking. manage.py adds "manage my booking".
 
 Environment: AMQP_URL with the login of a publisher's user (helm/publishers makes it), SHOP_DATABASE with the PostgreSQL URL of
 your own orders, and IDLE, after how many seconds without an outcome `listen` ends (never).
@@ -67,7 +67,7 @@ class Shop:
                 if answer is None:
                     break
                 found = json.loads(answer)
-                is_pending = key in ("booking.request", "booking.group") and any(
+                is_pending = key in ("booking.request", "booking.group", f"trip.exchange.{self.name}") and any(
                     booking.get("status") == "pending" for booking in found.get("bookings", [found]))
                 if properties.correlation_id == identity and not is_pending:
                     return dict(found)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Step 1: the simplest booking that works. Publishes one request, waits for its outcome and prints it.
 
-    apt-get install python3-pika        # or: pip install pika
+    apt-get install python3-pika        # or: pip install 'pika<2'
     python3 simplest.py [DESTINATION [AGE]]
 
 AMQP_URL names the broker. The exit status is 0 when the booking is confirmed, else 1.

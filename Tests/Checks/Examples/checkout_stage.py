@@ -1,4 +1,4 @@
-"""Flights, carts and crashes for the tests of the example checkout."""
+"""Flights, carts and crashes for the tests of the examples checkout.py and manage.py."""
 
 import io
 import json
@@ -15,12 +15,14 @@ import psycopg2
 
 import checkout
 import shop
+import workflow
 from bank import Bank
 
 FARE, TAX, PET_TAX = 10000005, 800000, 4000000
 ANA = {"passenger_name": "Ana Gómez", "passenger_age": 34, "email": "checkout@example.com"}
 # The calls that have an effect outside the process.
-EFFECTS = [(shop.Shop, "publish"), (Bank, "charge"), (Bank, "refund"), (checkout.Checkout, "save")]
+EFFECTS = [(shop.Shop, "publish"), (Bank, "charge"), (Bank, "refund"), (workflow.Workflow, "save")]
+TABLES = ["checkouts", "date_changes", "cancellations"]
 
 
 def kill_at(point):
@@ -58,7 +60,8 @@ class Stage(unittest.TestCase):
         database = psycopg2.connect(os.environ["SHOP_DATABASE"])
         database.autocommit = True
         cls.rows = database.cursor()
-        cls.rows.execute(checkout.TABLE)
+        for table in TABLES:
+            cls.rows.execute(workflow.TABLE.format(table))
 
     def sql(self, statement):
         self.rows.execute(statement)
@@ -66,7 +69,8 @@ class Stage(unittest.TestCase):
 
     def prepare(self, passengers=(ANA,), flights=1, token="accepted"):
         """Starts a new order, on new flights that have exactly enough seats."""
-        self.rows.execute("DELETE FROM checkouts; DELETE FROM payments")
+        for table in [*TABLES, "payments"]:
+            self.rows.execute(f"DELETE FROM {table}")
         self.order = uuid.uuid4().hex[:12]
         self.cart = {"payment_token": token, "passengers": passengers, "flights": [
             {"flight_id": f"{self.order}-{number}", "destination": "Cali"} for number in range(flights)]}
@@ -86,8 +90,11 @@ class Stage(unittest.TestCase):
         request = {**ANA, **self.cart["flights"][0], "request_id": uuid.uuid4().hex}
         return self.operator.ask("booking.request", request)["status"]
 
-    def run_checkout(self, *arguments, point=None, seconds=1800):
-        """Runs the example in a child process. Returns its exit status and output."""
+    def run_checkout(self, *arguments, **options):
+        return self.run_example(checkout, *arguments, **options)
+
+    def run_example(self, example, *arguments, point=None, seconds=1800):
+        """Runs an example in a child process. Returns its exit status and output."""
         reader, writer = os.pipe()
         child = os.fork()
         if child == 0:
@@ -96,7 +103,7 @@ class Stage(unittest.TestCase):
                 sys.stderr = sys.stdout
                 os.environ["HOLD_SECONDS"] = str(seconds)
                 kill_at(point)
-                os._exit(checkout.main(list(arguments)))
+                os._exit(workflow.run(example.main, list(arguments)))
             finally:
                 traceback.print_exc()
                 os._exit(70)
