@@ -5,6 +5,7 @@ import re
 
 from selling import Selling
 from steps import Steps
+from trips import Trips
 
 
 class Scenario(Steps):
@@ -21,6 +22,7 @@ class Scenario(Steps):
         self._after_the_sale()
         self._clerks()
         Selling(self.contract, self.report, self.listener).run()
+        Trips(self.contract, self.report, self.listener).run()
         self._dead_letters()
         self._rebuild()
         self._dead_letter_operations()
@@ -81,7 +83,7 @@ class Scenario(Steps):
         self._expect("booking.group_cancel", {"group_id": self._name("nobody")}, "no group", ok=False, code="not_found")
         self._expect("booking.group", {**group, "group_id": self._name("known")}, "a known request", ok=False,
                      code="request_id_reused")
-        self._invalid("booking.group", {"group_id": "a b", "requests": [members[0]]}, "group_id", "requests")
+        self._invalid("booking.group", {"group_id": "a b", "requests": []}, "group_id", "requests")
         self._invalid("booking.group_cancel", {}, "group_id")
         for key in ("query.bookings", "query.report"):
             self.report.expect("ok" not in self._ask(f"{key}.{self.run_id}", {}, "a publisher"), f"{key}.{self.run_id}")

@@ -56,10 +56,12 @@ class Steps:
         for field in ("requests", "flights"):
             if isinstance(fresh.get(field), list):
                 fresh[field] = [self._fresh(element) for element in fresh[field]]
-        for field in ("request_id", "flight_id", "group_id", "hold_id"):
+        for field in ("request_id", "flight_id", "group_id", "hold_id", "replaces"):
             value = fresh.get(field)
             if isinstance(value, str) and re.fullmatch(r"[\w.-]+", value) and not value.startswith(self.run_id):
                 fresh[field] = self._name(value)
+        if isinstance(fresh.get("request_ids"), list):
+            fresh["request_ids"] = [self._fresh({"request_id": one})["request_id"] for one in fresh["request_ids"]]
         email = fresh.get("email")
         if isinstance(email, str) and re.fullmatch(r"\s*[\w.]{1,64}@[\w.]+\s*", email) and self.run_id not in email:
             fresh["email"] = re.sub(r"^\s*", rf"\g<0>{self.run_id}.", email)

@@ -21,12 +21,12 @@ struct GroupTests {
         #expect(try read.requests[0].contentHash == BookingRequest.read(member("b")).contentHash)
     }
 
-    @Test("a group has 2 to 50 requests, each an object with a usable id")
+    @Test("a group has 1 to 50 requests, each an object with a usable id")
     func refusals() throws {
         let many = (1...51).map { member("r-\($0)") }
         #expect(try BookingGroup.read(group(Array(many.prefix(50)))).requests.count == 50)
         for (bad, field, code) in [
-            (group([member("a")]), "requests", .tooShort), (group(many), "requests", .tooLong),
+            (group([]), "requests", .tooShort), (group(many), "requests", .tooLong),
             (group([body("1"), body("2")]), "requests", .wrongType),
             (group([member("a"), member("b")], id: "7"), "group_id", .wrongType),
             (group([member("a"), member("b c")]), "requests[1].request_id", .malformed),

@@ -20,6 +20,12 @@ struct ExtremeMessage {
         body.components(separatedBy: "\"\(field)\":\"").dropFirst().map { String($0.prefix { $0 != "\"" }) }
     }
 
+    /// The bookings that a trip command names.
+    var tripMembers: [String] {
+        let object = try? JSONSerialization.jsonObject(with: Data(body.utf8)) as? [String: Any]
+        return object?["request_ids"] as? [String] ?? texts(of: "replaces")
+    }
+
     /// The body with the ids of a dead letter in place of the placeholders.
     func body(about letter: [String: Any]) -> String {
         ExtremeMessages.letterFields.reduce(body) { body, field in
@@ -121,8 +127,12 @@ struct ExtremeMessages {
             case _ where key.hasPrefix("dead-letter.") && letterFields.contains(field):
                 copy[field] = value is String ? placeholder(for: field) as Any : [placeholder(for: field)]
             case (_, let text as String):
-                let isID = field.hasSuffix("_id") || ["email", "move_to"].contains(field) || key == "destination.set"
+                let isID =
+                    field.hasSuffix("_id") || ["email", "move_to", "replaces"].contains(field)
+                    || key == "destination.set"
                 if isID { copy[field] = "\(serialMark)-\(text.trimmingCharacters(in: .whitespaces))" }
+            case (_, let ids as [String]) where ["request_ids", "move_to"].contains(field):
+                copy[field] = ids.map { "\(serialMark)-\($0)" }
             case (_, let object as [String: Any]): copy[field] = withMarkedIDs(object, key: key)
             case (_, let list as [[String: Any]]): copy[field] = list.map { withMarkedIDs($0, key: key) }
             default: break

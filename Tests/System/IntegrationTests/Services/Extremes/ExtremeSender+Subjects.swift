@@ -20,7 +20,15 @@ extension ExtremeSender {
 
         var requests: [String] = []
         var groups: [String] = []
-        for message in messages {
+        for message in messages where key.hasPrefix("trip.") {
+            let members = message.tripMembers.map { id in
+                var request = SampleRequest()
+                request.id = id
+                return String(decoding: request.body, as: UTF8.self)
+            }
+            groups.append(#"{"group_id": "\#(UUID())", "requests": [\#(members.joined(separator: ","))]}"#)
+        }
+        for message in messages where !key.hasPrefix("trip.") {
             var request = SampleRequest()
             request.id = message["request_id"] ?? request.id
             request.email = message["email"].flatMap { key == "booking.change" ? nil : $0 } ?? request.email

@@ -20,8 +20,9 @@ enum RouteEffect {
         return switch route.key {
         case "booking.request", "booking.group", "booking.record", "booking.priced":
             .rows("bookings WHERE status = 'confirmed'")
-        case "booking.cancel", "booking.group_cancel": .rows("bookings WHERE status = 'cancelled'")
-        case "booking.change": .rows("booking_changes")
+        case "booking.cancel", "booking.group_cancel", "trip.cancel": .rows("bookings WHERE status = 'cancelled'")
+        case "trip.exchange": .rows("bookings WHERE replaces IS NOT NULL")
+        case "booking.change", "trip.change": .rows("booking_changes")
         case "booking.comment": .rows("comments")
         case "destination.set", "flight.schedule": .rows("changes")
         case "flight.cancel": .rows("flights WHERE cancelled_at IS NOT NULL")
