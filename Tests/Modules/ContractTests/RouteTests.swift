@@ -29,7 +29,8 @@ struct RouteTests {
     func clientKeys() {
         // The client has methods of their own for these, or only our programs send them.
         let others =
-            ["booking.request", "booking.group", "query.settled", "query.alike", "query.opinions"]
+            ["booking.request", "booking.group", "trip.exchange"]
+            + ["query.settled", "query.alike", "query.opinions", "query.revenue"]
             + HealthReporter.allCases.map(\.routingKey)
         for route in RouteTable.all where !route.senders.isEmpty && route.type != LetterQuestion.self {
             #expect(
