@@ -148,6 +148,7 @@ let package = Package(
         shared("Presentation/Languages", ["CarameloCommandLine", "CarameloContract", "CarameloTime"]),
         shared("Presentation/Health", ["CarameloClient", "CarameloContract", "CarameloLanguages"]),
         shared("Presentation/History", ["CarameloClient", "CarameloContract", "CarameloLanguages", "CarameloTime"]),
+        shared("Presentation/Ledger", ["CarameloContract", "CarameloLanguages", "CarameloTime", "CarameloWorkbook"]),
         shared(
             "Runtime",
             [
@@ -173,7 +174,7 @@ let package = Package(
             "Stats",
             [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloHealth", "CarameloHistory",
-                "CarameloLanguages", "CarameloRedis", "CarameloWebPages", "CarameloWorkbook",
+                "CarameloLanguages", "CarameloLedger", "CarameloRedis", "CarameloWebPages", "CarameloWorkbook",
             ], hasFiles: true),
         service(
             "Assistant",
@@ -194,8 +195,8 @@ let package = Package(
             name: "CarameloBookings",
             dependencies: [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloContract",
-                "CarameloHealth", "CarameloHistory", "CarameloLanguages", "CarameloManagement", "CarameloTime",
-                "CarameloWorkbook", arguments, signals,
+                "CarameloHealth", "CarameloHistory", "CarameloLanguages", "CarameloLedger", "CarameloManagement",
+                "CarameloTime", "CarameloWorkbook", arguments, signals,
             ], path: "Services/Bookings", swiftSettings: strict),
 
         testing("Fakes/MailServer", ["CarameloSupport"], except: ["server.py"]),
@@ -251,7 +252,7 @@ let package = Package(
             "Stats",
             [
                 "CarameloContract", "CarameloLanguages", "CarameloRedis", "CarameloRuntime", "CarameloSupport",
-                "CarameloHistory", "CarameloTime", "CarameloWebPages", log,
+                "CarameloHistory", "CarameloTime", "CarameloWebPages", "CarameloWorkbook", log,
             ]),
         tests("Assistant", ["CarameloContract", "CarameloLanguages"], except: ["questions.txt"]),
         tests(
@@ -270,7 +271,7 @@ let package = Package(
             "Bookings",
             [
                 "CarameloClient", "CarameloCWorkbook", "CarameloContract", "CarameloHealth", "CarameloHistory",
-                "CarameloLanguages", "CarameloTime", "CarameloWorkbook",
+                "CarameloLanguages", "CarameloLedger", "CarameloTime", "CarameloWorkbook",
             ]),
         tests(
             "Model", in: "System",

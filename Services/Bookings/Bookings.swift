@@ -35,7 +35,7 @@ struct Bookings: AsyncParsableCommand {
             Request.self, Find.self, Status.self, Cancel.self, Resend.self, BookingListCommand.self, QuoteCommand.self,
             Destinations.self, Flights.self, Customer.self, Change.self, Changes.self, Comment.self, Comments.self,
             Forget.self, ReportCommand.self, ForecastCommand.self, AdviceCommand.self, Ask.self, Watch.self,
-            Import.self, Health.self, BrokerCommand.self, PublisherCommand.self,
+            SalesCommand.self, Import.self, Health.self, BrokerCommand.self, PublisherCommand.self,
         ])
 
     /// Runs before each subcommand, so the zone is set before a connection's thread reads the environment.

@@ -12,7 +12,7 @@ extension Pages {
                 var request = first
                 repeat {
                     let piece = try await api.export(request)
-                    try await send(piece.lines)
+                    try await send(Array(piece.lines.utf8))
                     request.after = piece.next
                     request.skip = piece.skip
                 } while request.after != nil

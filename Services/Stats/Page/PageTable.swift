@@ -32,12 +32,7 @@ struct PageTable {
     }
 
     /// The links to the table's files.
-    var buttons: HTML {
-        actions {
-            linkButton("Excel", (query + ["file": "xlsx"]).link(path))
-            linkButton("CSV", (query + ["file": "csv"]).link(path))
-        }
-    }
+    var buttons: HTML { TableFile.buttons(path, query) }
 
     /// On the page, the heading of amounts names their currency. Files keep the plain headings, which programs read.
     private var headings: [String] {
@@ -80,21 +75,7 @@ struct PageTable {
     /// The table as a file.
     /// - Throws: a `CommandReply` for an unknown format.
     func file(_ format: String) throws(CommandReply) -> Response {
-        let bytes: [UInt8]
-        let type: String
-        switch format {
-        case "csv":
-            let table = sheet.csv(hasDecimalCommas: words.language == .spanish)
-            bytes = Spreadsheet.byteOrderMark + table
-            type = "text/csv; charset=utf-8"
-        case "xlsx":
-            bytes = sheet.workbook
-            type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-        default: throw .wrong("file", "must be csv or xlsx")
-        }
-        // `filename` must be ASCII, so the real name goes into `filename*` (RFC 6266).
-        let name = "\(sheet.title).\(format)".percentEncoded
-        let disposition = "attachment; filename=\"caramelo.\(format)\"; filename*=UTF-8''\(name)"
-        return Response(.ok, ["Content-Disposition": disposition], type: type, .bytes(bytes))
+        let file = try TableFile(format, in: words.language)
+        return file.response(title: sheet.title, .bytes(sheet.file(file.format)))
     }
 }

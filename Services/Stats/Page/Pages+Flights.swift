@@ -39,7 +39,7 @@ extension Pages {
         return visit.page(id) {
             tag("h1") { "\(id), \(route(from: flight.origin, to: flight.destination))" }
             tag("p", ["class": lostSeat ? "note" : nil]) { summary(of: flight, visit) }
-            if flight.status != .cancelled { facts(of: flight, visit) }
+            if flight.status != .cancelled { facts(of: flight, revenue: table.revenue, visit) }
             tag("section") {
                 tag("h2") {
                     lostSeat ? visit.say("Whom to phone", "A quién llamar") : visit.say("Passengers", "Pasajeros")
@@ -55,7 +55,7 @@ extension Pages {
         }
     }
 
-    private func facts(of flight: Flight, _ visit: Visit) -> HTML {
+    private func facts(of flight: Flight, revenue: Int?, _ visit: Visit) -> HTML {
         let words = visit.words
         let load = flight.loadPercent.map { words.percent(Double($0) / 100) }
         return tag("dl", ["class": "facts short"]) {
@@ -67,6 +67,7 @@ extension Pages {
             fact(visit.say("Seats taken", "Puestos ocupados"), words.count(flight.seatsTaken))
             fact(visit.say("Seats held", "Puestos apartados"), flight.seatsHeld.map(words.count))
             fact(visit.say("Load factor", "Ocupación"), load)
+            fact(visit.say("Revenue", "Ingresos"), revenue.map(visit.price))
         }
     }
 

@@ -27,6 +27,7 @@ extension Pages {
                 destinationList(now, before, choice, visit, limit: 8)
                 breakdowns(now, choice, visit, limit: 8)
             }
+            ledgerSection(choice, visit) { link(RevenueList.title(in: visit.language), visit.link("/revenue", choice)) }
         }
     }
 

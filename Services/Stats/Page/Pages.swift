@@ -7,8 +7,8 @@ import CarameloTime
 import CarameloWebPages
 import Logging
 
-/// The statistics page, for people who run the business. Statistics come from Redis; bookings, flights and comments
-/// from booking-intake.
+/// The statistics page, for people who run the business. Statistics come from Redis; bookings, flights, comments
+/// and the ledger from booking-intake.
 struct Pages: Sendable {
     let projection: Projection
     let forecasts: Forecasts
@@ -16,6 +16,7 @@ struct Pages: Sendable {
     let queries: QueryClient
     let commentQueries: QueryClient
     let assistant = AssistantPresence()
+    let ledgerDownloads = DownloadSlots(limit: 4)
     let logger: Logger
     /// Where people reach dead-letter's page, without a slash at the end; nil if that is not set.
     let lettersAddress: String?
@@ -36,7 +37,8 @@ struct Pages: Sendable {
         site = try WebSite(
             Phrase("Caramelo", "Caramelo"),
             menu: [
-                (Phrase("Statistics", "Estadísticas"), "/"), (Phrase("Forecast", "Pronóstico"), "/forecast"),
+                (Phrase("Statistics", "Estadísticas"), "/"), (Phrase("Revenue", "Ventas"), "/revenue"),
+                (Phrase("Forecast", "Pronóstico"), "/forecast"),
                 (Phrase("Advice", "Consejos"), "/advice"), (Phrase("Bookings", "Reservas"), "/find"),
                 (Phrase("Flights", "Vuelos"), "/flights"), (Phrase("Comments", "Comentarios"), "/comments"),
                 (Phrase("Health", "Estado"), "/health"),
@@ -52,6 +54,8 @@ struct Pages: Sendable {
             site.get("/destinations", destinations)
             site.get("/publishers", publishers)
             site.get("/rejections", rejections)
+            site.get("/revenue", revenue)
+            site.download("/ledger", ledger)
             site.get("/forecast", forecast)
             site.get("/advice", advice)
             site.get("/find", find)

@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloContract
 import CarameloLanguages
+import CarameloLedger
 import CarameloWebPages
 import CarameloWorkbook
 
@@ -28,6 +29,12 @@ struct PassengerTable {
         if lostSeat { return }
         let named = passengers.map { (name: Text.folded($0.passengerName), passenger: $0) }
         passengers = named.sorted { $0.name < $1.name }.map(\.passenger)
+    }
+
+    /// What the confirmed passengers have paid, with taxes. Nil if no passenger has a price, as in the replies of release 0.5.
+    var revenue: Int? {
+        let prices = passengers.compactMap(\.totalPrice)
+        return prices.isEmpty && !passengers.isEmpty ? nil : prices.checkedSum
     }
 
     var html: HTML {

@@ -1,11 +1,22 @@
 import CarameloContract
 
+/// The XML of an Excel workbook. The sheet is the archive's last file, so that rows can be appended.
 extension Spreadsheet {
-    /// An Excel workbook (.xlsx) of one sheet, whose first row stays in view.
-    public var workbook: [UInt8] {
-        var archive = ZipWriter()
-        for (name, text) in parts { archive.add(name, Array((Self.prolog + text).utf8)) }
-        return archive.finish()
+    /// Writes everything up to and including the headings. The rows only determine the widths of the columns.
+    func beginWorkbook(in archive: inout ZipWriter) {
+        for (name, text) in parts {
+            archive.beginFile(name)
+            archive.write(Self.prolog + text)
+        }
+    }
+
+    static func workbookRows(_ rows: [[Cell]]) -> String {
+        rows.map { "<row>\($0.map(Self.cell).joined())</row>" }.joined()
+    }
+
+    static func endWorkbook(in archive: inout ZipWriter) {
+        archive.write("</sheetData></worksheet>")
+        archive.finish()
     }
 
     private static let prolog = "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
@@ -45,7 +56,7 @@ extension Spreadsheet {
                 links(("rId1", "worksheet", "worksheets/sheet1.xml"), ("rId2", "styles", "styles.xml"))
             ),
             ("xl/styles.xml", styles),
-            ("xl/worksheets/sheet1.xml", sheet),
+            ("xl/worksheets/sheet1.xml", sheetBeginning),
         ]
     }
 
@@ -71,24 +82,25 @@ extension Spreadsheet {
 
     private enum Style: Int { case plain, heading, number, amount, day }
 
-    private var sheet: String {
+    private var sheetBeginning: String {
         let widths = headings.indices.map { column in
             let longest = rows.lazy.map { $0[column].width }.max() ?? 0
             return "<col min=\"\(column + 1)\" max=\"\(column + 1)\" customWidth=\"1\" "
                 + "width=\"\(min(60, max(longest, headings[column].count) + 3))\"/>"
         }
         let first = headings.map { "<c t=\"inlineStr\" s=\"\(Style.heading.rawValue)\"><is><t>\($0.xml)</t></is></c>" }
-        let others = rows.map { "<row>\($0.map(Self.cell).joined())</row>" }
         return """
             <worksheet xmlns="\(Self.main)"><sheetViews><sheetView workbookViewId="0">\
             <pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>\
-            <cols>\(widths.joined())</cols><sheetData><row>\(first.joined())</row>\(others.joined())</sheetData></worksheet>
+            <cols>\(widths.joined())</cols><sheetData><row>\(first.joined())</row>
             """
     }
 
     private static func cell(_ cell: Cell) -> String {
         func number(_ value: String, _ style: Style) -> String { "<c s=\"\(style.rawValue)\"><v>\(value)</v></c>" }
         return switch cell {
+        // A pivot table cannot group a column of dates that contains an empty text.
+        case .text(""): "<c/>"
         case .text(let text): "<c t=\"inlineStr\"><is><t xml:space=\"preserve\">\(text.xml)</t></is></c>"
         case .number(let value): number("\(value)", .number)
         case .amount(let hundredths): number(Cell.decimal(hundredths), .amount)
@@ -115,8 +127,11 @@ extension String {
     /// The text escaped for XML. Characters that XML can't hold become U+FFFD. In workbooks `_x0041_` means A, so the
     /// `_` of such a text is escaped too.
     fileprivate var xml: String {
+        // A regular expression for every cell would take most of the time of a long export.
+        let mayHaveCode = zip(utf8, utf8.dropFirst()).contains { $0 == UInt8(ascii: "_") && $1 == UInt8(ascii: "x") }
+        let guarded = mayHaveCode ? replacing(/_(?=x[0-9A-Fa-f]{4}_)/, with: "_x005F_") : self
         var text = ""
-        for scalar in replacing(/_(?=x[0-9A-Fa-f]{4}_)/, with: "_x005F_").unicodeScalars {
+        for scalar in guarded.unicodeScalars {
             switch scalar {
             case "&": text += "&amp;"
             case "<": text += "&lt;"

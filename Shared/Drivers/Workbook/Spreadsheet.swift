@@ -30,15 +30,9 @@ public struct Spreadsheet: Sendable, Equatable {
     /// The byte order mark at the beginning of a file, by which Excel recognises UTF-8.
     public static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
 
-    /// Comma-separated values in UTF-8.
-    public var csv: [UInt8] { csv(hasDecimalCommas: false) }
-
-    /// Separated values in UTF-8.
-    /// - Parameter hasDecimalCommas: whether its readers write 1,5, as in Colombia. Their spreadsheets then expect
-    ///   semicolons.
-    public func csv(hasDecimalCommas: Bool) -> [UInt8] {
+    /// Separated values in UTF-8; see ``Format``.
+    static func csvLines(_ lines: [[Cell]], hasDecimalCommas: Bool) -> [UInt8] {
         let separator = hasDecimalCommas ? ";" : ","
-        let lines = [headings.map(Cell.text)] + rows
         return lines.flatMap { line in
             Array((line.map { $0.csv(hasDecimalCommas) }.joined(separator: separator) + "\r\n").utf8)
         }

@@ -1,29 +1,60 @@
-import CarameloCZlib
-
-/// Writes an uncompressed ZIP archive in memory. minizip only writes files, and a service may have no writable folder.
+/// Writes a ZIP archive in pieces. minizip only writes files, and a service may have no writable folder.
+///
+/// The checksum and the sizes of a file follow its content, so no byte is revised after it has been taken. Files and
+/// the archive must be smaller than 4 GiB.
 struct ZipWriter {
-    private var files: [UInt8] = []
-    private var directory: [UInt8] = []
-    private var count = 0
-
-    /// Adds a file.
-    mutating func add(_ name: String, _ content: [UInt8]) {
-        let checksum = unsafe content.withUnsafeBufferPointer { unsafe crc32(0, $0.baseAddress, UInt32($0.count)) }
-        // Version 2.0, a name in UTF-8, not packed, 1980-01-01.
-        let header =
-            Self.shorts(20, 0x0800, 0, 0, 0x21) + Self.longs(Int(checksum), content.count, content.count)
-            + Self.shorts(name.utf8.count, 0)
-        directory +=
-            Self.longs(0x0201_4b50) + Self.shorts(20) + header + Self.shorts(0, 0, 0) + Self.longs(0, files.count)
-            + Array(name.utf8)
-        files += Self.longs(0x0403_4b50) + header + Array(name.utf8) + content
-        count += 1
+    private struct OpenFile {
+        let name: String
+        let offset: Int
+        let deflater = Deflater()
     }
 
-    /// The archive.
-    func finish() -> [UInt8] {
-        files + directory + Self.longs(0x0605_4b50) + Self.shorts(0, 0, count, count)
-            + Self.longs(directory.count, files.count) + Self.shorts(0)
+    private var file: OpenFile?
+    private var output: [UInt8] = []
+    private var takenCount = 0
+    private var directory: [UInt8] = []
+    private var fileCount = 0
+
+    /// Version 2.0, a name in UTF-8 and a trailing data descriptor, deflated, 1980-01-01.
+    private static let properties = shorts(20, 0x0808, 8, 0, 0x21)
+
+    /// Ends the current file, and begins another file.
+    mutating func beginFile(_ name: String) {
+        endFile()
+        file = OpenFile(name: name, offset: takenCount + output.count)
+        output += Self.longs(0x0403_4b50) + Self.properties + Self.longs(0, 0, 0) + Self.shorts(name.utf8.count, 0)
+        output += name.utf8
+    }
+
+    /// Appends to the current file.
+    mutating func write(_ text: String) {
+        file?.deflater.compress(Array(text.utf8), into: &output)
+    }
+
+    /// Ends the current file and the archive.
+    mutating func finish() {
+        endFile()
+        let offset = takenCount + output.count
+        output += directory + Self.longs(0x0605_4b50) + Self.shorts(0, 0, fileCount, fileCount)
+        output += Self.longs(directory.count, offset) + Self.shorts(0)
+    }
+
+    /// Removes and returns the bytes of the archive that are ready.
+    mutating func take() -> [UInt8] {
+        defer { output = [] }
+        takenCount += output.count
+        return output
+    }
+
+    private mutating func endFile() {
+        guard let file else { return }
+        self.file = nil
+        file.deflater.compress([], isLast: true, into: &output)
+        let descriptor = Self.longs(file.deflater.checksum, file.deflater.outputCount, file.deflater.inputCount)
+        output += Self.longs(0x0807_4b50) + descriptor
+        directory += Self.longs(0x0201_4b50) + Self.shorts(20) + Self.properties + descriptor
+        directory += Self.shorts(file.name.utf8.count, 0, 0, 0, 0) + Self.longs(0, file.offset) + file.name.utf8
+        fileCount += 1
     }
 
     /// Numbers of two bytes each, the lowest byte first.

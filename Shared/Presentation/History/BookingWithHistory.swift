@@ -20,8 +20,10 @@ package struct BookingWithHistory: Sendable {
     /// - Parameters:
     ///   - known: the booking, if the caller has already queried it.
     ///   - readsAllPages: lifts the page limits of the history and the dead letters, for a client with a deadline.
+    ///   - readsGroup: false leaves ``group`` empty, for a caller that queries the whole trip.
     package init(
-        of requestID: String, known: BookingStatus? = nil, readsAllPages: Bool = false, _ queries: QueryClient
+        of requestID: String, known: BookingStatus? = nil, readsAllPages: Bool = false, readsGroup: Bool = true,
+        _ queries: QueryClient
     ) async {
         async let steps = Self.history(of: requestID, maxPages: readsAllPages ? .max : Self.maxHistoryPages, queries)
         async let letters = BookingLetters(of: requestID, maxPages: readsAllPages ? .max : Self.maxLetterPages, queries)
@@ -29,7 +31,7 @@ package struct BookingWithHistory: Sendable {
         status = if let known { .success(known) } else { await queries.ask(BookingQuery(requestID: requestID)) }
         // Only the history names the group of a pending booking.
         let groupID = if let outcome = try? status.get().outcome { outcome.groupID } else { await steps.read?.groupID }
-        group = if let groupID { await queries.members(ofGroup: groupID) } else { .success([]) }
+        group = if readsGroup, let groupID { await queries.members(ofGroup: groupID) } else { .success([]) }
         history = await steps.read
         historyFailure = await steps.failure
         self.letters = await letters

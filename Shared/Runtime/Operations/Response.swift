@@ -16,7 +16,7 @@ public struct Response: Sendable {
     public enum Body: Sendable {
         case bytes([UInt8])
         /// Calls `send` with each piece, which waits until the client takes it.
-        case pieces(@Sendable (_ send: (String) async throws -> Void) async throws -> Void)
+        case pieces(@Sendable (_ send: ([UInt8]) async throws -> Void) async throws -> Void)
     }
 
     /// Its status.
@@ -67,7 +67,7 @@ public struct Response: Sendable {
         case .bytes(let bytes): try await write(.body(.byteBuffer(ByteBuffer(bytes: bytes))))
         case .pieces(let make):
             do {
-                try await make { try await write(.body(.byteBuffer(ByteBuffer(string: $0)))) }
+                try await make { try await write(.body(.byteBuffer(ByteBuffer(bytes: $0)))) }
             } catch {
                 if !request.isAtLeastHTTP11 { await Self.resetOnClose(channel) }
                 throw error

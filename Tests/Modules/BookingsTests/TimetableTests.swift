@@ -15,7 +15,7 @@ import Testing
             flight("gone", .departed, at: "2020-01-01T05:00:00Z"),
         ]
         let sheet = Spreadsheet(timetable: flights)
-        for bytes in [sheet.csv, sheet.csv(hasDecimalCommas: true), sheet.workbook] {
+        for bytes in [sheet.csv, sheet.file(.csv(hasDecimalCommas: true)), sheet.workbook] {
             #expect(try await plan(bytes, flights).entries.map(\.action) == flights.map { _ in .unchanged })
         }
         #expect(try await plan(sheet.csv, []).entries[3].action == .skipped)

@@ -15,7 +15,7 @@ struct ConnectionLimitTests {
                 type: "text/plain",
                 .pieces { send in
                     defer { end.finish() }
-                    while true { try await send(String(repeating: "x", count: 1 << 20)) }
+                    while true { try await send(Array(repeating: UInt8(ascii: "x"), count: 1 << 20)) }
                 })
         }
         defer { server.cancel() }
@@ -70,7 +70,7 @@ struct ConnectionLimitTests {
                 type: "text/plain",
                 .pieces { send in
                     // An empty chunk would be the last.
-                    for piece in ["one", "", "two"] { try await send(piece) }
+                    for piece in ["one", "", "two"] { try await send(Array(piece.utf8)) }
                     if fails { throw CancellationError() }
                 })
         }

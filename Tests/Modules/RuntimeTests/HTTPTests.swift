@@ -24,7 +24,7 @@ struct HTTPTests {
                 type: "text/plain",
                 .pieces { send in
                     #expect(!isHead, "the export is made")
-                    for piece in ["one", "two"] { try await send(piece) }
+                    for piece in ["one", "two"] { try await send(Array(piece.utf8)) }
                     if fails { throw CancellationError() }
                 })
         }

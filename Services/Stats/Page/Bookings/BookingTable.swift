@@ -8,8 +8,6 @@ import CarameloWebPages
 /// Bookings, each with a link to its page.
 struct BookingTable {
     let bookings: [BookingStatus]
-    /// The booking whose page this is. It gets no link.
-    var current: String?
     let clock: LocalClock
     let visit: Visit
 
@@ -28,9 +26,7 @@ struct BookingTable {
         let places = outcome?.destination.map { route(from: outcome?.origin, to: $0) }
         let trip = [places, outcome?.flightID, outcome?.departsAt.map(clock.wallTime)?.withoutZone]
         return tag("tr") {
-            tag("td") {
-                if booking.id == current { name } else { link(name, bookingPath(booking.id)) }
-            }
+            tag("td") { link(name, bookingPath(booking.id)) }
             tag("td") { visit.number(ofBooking: booking.number) }
             tag("td") { visit.badge(of: booking) }
             tag("td", ["class": "wide"]) { trip.compactMap(\.self).joined(separator: ", ") }
@@ -40,8 +36,9 @@ struct BookingTable {
 }
 
 /// A table whose cells need no headings to be understood. So on a phone a row takes only two or three lines.
-func peopleTable(_ headings: [String], @HTMLBuilder _ rows: () -> HTML) -> HTML {
-    tag("table", ["class": "people"]) {
+/// - Parameter style: a further class of the style sheet.
+func peopleTable(_ headings: [String], style: String? = nil, @HTMLBuilder _ rows: () -> HTML) -> HTML {
+    tag("table", ["class": style.map { "people \($0)" } ?? "people"]) {
         tag("thead") { tag("tr") { for heading in headings { tag("th", ["scope": "col"]) { heading } } } }
         tag("tbody", [:], rows)
     }

@@ -26,16 +26,17 @@ extension BookingView {
         }
     }
 
-    @HTMLBuilder var family: HTML {
-        let members = try? story.group.get()
-        if members?.isEmpty != true {
-            section(visit.say("Booked together", "Reservas del mismo grupo")) {
-                if let members {
-                    BookingTable(bookings: members, current: story.requestID, clock: clock, visit: visit).html
-                } else {
-                    unanswered(visit.say("The group", "El grupo"), by: "booking-intake")
+    /// Nothing if the trip consists of this booking alone.
+    @HTMLBuilder var trip: HTML {
+        let title = visit.say("Trip", "Viaje")
+        if let bookedTrip {
+            if bookedTrip.bookings.count > 1 {
+                section(title) {
+                    TripView(trip: bookedTrip, current: story.requestID, clock: clock, visit: visit).html
                 }
             }
+        } else {
+            section(title) { unanswered(visit.say("The trip", "El viaje"), by: "booking-intake") }
         }
     }
 

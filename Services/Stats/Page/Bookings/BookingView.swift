@@ -10,6 +10,8 @@ struct BookingView {
     let story: BookingWithHistory
     /// Nil if the booking has no flight or the query has failed.
     let bookedFlight: Flight?
+    /// Nil if the query has failed.
+    let bookedTrip: TripBookings?
     let clock: LocalClock
     /// Where people reach dead-letter's page; nil if that is not set.
     let lettersAddress: String?
@@ -64,6 +66,8 @@ struct BookingView {
             fact(visit.say("Pet", "Mascota"), outcome.hasPet == true ? visit.say("yes", "sí") : nil)
             fact("Total", outcome.totalPrice.map(visit.price))
             fact(visit.say("Price when rejected", "Precio al rechazarla"), outcome.currentTotal.map(visit.price))
+            exchange(visit.say("Replaces", "Reemplaza a"), outcome.replacedBooking)
+            exchange(visit.say("Replaced by", "Reemplazada por"), outcome.replacedBy)
             fact(visit.say("Sales channel", "Canal de venta"), outcome.publisher)
             fact("Id", outcome.requestID)
         }
@@ -85,6 +89,15 @@ struct BookingView {
             fact(visit.say("Departure", "Salida"), departure.map(clock.wallTime).map(visit.words.dateAndTime))
             let arrival = outcome?.arrivesAt ?? bookedFlight?.arrivesAt
             fact(visit.say("Arrival", "Llegada"), arrival.map(clock.wallTime).map(visit.words.dateAndTime))
+        }
+    }
+
+    @HTMLBuilder private func exchange(_ relation: String, _ requestID: String?) -> HTML {
+        if let requestID {
+            tag("div") {
+                tag("dt") { relation }
+                tag("dd") { visit.link(toBooking: requestID, among: bookedTrip?.bookings ?? []) }
+            }
         }
     }
 

@@ -12,11 +12,13 @@ extension Pages {
         guard (try? BookingQuery.read(JSON.encode(BookingQuery(requestID: id)))) != nil else {
             return unknownBooking(id, visit) {}
         }
-        let story = await BookingWithHistory(of: id, queries)
+        async let trip = queries.trip(of: id)
+        let story = await BookingWithHistory(of: id, readsGroup: false, queries)
         var flight: Flight?
         if let flightID = story.flightID { flight = await queries.read(FlightQuery(flightID: flightID)) }
         let view = BookingView(
-            story: story, bookedFlight: flight, clock: forecasts.clock, lettersAddress: lettersAddress, visit: visit)
+            story: story, bookedFlight: flight, bookedTrip: await trip, clock: forecasts.clock,
+            lettersAddress: lettersAddress, visit: visit)
         // A request that could not be read is no booking, but may be a dead letter.
         if story.isUnknown { return unknownBooking(id, visit) { view.letters } }
         let title = visit.say("Booking ", "Reserva ") + (story.booking.map { String($0.number) } ?? id)
@@ -34,8 +36,8 @@ extension Pages {
             }
             view.present
             if story.hasConfirmation { resendForm(id, visit) }
+            view.trip
             view.history
-            view.family
             view.letters
         }
     }

@@ -1,0 +1,53 @@
+import CarameloCommandLine
+import CarameloContract
+import CarameloLanguages
+import CarameloLedger
+import CarameloTime
+import CarameloWorkbook
+
+/// The sums as a table, whose last row is the total.
+extension LedgerSummary {
+    func sheet(clock: LocalClock) -> Spreadsheet {
+        let amounts = LedgerAmount.allCases.map { $0.heading(currency, in: .english) }
+        return Spreadsheet(title: "Sales", headings: subjectHeadings + Self.countHeadings + amounts, rows: rows(clock))
+    }
+
+    func write(to output: Output, clock: LocalClock) {
+        let numbers = Self.countHeadings + LedgerAmount.allCases.map { $0.name(in: .english) }
+        var table = Table(subjectHeadings.map { .text($0.uppercased()) } + numbers.map { .number($0.uppercased()) })
+        let rows = rows(clock)
+        for (index, row) in rows.enumerated() {
+            table.add(row.map { Table.Cell($0.text, index == rows.count - 1 ? .bold : nil) })
+        }
+        table.write(to: output)
+    }
+
+    private static let countHeadings = ["Sales", "Refunds"]
+
+    private var subjectHeadings: [String] {
+        switch grouping {
+        case .route: ["Origin", "Destination"]
+        case .flight: ["Flight", "Departure", "Origin", "Destination"]
+        case .publisher: ["Publisher"]
+        }
+    }
+
+    private func rows(_ clock: LocalClock) -> [[Spreadsheet.Cell]] {
+        func row(_ texts: [String], _ sums: LedgerSums) -> [Spreadsheet.Cell] {
+            texts.map(Spreadsheet.Cell.text) + [.number(sums.sales), .number(sums.refunds)]
+                + LedgerAmount.allCases.map { .amount(sums[$0]) }
+        }
+        let totalTexts = ["Total"] + subjectHeadings.dropFirst().map { _ in "" }
+        return lines.map { row(subjectTexts(of: $0, clock), $0.sums) } + [row(totalTexts, total)]
+    }
+
+    private func subjectTexts(of line: Line, _ clock: LocalClock) -> [String] {
+        let subject = line.subject
+        let route = [subject.origin ?? "(none)", subject.destination ?? ""]
+        return switch grouping {
+        case .route: route
+        case .flight: [subject.flightID ?? "(none)", line.departsAt.map(clock.wallTime)?.withoutZone ?? ""] + route
+        case .publisher: [subject.publisher ?? "(none)"]
+        }
+    }
+}

@@ -1,0 +1,117 @@
+import ArgumentParser
+import CarameloClient
+import CarameloCommandLine
+import CarameloContract
+import CarameloLanguages
+import CarameloLedger
+import CarameloTime
+import CarameloWorkbook
+
+/// `bookings sales`
+struct SalesCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "sales",
+        abstract: "Show the ledger of sales and refunds, or its sums by route, flight or publisher.",
+        discussion: """
+            The ledger has a sale for each confirmation, and a refund with negative amounts for each cancellation, on \
+            the day of that event. Without dates, the command reads the whole ledger.
+
+            A file has more columns than the terminal. An Excel file holds at most \
+            \(NumberFormat.count(SpreadsheetWriter.maxWorkbookRows)) rows; CSV has no limit. With --by, --json prints \
+            the sums as one object.
+
+            Examples:
+              bookings sales --from 2026-11-01 --to 2026-11-30 --output november.xlsx
+              bookings sales --from 2026-11-01 --to 2026-11-30 --by route
+              bookings sales --publisher shop-7 --by flight --json
+            """)
+
+    @Option(help: "Only this destination.")
+    var destination: String?
+    @Option(help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"))
+    var from: String?
+    @Option(help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"))
+    var to: String?
+    @Option(help: "Show the sums for each route, flight or publisher instead of the rows.")
+    var by: LedgerSummary.Grouping?
+    @Option(
+        help: ArgumentHelp(
+            "Write a table for spreadsheets into this file: .csv or .xlsx. - prints it as CSV.", valueName: "file"))
+    var output: String?
+    @OptionGroup var broker: Broker
+
+    func validate() throws {
+        if broker.json, output != nil { throw ValidationError("Give either --json or --output.") }
+        try Spreadsheet.check(output)
+    }
+
+    func run() async throws {
+        let export = try output.map { try SpreadsheetExport(to: $0, title: title) }
+        defer { export?.discardIfIncomplete() }
+        if let by {
+            try await sum(by: by, into: export)
+        } else if let export {
+            let columns = LedgerColumns(language: .english, clock: .shown)
+            try await readPages { page, _ throws(ExitCode) in
+                try export.add(page.sales.map(columns.row), headings: columns.headings(currency: page.currency))
+            }
+        } else if broker.json {
+            try await readPages { _, body in Output.standard.line(body) }
+        } else {
+            var listing = LedgerListing()
+            try await readPages { page, _ throws(ExitCode) in try listing.write(page.sales) }
+            listing.writeTotal()
+        }
+        try export?.finish()
+    }
+
+    private func sum(by grouping: LedgerSummary.Grouping, into export: SpreadsheetExport?) async throws {
+        var summary = LedgerSummary(by: grouping)
+        try await readPages { page, _ throws(ExitCode) in try summary.add(page) }
+        if let export {
+            let sheet = summary.sheet(clock: .shown)
+            try export.add(sheet.rows, headings: sheet.headings)
+        } else if broker.json {
+            Output.standard.line(JSON.encode(summary))
+        } else {
+            Output.standard.line(Output.standard.styled(title.printable, .bold))
+            summary.write(to: .standard, clock: .shown)
+        }
+    }
+
+    /// Passes each page of the ledger to `use`, with the reply's body. All pages share one connection.
+    private func readPages(_ use: (SalesList, [UInt8]) throws(ExitCode) -> Void) async throws {
+        try await broker.connected { client throws(ClientError) in
+            var after: String?
+            repeat {
+                let body = try await broker.send(
+                    SalesQuery.routingKey, JSON.encode(query(after: after)), by: client, timeout: broker.timeout)
+                switch try Answer<SalesList>(body) {
+                case .failed(let reply):
+                    if broker.json { Output.standard.line(body) } else { broker.explain(reply) }
+                    return .failure
+                case .answered(let page):
+                    do throws(ExitCode) { try use(page, body) } catch { return error }
+                    after = page.next
+                }
+            } while after != nil
+            return .success
+        }
+    }
+
+    /// The body names the publisher too, because a login without the publisher's key falls back on the general key.
+    private func query(after: String?) -> Typed<SalesQuery> {
+        let fields = [
+            "from": from, "to": to, "destination": destination, "publisher": broker.scope?.name, "after": after,
+        ]
+        return Typed(fields.mapValues { $0.map(FieldValue.text) })
+    }
+
+    private var title: String {
+        let limits = [broker.scope.map { "of \($0.name)" }, destination.map { "to \($0)" }]
+        let days = from.flatMap { from in to.map { from == $0 ? from : "\(from) to \($0)" } }
+        return (["Sales"] + limits + [days]).compactMap(\.self).joined(separator: " ")
+    }
+}
+
+extension LedgerSummary.Grouping: ExpressibleByArgument {}

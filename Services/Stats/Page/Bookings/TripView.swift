@@ -1,0 +1,120 @@
+import CarameloContract
+import CarameloHistory
+import CarameloLanguages
+import CarameloLedger
+import CarameloTime
+import CarameloWebPages
+
+/// All bookings of a trip, with a table for each leg.
+struct TripView {
+    let trip: TripBookings
+    /// The booking whose page this is. It gets no link.
+    let current: String
+    let clock: LocalClock
+    let visit: Visit
+
+    @HTMLBuilder var html: HTML {
+        for leg in legs {
+            tag("h3") { heading(of: leg.first?.outcome) }
+            peopleTable(headings, style: "trip") { for booking in leg { row(booking) } }
+        }
+        if trip.next == nil {
+            totals
+        } else {
+            tag("p", ["class": "note"]) {
+                visit.say(
+                    "Later bookings are missing here: the command bookings trip shows them.",
+                    "Aquí faltan reservas posteriores: el comando bookings trip las muestra.")
+            }
+        }
+    }
+
+    private var totals: HTML {
+        tag("dl", ["class": "facts"]) {
+            fact(visit.say("Trip total", "Total del viaje"), total(of: .confirmed))
+            if outcomes.contains(where: { $0.status == .cancelled }) {
+                fact(visit.say("Cancelled or replaced", "Cancelado o reemplazado"), total(of: .cancelled))
+            }
+        }
+    }
+
+    private var outcomes: [BookingOutcome] { trip.bookings.compactMap(\.outcome) }
+
+    /// The bookings of each flight, by departure. Those without a flight follow by destination. The reply does not
+    /// name the flight of a pending booking, so pending bookings form a leg of their own.
+    private var legs: [[BookingStatus]] {
+        func rank(_ leg: [BookingStatus]) -> (Timestamp, Int) {
+            (leg.compactMap { $0.outcome?.departsAt }.first ?? .latest, leg.first?.number ?? 0)
+        }
+        let legs = Dictionary(grouping: trip.bookings) { booking in
+            booking.outcome.map { [$0.flightID, $0.flightID == nil ? $0.destination : nil] }
+        }
+        return legs.values.sorted { rank($0) < rank($1) }
+    }
+
+    private func total(of status: BookingOutcome.Status) -> String? {
+        outcomes.filter { $0.status == status }.compactMap(\.totalPrice).checkedSum.map(visit.price)
+    }
+
+    private var headings: [String] {
+        [
+            visit.say("Passenger", "Pasajero"), visit.say("Booking", "Reserva"), visit.say("Status", "Estado"),
+            visit.say("Price", "Precio"), visit.say("E-mail", "Correo"),
+        ]
+    }
+
+    @HTMLBuilder private func heading(of outcome: BookingOutcome?) -> HTML {
+        if let outcome {
+            outcome.destination.map { route(from: outcome.origin, to: $0) }
+                ?? visit.say("No destination", "Sin destino")
+            if let flightID = outcome.flightID {
+                ", "
+                link(flightID, flightPath(flightID))
+            }
+            if let departure = outcome.departsAt.map(clock.wallTime) {
+                ", "
+                tag("span", ["class": "nowrap"]) { departure.withoutZone }
+            }
+        } else {
+            visit.say("Pending bookings", "Reservas pendientes")
+        }
+    }
+
+    private func row(_ booking: BookingStatus) -> HTML {
+        let outcome = booking.outcome
+        let name = visit.name(ofPassenger: outcome?.passengerName ?? booking.id)
+        return tag("tr") {
+            tag("td") {
+                if booking.id == current { tag("strong") { name } } else { link(name, bookingPath(booking.id)) }
+            }
+            tag("td") { visit.number(ofBooking: booking.number) }
+            tag("td") {
+                visit.badge(of: booking)
+                if let id = outcome?.replacedBooking { exchange(visit.say("replaces ", "reemplaza la "), id) }
+                if let id = outcome?.replacedBy { exchange(visit.say("replaced by ", "reemplazada por la "), id) }
+            }
+            tag("td", ["class": "number"]) { outcome?.totalPrice.map(visit.words.amount) ?? "" }
+            tag("td", ["class": "wide"]) { outcome?.email ?? "" }
+        }
+    }
+
+    private func exchange(_ relation: String, _ requestID: String) -> HTML {
+        tag("span", ["class": "quiet exchange"]) {
+            relation
+            visit.link(toBooking: requestID, among: trip.bookings)
+        }
+    }
+}
+
+extension BookingOutcome {
+    /// ``replaces``, unless the exchange was rejected and so has replaced nothing.
+    var replacedBooking: String? { status == .rejected ? nil : replaces }
+}
+
+extension Visit {
+    /// A link that shows the booking's number, or its id if the booking is not among `bookings`.
+    func link(toBooking requestID: String, among bookings: [BookingStatus]) -> HTML {
+        let name = bookings.first { $0.id == requestID }.map { number(ofBooking: $0.number) }
+        return CarameloWebPages.link(name ?? requestID, bookingPath(requestID))
+    }
+}

@@ -1,0 +1,78 @@
+/// Writes a table of any length in pieces, and keeps no rows. The pieces, joined in order, are the file.
+public struct SpreadsheetWriter {
+    /// A table has more rows than Excel can open.
+    public struct TooManyRows: Error {}
+
+    /// The number of rows that Excel allows below the headings.
+    public static let maxWorkbookRows = 1_048_575
+
+    /// The number of rows so far, without the headings.
+    public private(set) var rowCount = 0
+    private let title: String
+    private let headings: [String]
+    private let format: Spreadsheet.Format
+    private var archive = ZipWriter()
+    private var hasBegun = false
+
+    /// A table without rows.
+    public init(title: String, headings: [String], format: Spreadsheet.Format) {
+        self.title = title
+        self.headings = headings
+        self.format = format
+    }
+
+    /// Adds rows. The first rows determine the widths of a workbook's columns.
+    /// - Returns: the next piece of the file, which may be empty.
+    public mutating func add(_ rows: [[Spreadsheet.Cell]]) throws(TooManyRows) -> [UInt8] {
+        if format == .workbook, rowCount + rows.count > Self.maxWorkbookRows { throw TooManyRows() }
+        return rows.isEmpty ? [] : write(rows)
+    }
+
+    /// The last piece of the file.
+    public mutating func finish() -> [UInt8] {
+        let beginning = write([])
+        guard format == .workbook else { return beginning }
+        Spreadsheet.endWorkbook(in: &archive)
+        return beginning + archive.take()
+    }
+
+    mutating func write(_ rows: [[Spreadsheet.Cell]]) -> [UInt8] {
+        defer { hasBegun = true }
+        rowCount += rows.count
+        switch format {
+        case .csv(let hasDecimalCommas, let hasByteOrderMark):
+            let mark = hasByteOrderMark && !hasBegun ? Spreadsheet.byteOrderMark : []
+            let lines = hasBegun ? rows : [headings.map(Spreadsheet.Cell.text)] + rows
+            return mark + Spreadsheet.csvLines(lines, hasDecimalCommas: hasDecimalCommas)
+        case .workbook:
+            if !hasBegun { Spreadsheet(title: title, headings: headings, rows: rows).beginWorkbook(in: &archive) }
+            archive.write(Spreadsheet.workbookRows(rows))
+            return archive.take()
+        }
+    }
+}
+
+extension Spreadsheet {
+    /// The format of a file.
+    public enum Format: Sendable, Equatable {
+        /// Separated values in UTF-8.
+        /// - Parameters:
+        ///   - hasDecimalCommas: whether the readers write 1,5, as in Colombia. Their spreadsheets expect semicolons.
+        ///   - hasByteOrderMark: whether the file begins with ``Spreadsheet/byteOrderMark``.
+        case csv(hasDecimalCommas: Bool = false, hasByteOrderMark: Bool = true)
+        /// An Excel workbook (.xlsx) of one sheet, whose first row stays in view.
+        case workbook
+    }
+
+    /// The table as a file.
+    public func file(_ format: Format) -> [UInt8] {
+        var writer = SpreadsheetWriter(title: title, headings: headings, format: format)
+        return writer.write(rows) + writer.finish()
+    }
+
+    /// Comma-separated values in UTF-8, without a byte order mark.
+    public var csv: [UInt8] { file(.csv(hasByteOrderMark: false)) }
+
+    /// The table as an Excel workbook.
+    public var workbook: [UInt8] { file(.workbook) }
+}
