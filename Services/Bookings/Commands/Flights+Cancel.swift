@@ -9,30 +9,35 @@ extension Flights {
     struct CancelFlight: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "cancel",
-            abstract: "Cancel a flight; its passengers move to another flight as long as it has free seats.",
+            abstract: "Cancel a flight; its passengers move to other flights as long as those have free seats.",
             discussion: """
                 Without --yes, the command only shows which bookings would be moved or cancelled. Groups stay \
                 together, and every passenger is notified by e-mail. Afterwards the command lists the passengers who \
                 lost their seats, as `bookings flight passengers` does.
 
                 Example:
-                  bookings flight cancel AV9301-2040-12-01 --move-to AV9303-2040-12-01 --yes
+                  bookings flight cancel AV9301-2040-12-01 --move-to AV9303-2040-12-01 \\
+                      --move-to AV9301-2040-12-02 --yes
                 """)
         @Argument(help: "The flight's id.")
         var id: String
         @Option(
             help: ArgumentHelp(
-                "Move the passengers to this flight, which must have the same route.", valueName: "id"))
-        var moveTo: String?
+                "Move passengers to this flight on the same route. Repeat the option for up to 20 flights; each "
+                    + "party moves to the first flight that has seats for it.", valueName: "id"))
+        var moveTo: [String] = []
         @Flag(help: "Cancel the flight, instead of showing a preview.")
         var yes = false
         @Flag(help: "Cancel the flight even if it has departed.")
         var force = false
         @OptionGroup var broker: Broker
 
+        private var targets: [String] { moveTo.distinct }
+
         func run() async throws {
+            let cancelled: Int
             do {
-                try await cancel()
+                cancelled = try await cancel()
             } catch let status as ExitCode where status == ExitCode(1) && !force && !broker.json {
                 try? await suggestForce()
                 throw status
@@ -43,6 +48,7 @@ extension Flights {
             if let flight { Output.standard.line(flight.headline(on: .standard)) }
             if flight?.status == .cancelled { return await showWhomToPhone() }
             try await showPassengers()
+            if let flight, cancelled > 0 { suggestMoreFlights(like: flight, cancelled: cancelled) }
             Output.standard.line("Nothing has happened yet: add --yes.")
         }
 
@@ -54,25 +60,40 @@ extension Flights {
             Output.standard.line("As a workbook: bookings flight passengers \(id.printable) --output phone.xlsx")
         }
 
-        private func cancel() async throws {
-            let command = FlightCancel(flightID: id, moveTo: moveTo, preview: !yes, force: force ? true : nil)
+        /// - Returns: the number of bookings that are or would be cancelled; 0 with `--json`.
+        private func cancel() async throws -> Int {
+            var command = FlightCancel(flightID: id, preview: !yes, force: force ? true : nil)
+            command.alternatives = targets
+            var count = 0
             try await broker.ask(command) { reply in
+                count = reply.cancelled ?? 0
                 let moved = NumberFormat.passengers(reply.moved ?? 0)
-                let cancelled = NumberFormat.count(reply.cancelled ?? 0)
+                let cancelled = NumberFormat.count(count)
                 let does = yes ? "moved" : "would move"
                 let are = yes ? "were" : "would be"
-                let target = moveTo.map { " to \($0.printable)" } ?? ""
+                let target = targets.isEmpty ? "" : " to " + targets.joined(separator: ", ").printable
                 Output.standard.line(
                     "\(moved) \(does)\(target), and \(cancelled) bookings \(are) cancelled.")
                 if !yes { showHeldSeats(of: reply) }
                 BrokenTripList([reply]).write(isPreview: !yes)
             }
+            return count
+        }
+
+        private func suggestMoreFlights(like flight: Flight, cancelled: Int) {
+            let output = Output.standard
+            let origin = flight.origin.map { " --origin \($0.shellWord)" } ?? ""
+            output.line(
+                output.styled("\(cancelled.counted("booking")) would be cancelled for good. ", .yellow)
+                    + "Before you add --yes, look for more flights, and add each with --move-to:")
+            output.line("  bookings flight list\(origin) --destination \(flight.destination.shellWord) --seats 1")
         }
 
         private func showHeldSeats(of reply: CommandReply) {
-            guard let target = moveTo?.printable, let held = reply.seatsHeld, held > 0 else { return }
+            guard let held = reply.seatsHeld, held > 0 else { return }
+            let target = targets.count == 1 ? targets[0].printable : "those flights"
             let output = Output.standard
-            output.line("\(target) has \(held.counted("held seat")), which moved passengers can't take.")
+            output.line("Moved passengers can't take the \(held.counted("held seat")) of \(target).")
             guard reply.cancelled ?? 0 > 0 else { return }
             output.line(
                 "Before you cancel, end the sale of \(target) with `bookings flight schedule --sale-ends`, "
@@ -92,26 +113,32 @@ extension Flights {
         }
 
         private func showPassengers() async throws {
-            var free = 0
-            if let moveTo, let other = try await broker.stored(FlightQuery(flightID: moveTo)) {
-                Output.standard.line(other.headline(on: .standard))
-                free = other.seats - other.seatsInUse
+            var free: [Int] = []
+            for target in targets {
+                let other = try await broker.stored(FlightQuery(flightID: target))
+                if let other { Output.standard.line(other.headline(on: .standard)) }
+                free.append(other.map { $0.seats - $0.seatsInUse } ?? 0)
             }
             let passengers = try await Manifest(of: id, hasLostSeats: false, broker).passengers
-            let (shares, staying) = FlightCancel.share([free], among: passengers) {
+            let (shares, staying) = FlightCancel.share(free, among: passengers) {
                 FlightCancel.Traveller(group: $0.groupID, email: $0.email, age: $0.passengerAge)
             }
             let phone = passengers.contains { $0.phone != nil } ? "PHONE" : ""
             var table = Table([
-                .text("WOULD"), .number("BOOKING"), .text("PASSENGER"), .text("GROUP"), .text("E-MAIL"), .text(phone),
+                .text("WOULD"), .number("BOOKING"), .text("PASSENGER"), .text(targets.isEmpty ? "" : "TO"),
+                .text("GROUP"), .text("E-MAIL"), .text(phone),
             ])
-            for (fate, passenger) in shares[0].map({ ("move", $0) }) + staying.map({ ("be cancelled", $0) }) {
-                let cells = [
-                    fate, "\(passenger.bookingNumber)", passenger.passengerName, passenger.groupID ?? "",
-                    passenger.email, passenger.phone ?? "",
-                ]
-                table.add(cells.map { .init($0) })
+            func add(_ passengers: [Passenger], _ fate: String, to target: String = "") {
+                for passenger in passengers {
+                    let cells = [
+                        fate, "\(passenger.bookingNumber)", passenger.passengerName, target, passenger.groupID ?? "",
+                        passenger.email, passenger.phone ?? "",
+                    ]
+                    table.add(cells.map { .init($0) })
+                }
             }
+            for (target, share) in zip(targets, shares) { add(share, "move", to: target) }
+            add(staying, "be cancelled")
             table.write(to: .standard)
         }
     }

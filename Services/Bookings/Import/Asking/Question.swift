@@ -23,11 +23,8 @@ struct Setting: Equatable, Sendable {
 
     /// As it is typed into a shell.
     var typed: String {
-        let isPlain =
-            !value.isEmpty && value.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-+".contains($0)) }
-        let word = isPlain ? value : "'\(value.printable.replacing("'", with: "'\\''"))'"
         // A value that begins with a dash would be taken for an option.
-        return "--\(option.rawValue)\(value.first == "-" ? "=" : " ")\(word)"
+        "--\(option.rawValue)\(value.first == "-" ? "=" : " ")\(value.shellWord)"
     }
 }
 
