@@ -17,6 +17,7 @@ struct Bookings: AsyncParsableCommand {
               bookings request --name "Juan Pérez" --age 9 --email juan@example.com \\
                   --destination "San Andrés" --pet
               bookings find marta ruiz
+              bookings trip show 1042
               bookings quote --destination Leticia --promotion
               bookings report --by month
               bookings forecast --days 7
@@ -32,10 +33,10 @@ struct Bookings: AsyncParsableCommand {
             """,
         version: Contract.version,
         subcommands: [
-            Request.self, Find.self, Status.self, Cancel.self, Resend.self, BookingListCommand.self, QuoteCommand.self,
-            Destinations.self, Flights.self, Customer.self, Change.self, Changes.self, Comment.self, Comments.self,
-            Forget.self, ReportCommand.self, ForecastCommand.self, AdviceCommand.self, Ask.self, Watch.self,
-            SalesCommand.self, Import.self, Health.self, BrokerCommand.self, PublisherCommand.self,
+            Request.self, Find.self, Status.self, Trips.self, Cancel.self, Resend.self, BookingListCommand.self,
+            QuoteCommand.self, Destinations.self, Flights.self, Customer.self, Change.self, Changes.self, Comment.self,
+            Comments.self, Forget.self, ReportCommand.self, ForecastCommand.self, AdviceCommand.self, Ask.self,
+            Watch.self, SalesCommand.self, Import.self, Health.self, BrokerCommand.self, PublisherCommand.self,
         ])
 
     /// Runs before each subcommand, so the zone is set before a connection's thread reads the environment.

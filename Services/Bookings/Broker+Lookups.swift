@@ -24,10 +24,13 @@ extension QueryClient {
 }
 
 extension Broker {
-    /// A client for the queries that only add details to a command's output, and never fail the command. Together they
-    /// get a tenth of `--timeout`, which is 3 s by default, and at least 1 s.
+    /// The time for the queries that only add details to a command's output: a tenth of `--timeout`, which is 3 s by
+    /// default, and at least 1 s.
+    var lookupLimit: Duration { max(timeout / 10, .seconds(1)) }
+
+    /// A client for such queries, which never fail the command. Together they get ``lookupLimit``.
     func lookups(on client: BookingClient) -> QueryClient {
-        QueryClient(client, deadline: .now + max(timeout / 10, .seconds(1)), scope: scope)
+        QueryClient(client, deadline: .now + lookupLimit, scope: scope)
     }
 
     /// Connects, and runs such queries.

@@ -10,8 +10,18 @@ struct Consent: ParsableArguments {
     /// Prints the warnings, if there are any, and asks whether to go on.
     /// - Throws: status 1 unless the person agrees.
     func require(_ question: String, despite warnings: [String], _ broker: Broker) throws(ExitCode) {
+        Self.warn(warnings)
+        if !warnings.isEmpty, !yes { try Self.ask(question, broker) }
+    }
+
+    static func warn(_ warnings: [String]) {
         for warning in warnings { Output.error.line(Output.error.styled("Warning: ", .yellow) + warning.printable) }
-        guard !warnings.isEmpty, !yes, broker.canAsk, !Self.isAffirmed(question) else { return }
+    }
+
+    /// Asks whether to go on, if a person can answer.
+    /// - Throws: status 1 unless the person agrees.
+    static func ask(_ question: String, _ broker: Broker) throws(ExitCode) {
+        guard broker.canAsk, !isAffirmed(question) else { return }
         Output.error.line("Nothing was sent.")
         throw ExitCode(1)
     }

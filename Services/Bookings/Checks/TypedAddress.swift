@@ -4,12 +4,16 @@ import CarameloContract
 extension Consent {
     /// Warns if mail is unlikely to reach a new address, and asks.
     func check(address: String, _ broker: Broker) throws(ExitCode) {
+        guard let warning = Self.warning(aboutAddress: address) else { return }
+        try require("Continue with this address?", despite: [warning], broker)
+    }
+
+    /// Nil if mail is likely to reach the address.
+    static func warning(aboutAddress address: String) -> String? {
         let address = Text.trimmed(address)
-        if AddressSyntax.isComplete(address) { return }
-        let warning =
-            AddressSyntax.isUsable(address)
+        if AddressSyntax.isComplete(address) { return nil }
+        return AddressSyntax.isUsable(address)
             ? "mail to the address '\(address)' is probably undeliverable: its domain is incomplete."
             : "mail to the address '\(address)' is undeliverable: it must be \(AddressSyntax.expectation)."
-        try require("Continue with this address?", despite: [warning], broker)
     }
 }

@@ -1,7 +1,7 @@
 import CarameloCommandLine
 import CarameloContract
 
-/// The trips that are broken by cancelling or moving flights.
+/// The trips that are broken by cancelling or moving flights, or by moving a booking.
 struct BrokenTripList {
     private let trips: [BrokenTrip]
     private let unlisted: Int

@@ -13,7 +13,8 @@ struct Change: AsyncParsableCommand {
               bookings change 3f0c1c5e-8d2b-4a7e-9c41-5b6f0e2d7a13 \\
                   --name "Ana Gómez" --flight AV9302-2040-12-01
 
-            The new flight must have the same route. For a change that affects the price, cancel and book again.
+            The command changes one booking. `bookings trip` changes the bookings of a trip together, and can charge \
+            a different price. The new flight must have the same route.
             A change to a pending booking waits for the booking's outcome.
             """)
     @Argument(help: "The request's id; `bookings find` shows it.")
@@ -38,6 +39,7 @@ struct Change: AsyncParsableCommand {
         ])
         if let email { try consent.check(address: email, broker) }
         let before = try await consent.check(id: id, before: "Change", broker)
+        try await checkTrip()
         try await broker.carryOut(change) { queries in
             let booking = await queries.summary(ofID: id)
             Output.standard.line("\(booking?.title ?? "The booking") is changed.")
@@ -45,6 +47,14 @@ struct Change: AsyncParsableCommand {
             guard let before, let booking else { return }
             let changes = HistoryWords.terminal.details(from: before.details, to: booking.details)
             for line in changes { Output.standard.line(line.printable) }
+        }
+    }
+
+    private func checkTrip() async throws {
+        var change = BookingChange(requestID: id, passengerName: name, email: email, flightID: flight)
+        change.phone = contact.phone
+        try await consent.check(TripQuery(requestID: id), "Change this booking alone?", broker) {
+            $0.warnings(about: change)
         }
     }
 }

@@ -49,7 +49,7 @@ extension BookingOutcome {
         if let destination { facts.add(["Destination", .init(destination)]) }
         summary.addFlight(to: &facts)
         if let currentTotal { facts.add(["Current price", .init(NumberFormat.amount(currentTotal), .bold)]) }
-        facts.add(["Request", .init(requestID)])
+        summary.addIDs(to: &facts)
         facts.add(["Decided at", .init(occurredAt.local.toTheSecond)])
         facts.write(to: output, indent: 4)
         if let baseFare, let totalPrice {

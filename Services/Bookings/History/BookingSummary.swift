@@ -12,8 +12,8 @@ struct BookingSummary: Sendable {
     /// Nil while it is pending.
     private(set) var outcome: BookingOutcome?
     private(set) var details = HistoryStep.Details()
-    private var isFlightCancelled = false
-    private var origin: String?
+    private(set) var isFlightCancelled = false
+    private(set) var origin: String?
     private var arrivesAt: Timestamp?
 
     /// - Parameter request: the values of the request, which the status of a pending booking lacks.
@@ -70,6 +70,22 @@ struct BookingSummary: Sendable {
         if let arrivesAt, !isFlightCancelled { facts.add(["Arrival", .init(arrivesAt.local.inWords)]) }
     }
 
+    /// Whether a flight goes to the booking's destination, and from the same origin if both origins are known.
+    func hasRoute(of flight: Flight) -> Bool {
+        guard outcome?.destination == flight.destination else { return false }
+        guard let origin, let other = flight.origin else { return true }
+        return origin.folded == other.folded
+    }
+
+    /// Adds the rows for the request, its group, and the bookings of an exchange.
+    func addIDs(to facts: inout Table) {
+        let ids = [
+            ("Request", id), ("Group", outcome?.groupID), ("Replaces", outcome?.replaces),
+            ("Replaced by", outcome?.replacedBy),
+        ]
+        for case (let label, let id?) in ids { facts.add([.init(label), .init(id)]) }
+    }
+
     /// Adds the rows for the phone number and the language, if the booking has them.
     func addContact(to facts: inout Table) {
         if let phone = details.phone, !phone.isEmpty { facts.add(["Phone", .init(phone)]) }
@@ -85,7 +101,7 @@ struct BookingSummary: Sendable {
         addContact(to: &facts)
         if let destination = outcome?.destination { facts.add(["Destination", .init(destination)]) }
         addFlight(to: &facts)
-        facts.add(["Request", .init(id)])
+        addIDs(to: &facts)
         facts.write(to: .standard, indent: 4)
     }
 

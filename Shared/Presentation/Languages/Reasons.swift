@@ -25,6 +25,8 @@ extension Phrase {
         case .saleClosed: self = Phrase("the sale for the flight has ended", "la venta del vuelo ya cerró")
         case .priceChanged: self = Phrase("the price has changed", "el precio cambió")
         case .tooManyHolds: self = Phrase("too many seats are held", "hay demasiados puestos apartados")
+        case nil where reason == BookingOutcome.exchangedReason:
+            self = Phrase("it was exchanged for a new booking", "se cambió por una reserva nueva")
         case .unknownFlight, .flightCancelled, .wrongDestination, .flightDeparted, .flightFull, nil:
             self = BookingOutcome.Reason(rawValue: reason)?.phrase ?? Phrase(reason, reason)
         }

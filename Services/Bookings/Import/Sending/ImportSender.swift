@@ -46,7 +46,7 @@ struct ImportSender {
     private mutating func sendCompanions(in group: inout Batches) async throws(ImportFailure) {
         let rows = companions
         companions = []
-        // A group of one is an ordinary request.
+        // A single row is an ordinary request, as in earlier releases, so that a repeated import finds its booking.
         if rows.count < 2 { return try await sendSingly(rows, in: &group) }
         try await awaitTurn(in: &group)
         count += rows.count

@@ -1,0 +1,152 @@
+import CarameloContract
+
+/// Decides which bookings of a trip a command affects.
+///
+/// The rules leave out the bookings that already have the requested state. An empty result therefore means that there
+/// is nothing to do, as when a command is repeated after a timeout.
+struct TripSelection {
+    private let trip: BookedTrip
+    private let leg: String?
+    /// The bookings of each passenger that `--passenger` names; empty without the option.
+    private let passengers: [[BookingSummary]]
+
+    /// - Parameters:
+    ///   - leg: the id of a flight of the trip.
+    ///   - passengers: booking numbers, or words of names.
+    init(of trip: BookedTrip, leg: String? = nil, passengers: [String] = []) throws(TripProblem) {
+        let pending = trip.bookings.filter { $0.outcome == nil }
+        guard pending.isEmpty else {
+            throw TripProblem(
+                code: .wrongState,
+                message: "The trip has pending bookings: \(pending.namesAndNumbers). Try again when they are decided.")
+        }
+        self.trip = trip
+        self.leg = leg
+        self.passengers = try passengers.map { text throws(TripProblem) in try trip.passenger(named: text) }
+    }
+
+    /// The bookings for a correction of the contact details or the name, including flown bookings.
+    func toChange(isName: Bool) throws(TripProblem) -> [BookingSummary] {
+        let bookings = try require(onLeg(trip.confirmed))
+        let people = trip.passengers(of: bookings)
+        guard isName, people.count > 1 else { return bookings }
+        throw .ambiguous("A name belongs to one passenger. Choose with --passenger: \(people.namesAndNumbers).")
+    }
+
+    /// The bookings of the leg, or all bookings that have not been flown.
+    func toCancel() throws(TripProblem) -> [BookingSummary] {
+        let bookings = try require(onLeg(trip.bookings.filter { $0.isConfirmed || $0.isGivenUp }))
+        let unflown = bookings.filter { $0.isConfirmed && !trip.hasDeparted($0) }
+        let flown = bookings.filter { $0.isConfirmed && trip.hasDeparted($0) }
+        let isRepeated = leg == nil && bookings.contains(where: \.isGivenUp)
+        guard unflown.isEmpty, !flown.isEmpty, !isRepeated else { return unflown }
+        throw departed(flown, "To refund a flown booking all the same, use `bookings cancel`.")
+    }
+
+    /// The bookings that move to `target`. A departed flight is included only if it is named as the leg.
+    func toMove(to target: Flight) throws(TripProblem) -> [BookingSummary] {
+        let bookings = try leaving(for: target) { $0.details.flightID == target.flightID }
+        if bookings.allSatisfy({ $0.hasRoute(of: target) }) { return bookings }
+        throw TripProblem(
+            code: .wrongDestination,
+            message: "\(target.flightID) has another route, \(target.terms.route). That needs `bookings trip exchange`."
+        )
+    }
+
+    /// The bookings to replace.
+    /// - Parameters:
+    ///   - target: the new flight; nil to keep the flights.
+    ///   - hasPet: whether the new bookings have a pet; nil to keep that.
+    func toExchange(to target: Flight?, hasPet: Bool?) throws(TripProblem) -> [BookingSummary] {
+        func isDone(_ booking: BookingSummary) -> Bool {
+            (target == nil || booking.details.flightID == target?.flightID)
+                && (hasPet == nil || booking.outcome?.hasPet == hasPet)
+        }
+        var bookings: [BookingSummary]
+        if let target {
+            bookings = try leaving(for: target, isDone: isDone)
+        } else {
+            bookings = try require(onLeg(trip.confirmed))
+            let unflown = bookings.filter { !trip.hasDeparted($0) }
+            bookings = unflown.isEmpty ? bookings : unflown.filter { !isDone($0) }
+        }
+        if bookings.contains(where: trip.hasDeparted) {
+            throw departed(bookings, "To rebook a missed flight, use `bookings trip move`.")
+        }
+        // One pet must not be charged to the whole family.
+        let people = trip.passengers(of: trip.confirmed)
+        guard hasPet == true, passengers.isEmpty, people.count > 1 else { return bookings }
+        throw .ambiguous("Say with --passenger who travels with the pet: \(people.namesAndNumbers).")
+    }
+
+    private func leaving(for target: Flight, isDone: (BookingSummary) -> Bool) throws(TripProblem) -> [BookingSummary] {
+        let own = ofPassengers(trip.confirmed)
+        let source = if let leg { Optional(leg) } else { try onlyLeg(among: own, like: target) }
+        let onSource = own.filter { $0.details.flightID == source && (leg != nil || $0.hasRoute(of: target)) }
+        // A leg without bookings is a mistake, unless the passengers have already left it for the target.
+        if onSource.isEmpty, own.contains(where: { $0.hasRoute(of: target) && !isDone($0) }) { throw noBookings }
+        let bookings = try require(onSource + own.filter(isDone)).filter { !isDone($0) }
+        let onTarget = trip.confirmed.filter { $0.details.flightID == target.flightID }.map(\.number)
+        let doubled = bookings.filter { booking in
+            trip.bookings(ofPassenger: booking).contains { $0.number != booking.number && onTarget.contains($0.number) }
+        }
+        guard doubled.isEmpty else {
+            throw .ambiguous("These passengers already have a seat on \(target.flightID): \(doubled.namesAndNumbers).")
+        }
+        return bookings
+    }
+
+    /// The flight that `target` replaces: the only other flight on the same route. Nil stands for bookings without a
+    /// flight.
+    private func onlyLeg(among bookings: [BookingSummary], like target: Flight) throws(TripProblem) -> String? {
+        if bookings.isEmpty { throw noBookings }
+        let onRoute = bookings.filter { $0.hasRoute(of: target) }
+        guard !onRoute.isEmpty else {
+            throw .notFound("No confirmed booking has the route of \(target.flightID), \(target.terms.route).")
+        }
+        let others = onRoute.filter { $0.details.flightID != target.flightID }
+        guard let first = others.first else { return target.flightID }
+        guard others.allSatisfy({ $0.details.flightID == first.details.flightID }) else {
+            throw .ambiguous("Several legs have that route. Choose with --leg: \(others.flightIDs.listed).")
+        }
+        guard trip.hasDeparted(first), let flightID = first.details.flightID else { return first.details.flightID }
+        throw departed(
+            others, "If the passengers missed it, use `bookings trip move` with --leg \(flightID.shellWord).")
+    }
+
+    private func ofPassengers(_ bookings: [BookingSummary]) -> [BookingSummary] {
+        let numbers = Set(passengers.joined().map(\.number))
+        return passengers.isEmpty ? bookings : bookings.filter { numbers.contains($0.number) }
+    }
+
+    private func onLeg(_ bookings: [BookingSummary]) -> [BookingSummary] {
+        ofPassengers(bookings).filter { leg == nil || $0.details.flightID == leg }
+    }
+
+    /// Returns the bookings, unless there is none at all, or none for a named passenger.
+    private func require(_ bookings: [BookingSummary]) throws(TripProblem) -> [BookingSummary] {
+        if bookings.isEmpty { throw noBookings }
+        let numbers = Set(bookings.map(\.number))
+        for own in passengers where !own.contains(where: { numbers.contains($0.number) }) {
+            throw .notFound("\(own[0].name ?? own[0].title) has no confirmed booking on the selected flights.")
+        }
+        return bookings
+    }
+
+    private var noBookings: TripProblem {
+        let own = ofPassengers(trip.confirmed)
+        guard let leg, !own.isEmpty else {
+            let who = passengers.isEmpty ? "The trip has" : "The selected passengers have"
+            return TripProblem(code: .notConfirmed, message: "\(who) no confirmed booking.")
+        }
+        let flights = own.flightIDs.isEmpty ? "" : " The booked flights are \(own.flightIDs.listed)."
+        return .notFound("There is no confirmed booking on \(leg.shown).\(flights)")
+    }
+
+    private func departed(_ bookings: [BookingSummary], _ advice: String) -> TripProblem {
+        let flights = bookings.flightIDs
+        let verb = flights.count == 1 ? "has" : "have"
+        return TripProblem(
+            code: .flightDeparted, message: "\(flights.joined(separator: " and ")) \(verb) departed. \(advice)")
+    }
+}

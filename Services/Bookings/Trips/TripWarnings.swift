@@ -1,0 +1,113 @@
+import CarameloClient
+import CarameloContract
+
+/// Warnings about commands that affect only a part of a trip.
+extension BookedTrip {
+    func confirmed(except bookings: [BookingSummary]) -> [BookingSummary] {
+        let numbers = Set(bookings.map(\.number))
+        return confirmed.filter { !numbers.contains($0.number) }
+    }
+
+    // MARK: Trip commands
+
+    /// Warns if children would stay on a flight without an older companion.
+    func warnings(aboutChildrenWithout leaving: [BookingSummary]) -> [String] {
+        leaving.flightIDs.compactMap { flightID in
+            let staying = confirmed(except: leaving).filter { $0.details.flightID == flightID && !hasDeparted($0) }
+            guard !staying.isEmpty, staying.allSatisfy(\.isChild) else { return nil }
+            return "Only children would remain on \(flightID): \(staying.namesAndNumbers)."
+        }
+    }
+
+    /// Warns if a move separates children from their companions, or leaves a departed flight.
+    func warnings(aboutMoving bookings: [BookingSummary], to flightID: String) -> [String] {
+        var warnings = warnings(aboutChildrenWithout: bookings)
+        let together = bookings + confirmed.filter { $0.details.flightID == flightID }
+        if !bookings.isEmpty, together.allSatisfy(\.isChild), confirmed.contains(where: { !$0.isChild }) {
+            warnings.append("Only children would be on \(flightID): \(together.namesAndNumbers).")
+        }
+        for flight in bookings.filter(hasDeparted).flightIDs {
+            warnings.append("\(flight) has departed. Move only passengers who missed it; --passenger selects them.")
+        }
+        return warnings
+    }
+
+    // MARK: Single commands
+
+    /// Warns if `booking.change` leaves other bookings with the old flight, address, phone number or name.
+    func warnings(about change: BookingChange) -> [String] {
+        guard let booking = confirmed.first(where: { $0.id == change.requestID }) else { return [] }
+        let (old, others) = (booking.details, confirmed(except: [booking]))
+        var warnings: [String] = []
+        func warn(_ rest: [BookingSummary], keep value: String, _ command: String) {
+            guard !rest.isEmpty else { return }
+            warnings.append("Other bookings keep \(value): \(rest.namesAndNumbers). To include them: \(command)")
+        }
+        let (tripChange, tripMove) = ("bookings trip change \(booking.number)", "bookings trip move \(booking.number)")
+        if let new = change.flightID, let flight = old.flightID, new != flight {
+            let options = "--leg \(flight.shellWord) --to \(new.shellWord)"
+            if hasDeparted(booking) {
+                let command = "\(tripMove) --passenger \(booking.number) \(options)"
+                warnings.append("\(flight) has departed. To rebook a missed flight: \(command)")
+            } else {
+                let rest = others.filter { $0.details.flightID == flight }
+                warn(rest, keep: "the flight \(flight)", "\(tripMove) \(options)")
+            }
+        }
+        if let new = change.email, let email = old.email?.lowercased(), Text.trimmed(new).lowercased() != email {
+            let rest = others.filter { $0.details.email?.lowercased() == email }
+            warn(rest, keep: "the address \(email)", "\(tripChange) --email \(new.shellWord)")
+        }
+        if let new = change.phone, let phone = old.phone, new != phone {
+            let rest = others.filter { $0.details.phone == phone }
+            warn(rest, keep: "the phone number \(phone)", "\(tripChange) --phone \(new.shellWord)")
+        }
+        if let new = change.passengerName, new != old.passengerName {
+            let rest = bookings(ofPassenger: booking).filter { $0.isConfirmed && $0.id != booking.id && $0.name != new }
+            warn(rest, keep: "the old name", "\(tripChange) --passenger \(booking.number) --name \(new.shellWord)")
+        }
+        return warnings
+    }
+
+    /// Warns if `booking.cancel` refunds a flown booking, or leaves unflown bookings of the trip.
+    func warnings(aboutCancelling requestID: String) -> [String] {
+        guard let booking = confirmed.first(where: { $0.id == requestID }) else { return [] }
+        if hasDeparted(booking) { return warnings(aboutRefunding: [booking]) }
+        let rest = confirmed(except: [booking]).filter { !hasDeparted($0) }
+        guard !rest.isEmpty else { return [] }
+        let advice = "To include them: bookings trip cancel \(booking.number)"
+        return ["Other bookings of the trip stay booked: \(rest.namesAndNumbers). \(advice)"]
+            + warnings(aboutChildrenWithout: [booking])
+    }
+
+    /// Warns if any of the bookings has been flown.
+    func warnings(aboutRefunding bookings: [BookingSummary]) -> [String] {
+        let flown = bookings.filter(hasDeparted)
+        guard let first = flown.first else { return [] }
+        let hasRest = confirmed.contains { !hasDeparted($0) }
+        return [
+            "This cancels and refunds bookings whose flight has departed (\(flown.flightIDs.joined(separator: ", "))): "
+                + "\(flown.namesAndNumbers)."
+                + (hasRest ? " To cancel only what has not been flown: bookings trip cancel \(first.number)" : "")
+        ]
+    }
+}
+
+extension BookingSummary {
+    fileprivate var isChild: Bool { outcome?.passengerAge.map(Infant.isInfant) ?? false }
+}
+
+extension Consent {
+    /// Prints the warnings that follow from a trip, and asks. If the trip can't be looked up, as with the services or
+    /// the broker definitions of 0.5, there is no warning.
+    func check(_ query: TripQuery, _ question: String, _ broker: Broker, warnings: (BookedTrip) -> [String])
+        async throws
+    {
+        let trip = try await broker.value { client throws(ClientError) -> BookedTrip? in
+            let answer = try? await client.trip(query, of: broker.publisher, timeout: broker.lookupLimit)
+            guard case .answered(let found) = answer else { return nil }
+            return await broker.lookups(on: client).complete(found)
+        }
+        if let trip { try require(question, despite: warnings(trip), broker) }
+    }
+}

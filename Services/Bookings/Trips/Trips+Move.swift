@@ -1,0 +1,62 @@
+import ArgumentParser
+import CarameloClient
+import CarameloCommandLine
+import CarameloContract
+import CarameloTime
+
+extension Trips {
+    /// `bookings trip move`
+    struct Move: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Move a leg to another flight on the same route, at the price that was paid.",
+            discussion: """
+                The command shows the difference to today's price, but does not charge it; `trip exchange` does. \
+                Without --leg, it moves the only leg on the route of the new flight. To rebook a missed flight, name \
+                that flight with --leg.
+
+                Examples:
+                  bookings trip move 1042 --to AV12-2040-12-31
+                  bookings trip move 1042 --leg AV10-2040-12-30 --passenger eva \\
+                      --to AV12-2040-12-31
+                """)
+
+        @Option(help: ArgumentHelp("The new flight.", valueName: "flight-id"))
+        var to: String
+        @OptionGroup var options: TripOptions
+
+        func run() async throws {
+            try await options.withTrip { trip, selection in
+                let target = try await options.flight(to)
+                let bookings = try selection.toMove(to: target)
+                var plan = TripPlan(trip: trip, bookings: bookings, verb: "Move", goal: "on \(target.flightID)")
+                plan.prices = try await options.broker.lookUp { queries in
+                    await bookings.map { $0.quote(on: target) }.prices { await queries.read($0) }
+                }
+                let isMissed = bookings.contains(where: trip.hasDeparted)
+                plan.notes = [target.asNewFlight, Self.fareNote(plan.difference, canExchange: !isMissed)]
+                plan.warnings = trip.warnings(aboutMoving: bookings, to: target.flightID)
+                guard try options.approves(plan) else { return }
+                try await options.send(
+                    TripChange(requestIDs: bookings.map(\.id), flightID: target.flightID),
+                    result: "Moved \(bookings.count.counted("booking")) to \(target.flightID).")
+            }
+        }
+
+        private static func fareNote(_ difference: Int?, canExchange: Bool) -> String {
+            guard let difference else { return "The price stays as paid. Today's price could not be looked up." }
+            if difference == 0 { return "There is no difference in fare." }
+            let (comparison, verb) = difference > 0 ? ("more", "charge") : ("less", "refund")
+            let amount = NumberFormat.amount(abs(difference))
+            let advice = canExchange ? " To \(verb) the difference, use `bookings trip exchange`." : ""
+            return "The new flight costs \(amount) \(comparison), but a move keeps the price." + advice
+        }
+    }
+}
+
+extension Flight {
+    /// The line that presents the target of a move or an exchange.
+    var asNewFlight: String {
+        let state = status == .scheduled ? seatsFree?.counted("free seat") : rawStatus
+        return "New flight: \(flightID) \(terms.route), \(departsAt.local.inWords)" + (state.map { ", \($0)" } ?? "")
+    }
+}
