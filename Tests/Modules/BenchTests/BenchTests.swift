@@ -50,17 +50,18 @@ struct BenchTests {
                 "11000",
                 environment: own.environment)
             let throughput = measurements(results, "throughput")
-            #expect(throughput.map { $0["subject"] as? String } == ["raw"] + Array(repeating: "caramelo", count: 10))
+            #expect(throughput.map { $0["subject"] as? String } == ["raw"] + Array(repeating: "caramelo", count: 11))
             let kinds = [
-                "plain", "plain", "day", "own", "seat", "answered", "family", "change", "cancellation", "checkout",
+                "plain", "plain", "day", "own", "seat", "answered", "family", "change", "trip", "cancellation",
+                "checkout",
                 "rush",
             ]
             #expect(throughput.map { $0["kind"] as? String } == kinds)
-            #expect(throughput.map { $0["asked"] as? Int } == [0, 0, 240, 0, 0, 300, 0, 0, 0, 300, 300])
+            #expect(throughput.map { $0["asked"] as? Int } == [0, 0, 240, 0, 0, 300, 0, 0, 0, 0, 300, 300])
             #expect(results["counted_cancelled"] as? Int == 315)
-            // 240 of the day, 45 that were booked for it, and 300 each of seat, answered, family, change, checkout
-            // and rush.
-            #expect(results["counted_seats"] as? Int == 2_085)
+            // 240 of the day, 45 that were booked for it, and 300 each of seat, answered, family, change, trip,
+            // checkout and rush.
+            #expect(results["counted_seats"] as? Int == 2_385)
             #expect(measurements(results, "searches").map { $0["flights"] as? Int } == [1_000, 11_000])
             #expect(measurements(results, "searches").map { $0["wrong"] as? Int } == [0, 0])
             #expect(measurements(results, "mails").map { $0["confirmations"] as? Int } == [20, 20])

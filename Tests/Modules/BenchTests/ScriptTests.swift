@@ -34,9 +34,21 @@ struct ScriptTests {
             #expect(kind != .rush || script.flights == 1)
 
             let aftersales = steps.filter { !$0.action.isBooking }
-            #expect(aftersales.map(\.booking) == Array(5_000 - script.earlierBookings..<5_000))
+            let changed = aftersales.flatMap { $0.booking..<$0.booking + $0.indices.count }
+            #expect(changed == Array(5_000 - script.earlierBookings..<5_000))
             #expect(aftersales.allSatisfy { script.index(ofAftersale: $0.booking) == $0.indices.lowerBound })
         }
+    }
+
+    @Test("a trip change names the three bookings of a family, which have one name")
+    func tripChange() throws {
+        func body(_ kind: LoadKind, first: Int) -> [UInt8] {
+            let messages = ScriptMessages(script: Script(kind, first: first, count: 7), requests: requests)
+            return messages.message(for: messages.script.step(at: 4), replyQueue: "").message.body
+        }
+        let family = try BookingGroup.read(body(LoadKind.trip.preparation, first: 0)).requests
+        #expect(try TripChange.read(body(.trip, first: 7)).requestIDs == family.map(\.contents.requestID))
+        #expect(family.count == 3 && Set(family.map(\.contents.passengerName)).count == 1)
     }
 
     @Test("only the event that a command asks for is right, and events of other batches don't count")

@@ -187,7 +187,9 @@ struct Bench: LongRun {
         var all = scripts(latencyKinds, warmUp)
         for _ in 0..<rounds { all += scripts(throughputKinds, count) }
         for rate in rates.perSecond { all += scripts(latencyKinds, rate * seconds) }
-        all += all.filter { $0.earlierBookings > 0 }.map { Script(.seat, first: 0, count: $0.earlierBookings) }
+        all += all.filter { $0.earlierBookings > 0 }.map {
+            Script($0.kind.preparation, first: 0, count: $0.earlierBookings)
+        }
         let requests = NumberFormat.count(all.reduce(0) { $0 + $1.count })
         let flights = NumberFormat.count(all.reduce(0) { $0 + $1.flights })
         Output.error.line(

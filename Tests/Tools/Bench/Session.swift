@@ -61,7 +61,7 @@ final class Session: Sendable {
     /// on. A plain one needs no running service.
     func newBatch(_ kind: LoadKind = .plain, rate: Double?, count: Int) async throws -> RequestBatch {
         let earlier = Script(kind, first: 0, count: count).earlierBookings
-        if earlier > 0 { _ = try await measure(.seat, rate: nil, count: earlier) }
+        if earlier > 0 { _ = try await measure(kind.preparation, rate: nil, count: earlier) }
         let first = batches.withLock { $0.last.map { $0.script.first + $0.script.count } ?? 0 }
         let batch = RequestBatch(Script(kind, first: first, count: count), rate: rate)
         batches.withLock { $0.append(batch) }

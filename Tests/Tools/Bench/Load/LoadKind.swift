@@ -1,6 +1,6 @@
 /// What is sent. The raw values are those of `--kinds`, and stand in `bench.json`.
 enum LoadKind: String, CaseIterable, Codable, Sendable {
-    case day, plain, own, seat, answered, family, change, cancellation, checkout, rush
+    case day, plain, own, seat, answered, family, change, trip, cancellation, checkout, rush
 
     /// The commands, which repeat.
     var pattern: [Action] {
@@ -14,9 +14,13 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
         case .seat, .answered, .checkout, .rush: [.seat]
         case .family: [.family]
         case .change: [.change]
+        case .trip: [.tripChange]
         case .cancellation: [.cancellation]
         }
     }
+
+    /// The kind that makes the bookings that this kind changes or cancels.
+    var preparation: LoadKind { self == .trip ? .family : .seat }
 
     /// Whether the commands have a `reply_to`.
     var isAnswered: Bool { self == .day || self == .answered || holdsSeats }
@@ -37,6 +41,7 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
         case .answered: "answered bookings with a seat"
         case .family: "bookings in families"
         case .change: "changes"
+        case .trip: "changes in trips"
         case .cancellation: "cancellations"
         case .checkout: "checkouts"
         case .rush: "checkouts on one flight"
@@ -54,11 +59,13 @@ enum Action: Sendable {
     case family
     /// Corrects the name of an earlier booking.
     case change
+    /// Corrects the name in the three bookings of an earlier group.
+    case tripChange
     /// Cancels an earlier booking.
     case cancellation
 
     /// The number of outcomes that it causes.
-    var outcomes: Int { self == .family ? 3 : 1 }
-    var isBooking: Bool { self != .change && self != .cancellation }
+    var outcomes: Int { self == .family || self == .tripChange ? 3 : 1 }
+    var isBooking: Bool { self == .request || takesSeats }
     var takesSeats: Bool { self == .seat || self == .family }
 }

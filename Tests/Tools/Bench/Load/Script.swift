@@ -57,14 +57,18 @@ struct Script: Sendable {
     func step(at index: Int) -> Step {
         let (pattern, offset) = index.quotientAndRemainder(dividingBy: places.count)
         let place = places[offset]
-        if let rank = aftersales.firstIndex(of: offset) {
+        let start = index - offset + place.start
+        let end = start + place.action.outcomes
+        if let rank = aftersales.firstIndex(of: place.start) {
             let booking = first - earlierBookings + pattern * aftersales.count + rank
-            return Step(action: place.action, indices: index..<index + 1, booking: booking, flight: nil)
+            // Passengers who travel alone are also changed alone.
+            if end > count {
+                return Step(action: .change, indices: index..<index + 1, booking: booking + index - start, flight: nil)
+            }
+            return Step(action: place.action, indices: start..<end, booking: booking, flight: nil)
         }
         // All flights are on sale at once, and fill evenly.
         let flight = place.action.takesSeats ? (pattern + place.position) % flights : nil
-        let start = index - offset + place.start
-        let end = start + place.action.outcomes
         // Those of a last family that doesn't fit travel alone.
         if end > count {
             return Step(action: .seat, indices: index..<index + 1, booking: first + index, flight: flight)

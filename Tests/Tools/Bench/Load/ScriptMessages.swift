@@ -59,6 +59,10 @@ struct ScriptMessages: Sendable {
         case .change:
             let body = #"{"request_id": "\#(id)", "passenger_name": "\#(Self.newName(step.booking))"}"#
             return (RoutingKey.own(RoutingKey.bookingChange, of: requests.prefix), Array(body.utf8))
+        case .tripChange:
+            let ids = (0..<step.indices.count).map { #""\#(requests.id(step.booking + $0))""# }.joined(separator: ", ")
+            let body = #"{"request_ids": [\#(ids)], "passenger_name": "\#(Self.newName(step.booking))"}"#
+            return (RoutingKey.own(RoutingKey.tripChange, of: requests.prefix), Array(body.utf8))
         case .cancellation:
             let body = #"{"request_id": "\#(id)"}"#
             return (RoutingKey.own(RoutingKey.bookingCancel, of: requests.prefix), Array(body.utf8))
@@ -67,8 +71,12 @@ struct ScriptMessages: Sendable {
 
     private func request(_ number: Int, of step: Script.Step, held: HoldAnswer.Leg? = nil) -> [UInt8] {
         var request = requests.request(number)
-        // A family has one address.
-        if number != step.booking { request.email = requests.request(step.booking).email }
+        // A family has one address, and one name, because `trip.change` corrects only a common name.
+        if number != step.booking {
+            let head = requests.request(step.booking)
+            request.email = head.email
+            request.name = head.name
+        }
         if let flight = step.flight.map(flight) {
             request.destination = flight.destination
             request.more = #", "flight_id": "\#(flight.id)""#
@@ -91,8 +99,9 @@ struct ScriptMessages: Sendable {
             return (index, event.type == nil || event.type == RoutingKey.bookingConfirmed)
         }
         guard let index = script.index(ofAftersale: number) else { return nil }
-        if script.step(at: index).action == .cancellation { return (index, event.type == RoutingKey.bookingCancelled) }
-        return (index, event.type == RoutingKey.bookingChanged && event.has("\"\(Self.newName(number))\""))
+        let step = script.step(at: index)
+        if step.action == .cancellation { return (index, event.type == RoutingKey.bookingCancelled) }
+        return (index, event.type == RoutingKey.bookingChanged && event.has("\"\(Self.newName(step.booking))\""))
     }
 
     /// The same for an answer, which counts for the first outcome of its command.
