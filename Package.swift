@@ -298,7 +298,7 @@ if Context.environment["CARAMELO_BROKEN_CONSUMERS"] != nil {
     let intake = tool(
         "broken-intake", in: "Fakes/Broken/Intake",
         runtime + ["CarameloAMQP", "CarameloConnections", "CarameloPostgres", lifecycle],
-        except: ["Service/Storage/Flights/SeatCounts.swift"])
+        except: ["Service/Storage/Flights/SeatCounts.swift", "Service/Commands/Ordered/TripChangeCommand.swift"])
     intake.plugins = ["CarameloEmbedFiles"]
     package.targets += [intake, tool("broken-stats", in: "Fakes/Broken/Stats", runtime + ["CarameloRedis"])]
 }

@@ -25,7 +25,7 @@ struct GeneratorTests {
         #expect(kinds[.request, default: 0] > orders.count / 2)
         #expect(Set(orders.map(\.id)).count == orders.count)
         let replies = orders.count(where: \.wantsReply)
-        #expect(replies > 50 && replies < orders.count / 10)
+        #expect(replies > 50 && replies < orders.count / 8)
     }
 
     @Test("want more seats than scarce flights have")

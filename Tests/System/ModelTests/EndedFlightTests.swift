@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Oracle: flights that have left or are cancelled")
 struct EndedFlightTests {
-    private let end = Command.end(flight: "F", moveTo: "G")
+    private let end = Command.end(flight: "F", moveTo: ["G"])
 
     /// Books two passengers with one address on F. G has one seat.
     private func booked(secondAge: Int) throws -> (oracle: Oracle, cancellations: [String: Outcome]) {
@@ -30,6 +30,24 @@ struct EndedFlightTests {
         #expect(copy.judge([(end, .done)], cancellations.filter { $0.key == "b" }).isEmpty == (age == 40))
     }
 
+    @Test("each party moves to the first of several flights that has room", arguments: [8, 40])
+    func alternatives(age: Int) throws {
+        var (oracle, _) = try booked(secondAge: age)
+        var roomy = Sample.flight(2)
+        roomy.flight = "H"
+        #expect(oracle.judge([(.schedule(roomy), .done)]).isEmpty)
+        func isRight(_ first: String, _ second: String) -> Bool {
+            var phase = Phase([Issued(.end(flight: "F", moveTo: ["G", "H"]), reply: .done)])
+            phase.traces["a", default: Trace()].details.flight = first
+            phase.traces["b", default: Trace()].details.flight = second
+            var copy = oracle
+            return copy.judge(phase).isEmpty
+        }
+        #expect(isRight("G", "H") == (age == 40))
+        #expect(isRight("H", "H") == (age == 8))
+        #expect(!isRight("G", "G"))
+    }
+
     @Test("a flight that has left keeps its passengers, unless it is cancelled by force; they may comment then")
     func departed() throws {
         let (start, cancellations) = try booked(secondAge: 8)
@@ -46,7 +64,7 @@ struct EndedFlightTests {
             #expect(oracle.judge([(command, .refused("flight_departed"))]).isEmpty)
         }
         #expect(oracle.seatsTaken(on: "F") == 2)
-        #expect(oracle.judge([(.end(flight: "F", moveTo: "G", force: true), .done)], cancellations).isEmpty)
+        #expect(oracle.judge([(.end(flight: "F", moveTo: ["G"], force: true), .done)], cancellations).isEmpty)
         #expect(oracle.judge([(.comment("a", text: "Mal."), .refused("not_confirmed"))]).count == 1)
         #expect(oracle.judge([(.comment("a", text: "Mal."), .done)]).isEmpty)
     }

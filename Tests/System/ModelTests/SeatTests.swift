@@ -55,7 +55,7 @@ struct SeatTests {
             cancelled.reason = "flight_cancelled"
             return (id, cancelled)
         }
-        let end = Command.end(flight: "F", moveTo: "G")
+        let end = Command.end(flight: "F", moveTo: ["G"])
         #expect(oracle.judge([(end, .done)], Dictionary(uniqueKeysWithValues: cancelled)).isEmpty == isRight)
         #expect(oracle.seatsTaken(on: "F") == 0 && oracle.seatsTaken(on: "G") == moved)
     }

@@ -65,6 +65,8 @@ struct Chaos: LongRun {
     var yes = false
     @Flag(inversion: .prefixedNo, help: "With --amqp-url: whether to hold seats and book at firm prices.")
     var checkouts = true
+    @Flag(inversion: .prefixedNo, help: "With --amqp-url: whether to check trips and the ledger, which 0.5 lacks.")
+    var trips = true
     @Flag(help: "Run booking-intake with REQUIRE_FLIGHT=1. With --amqp-url, the setting is detected instead.")
     var requireFlight = false
     @Option(
@@ -100,6 +102,7 @@ struct Chaos: LongRun {
         guard amqpURL != nil || checkouts else {
             throw ValidationError("--no-checkouts belongs to --amqp-url. Other runs include checkouts.")
         }
+        guard amqpURL != nil || trips else { throw ValidationError("--no-trips belongs to --amqp-url.") }
         guard amqpURL == nil || !requireFlight else {
             throw ValidationError("--amqp-url detects REQUIRE_FLIGHT: leave --require-flight out.")
         }
@@ -130,7 +133,7 @@ struct Chaos: LongRun {
         let setup = Verdict.Setup(
             seed: seed, seconds: seconds, replicas: replicas, rate: rate, faults: Fault.names(chosen),
             deployment: amqpURL.map(withoutCredentials), rollout: rollout.setup, cluster: cluster, soak: soak,
-            checkouts: checkouts, requiresFlight: requireFlight)
+            checkouts: checkouts, trips: trips, requiresFlight: requireFlight)
         if let deployment = setup.deployment, !yes {
             Output.error.line(
                 """

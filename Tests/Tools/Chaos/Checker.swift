@@ -51,8 +51,9 @@ struct Checker {
         phase.chains = history.chains
         phase.checkouts = history.checkouts
         let corrected = history.load.filter { $0.order.kind == .change }.flatMap(\.order.command.requestIDs)
-        let changed = Set(corrected + history.chains.map(\.chain.subject))
-        phase.traces = observed.traces(of: changed, seesChanges ? seen : nil)
+        phase.trips = history.trips
+        let changed = Set(corrected + history.chains.map(\.chain.subject) + history.trips.flatMap(\.requestIDs))
+        phase.traces = observed.traces(of: changed.union(movable(in: history, observed)), seesChanges ? seen : nil)
         // Only its event tells under which name and address a changed booking was confirmed.
         for id in changed {
             guard let announced = seen.outcomes[id]?.settled, announced.status == .confirmed else { continue }
@@ -61,6 +62,13 @@ struct Checker {
             }
         }
         return phase
+    }
+
+    /// The bookings that are now on an alternative to a cancelled flight.
+    private static func movable(in history: History, _ observed: Observations) -> [String] {
+        var alternatives: Set<String?> = []
+        for case .end(_, let others, _) in history.load.map(\.order.command) { alternatives.formUnion(others) }
+        return observed.bookings.filter { alternatives.contains($0.value.flight) }.map(\.key)
     }
 
     private mutating func judge(_ phase: Phase) { note(oracle.judge(phase)) }
@@ -82,6 +90,8 @@ struct Checker {
         counts.recovered = recovered(all, observed)
         for chain in history.chains { count(chain) }
         if !history.checkouts.isEmpty { count(history.checkouts) }
+        if !history.trips.isEmpty { count(history.trips) }
+        counts.ledgerRows = observed.ledgers.values.map(\.entries.count).max()
         for booking in oracle.bookings.values {
             counts.outcomes[booking.outcome.reason ?? booking.outcome.status.rawValue, default: 0] += 1
         }
@@ -113,6 +123,14 @@ struct Checker {
         counts.checkouts = CheckoutCounts(checkouts, findings)
     }
 
+    private mutating func count(_ trips: [Trip]) {
+        for command in trips.flatMap(\.commands) {
+            counts.commands[command.routingKey, default: 0] += 1
+            counts.confirmed += 1
+        }
+        counts.trips = TripCounts(trips, findings)
+    }
+
     /// Counts the unconfirmed commands that took effect, unless a confirmed command can have had the same effect.
     private func recovered(_ all: [History.Entry], _ observed: Observations) -> Int {
         let certain = Set(all.filter(\.isCertain).compactMap { Effect($0.order.command) })
@@ -142,7 +160,7 @@ private enum Effect: Hashable {
         case .cancelGroup(let group): self = .cancelled(group.requests[0].id)
         case .cancel(let id): self = .cancelled(id)
         case .unreadable(let body): self = .deadLetter(body)
-        case .set, .schedule, .change, .comment, .end: return nil
+        case .set, .schedule, .change, .comment, .end, .trip: return nil
         }
     }
 }

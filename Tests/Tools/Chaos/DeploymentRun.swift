@@ -81,7 +81,7 @@ struct DeploymentRun {
                 default: []
                 }
             }
-        ).union(chains.requestIDs)
+        ).union(chains.requestIDs).union(session.trips.flatMap(\.requestIDs))
     }
 
     /// Waits until every request has an outcome and neither the figures change nor answers come. Commands may wait
@@ -109,7 +109,7 @@ struct DeploymentRun {
 
     /// - Returns: the number of bookings that could not be cancelled.
     private func cancelEverything(_ session: Session) async -> Int {
-        session.load.stop()
+        session.stopLoad()
         log.line("Cancelling the bookings")
         let left = await session.observer.cancel(requests(session), by: session.client)
         return left.intersection(requests(session, onlyCertain: true)).count

@@ -49,6 +49,8 @@ struct Generator: Sendable {
     var destinationOfChains: String { Self.destination(3, prefix) }
     /// The flights between which the chains' bookings move.
     var flightsOfChains: [FlightChange] { chains.flights }
+    /// The destination of the trips.
+    var destinationOfTrips: String { "\(prefix) Isla de viajes" }
     /// A destination whose fare grows with every revision.
     var changing: String { "\(prefix) Isla variable" }
     /// A flight to that destination, with seats for everyone.
@@ -60,9 +62,9 @@ struct Generator: Sendable {
     /// A flight that gets more seats with every revision.
     var growing: String { "\(prefix)-G" }
     var departed: String { "\(prefix)-D" }
-    /// Flights that are cancelled, each with another one that has seats for half of its passengers.
-    var ending: [(flight: String, other: String)] {
-        (0...count / 500).map { ("\(prefix)-E\($0)", "\(prefix)-T\($0)") }
+    /// Flights that are cancelled, each with two alternatives that have seats for four of its six passengers.
+    var ending: [(flight: String, others: [String])] {
+        (0...count / 500).map { ("\(prefix)-E\($0)", ["\(prefix)-T\($0)", "\(prefix)-U\($0)"]) }
     }
     /// The number of customers: few enough that each books several times.
     var addresses: Int { max(20, count / 30) }
@@ -91,11 +93,12 @@ struct Generator: Sendable {
             schedule(departed, to: destinations[1], seats: 9, departs: "2020-01-01T00:00:00-05:00"),
         ]
         let ending = hasDeadLetters ? ending : []
-        let pairs = ending.flatMap { flight, other in
-            [schedule(flight, to: destinations[0], seats: 10), schedule(other, to: destinations[0], seats: 3)]
+        let pairs = ending.flatMap { flight, others in
+            zip([flight] + others, [10, 1, 3]).map { schedule($0, to: destinations[0], seats: $1) }
         }
         let ofChains = flightsOfChains.map { order(.schedule, .schedule($0)) }
-        return [places, roomy + scarce + others + pairs + ofChains]
+        let ofTrips = order(.set, .set(DestinationChange(destinationOfTrips, TripMaker.fare, revision: 1)))
+        return [places + [ofTrips], roomy + scarce + others + pairs + ofChains]
     }
 
     private func destination(ofScarce index: Int) -> String { destinations[index % destinations.count] }
@@ -165,9 +168,9 @@ struct Generator: Sendable {
     /// Books a flight for six passengers, and cancels it when the last of them has an outcome.
     private mutating func passengerOrEnd() -> Order {
         guard endedFlights < ending.count else { return submit(request()) }
-        let (flight, other) = ending[endedFlights]
+        let (flight, others) = ending[endedFlights]
         if passengers.count == 6 {
-            var order = order(.end, .end(flight: flight, moveTo: other), wantsReply: true)
+            var order = order(.end, .end(flight: flight, moveTo: others), wantsReply: true)
             order.after = passengers.last
             passengers = []
             endedFlights = endedFlights + 1
@@ -237,7 +240,7 @@ struct Generator: Sendable {
         return order(.record, .record(record), wantsReply: random.happens(20))
     }
 
-    /// Makes a group of two to four, often more than a scarce flight has seats for; or repeats or cancels the last one.
+    /// Makes a group of one to four, often more than a scarce flight has seats for; or repeats or cancels the last one.
     private mutating func group() -> Order {
         if let last = lastGroup, random.happens(30) {
             if random.happens(50) { return order(.group, .group(last), wantsReply: random.happens(20)) }
@@ -251,7 +254,7 @@ struct Generator: Sendable {
         let first = random.happens(10) ? rejectedRequest() : request()
         let group = SentGroup(
             id: id,
-            (1...random.number(2...4)).map { number in
+            (1...random.number(1...4)).map { number in
                 var member = request()
                 member.id = "\(id).\(number)"
                 if number > 1 || random.happens(10) {

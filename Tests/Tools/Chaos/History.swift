@@ -71,6 +71,8 @@ struct History: Sendable {
     var chains: [SentChain] = []
     /// The checkouts. Their requests, groups and fare changes are in ``load``.
     var checkouts: [Checkout] = []
+    /// The trips, which are sent beside the load.
+    var trips: [Trip] = []
 
     var all: [Entry] { setup.flatMap(\.self) + load }
 }

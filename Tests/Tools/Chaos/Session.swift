@@ -20,6 +20,9 @@ final class Session: Sendable {
     let load: Load
     /// Nil in a run without checkouts.
     private let shops: CheckoutLoad?
+    let coverage: TripCoverage
+    /// Nil in a run without trips.
+    private let travellers: TripLoad?
     let observer: Observer
     /// One for each publisher.
     private let clients: [BookingClient]
@@ -49,6 +52,7 @@ final class Session: Sendable {
         clients = Publishers.names.map { BookingClient(addresses: addresses, name: $0) }
         queries = BookingClient(addresses: addresses, name: "caramelo-chaos-questions")
         for client in clients { try await client.connect(timeout: .seconds(60)) }
+        coverage = try await TripCoverage(setup, amqpURL: amqpURL, timeout: timeout)
         let queuePrefix = "\(Self.queues)-\(prefix)"
         let ownEvents = SeenEvents(translator) { $0.hasPrefix(prefix + "-") }
         shopListeners = try await ShopListeners(amqpURL, name: queuePrefix, ownEvents)
@@ -62,15 +66,26 @@ final class Session: Sendable {
         shops =
             setup.checkouts ? CheckoutLoad(RushMaker(seed: setup.seed, beside: generator), clients, beside: load) : nil
         observer = Observer(queries, translator)
+        if coverage.withoutTrips == nil {
+            let sender = TripSender(
+                addresses, translator, observer, isDisturbed: !setup.isUndisturbed, timeout: Load.longTimeout)
+            travellers = TripLoad(sender: sender, generator: generator, setup: setup)
+        } else {
+            travellers = nil
+        }
     }
 
     /// The destinations that the run registers, except those of chains.
     var destinations: [String] {
-        generator.destinations + [generator.changing] + (shops.map { [$0.maker.destination] } ?? [])
+        generator.destinations + [generator.changing, generator.destinationOfTrips]
+            + (shops.map { [$0.maker.destination] } ?? [])
     }
 
-    /// The commands that were sent after the setup, except chains, holds and releases.
+    /// The commands that were sent after the setup, except chains, trips, holds and releases.
     var entries: [History.Entry] { load.entries + (shops?.entries ?? []) }
+
+    /// The trips, with the rounds that have begun.
+    var trips: [Trip] { travellers?.sender.sent ?? [] }
 
     /// Services that run elsewhere may keep `booking.changed` from listeners.
     var seesChanges: Bool { setup.deployment == nil || probe.count(of: RoutingKey.bookingChanged) > 0 }
@@ -104,11 +119,14 @@ final class Session: Sendable {
         let holdSeconds = isPrivate || shops == nil ? RushMaker.defaultHoldSeconds : try await detectHoldSeconds()
         async let sent: Void = load.run(generator, rate: setup.rate)
         async let served: Void? = shops?.run(rate: setup.rate, holdSeconds: holdSeconds)
+        async let travelled: Void? = travellers?.run(beside: load, holdSeconds: holdSeconds)
         try await meanwhile()
         await sent
         await load.finish(within: timeout)
         try Task.checkCancellation()
         try await served
+        try await travelled
+        history.trips = trips
         history.load = entries
         history.checkouts = shops?.checkouts ?? []
         let changes = history.load.count { !$0.isCertain && [.set, .schedule].contains($0.order.kind) }
@@ -127,7 +145,7 @@ final class Session: Sendable {
             switch order.command {
             case .set(let change): places.insert(change.destination)
             case .schedule(let change): flights.insert(change.flight)
-            case .request, .record, .group, .cancel, .cancelGroup, .change, .comment, .end, .unreadable: break
+            case .request, .record, .group, .cancel, .cancelGroup, .change, .comment, .end, .trip, .unreadable: break
             }
         }
         let known = try await observer.destinations()
@@ -158,8 +176,7 @@ final class Session: Sendable {
     private func withChains(_ history: History) -> History {
         var history = history
         history.chains = load.chains.sent
-        let isUndisturbed = setup.faults.isEmpty && setup.rollout == nil && setup.deployment == nil
-        for index in history.chains.indices { history.chains[index].isUndisturbed = isUndisturbed }
+        for index in history.chains.indices { history.chains[index].isUndisturbed = setup.isUndisturbed }
         return history
     }
 
@@ -168,20 +185,38 @@ final class Session: Sendable {
         let names = destinations + (generator.hasDeadLetters ? [generator.nowhere, generator.past] : [])
         let flights =
             generator.roomy + generator.scarce + [generator.growing, generator.departed, generator.flightToChanging]
-            + generator.ending.flatMap { [$0.flight, $0.other] }
+            + generator.ending.flatMap { [$0.flight] + $0.others }
         let ofChains = generator.flightsOfChains.map(\.flight) + load.chains.sent.flights
         let ofCheckouts = shops?.maker.flights.map(\.flight) ?? []
+        let ofTrips = trips.flatMap(\.finalState.flights.keys)
         let addresses = (1...generator.addresses).map(generator.address)
         var observed = Observations()
         observed.reports = try await observer.reports(names.map { .init($0) } + more)
-        observed.flights = try await observer.flights(flights + ofChains + ofCheckouts)
+        observed.flights = try await observer.flights(flights + ofChains + ofCheckouts + ofTrips)
         observed.customers = try await observer.customers(addresses)
         observed.destinations = try await observer.destinations()
+        if coverage.withoutLedger == nil { observed.ledgers = try await observer.ledgers(ledgerFilters) }
         return observed
     }
 
-    func close() async {
+    /// The whole ledger of private services, but only the trips of an existing installation. The days allow for the
+    /// longest run and for another time zone.
+    private var ledgerFilters: [Observations.Filter] {
+        let first = translator.day(of: .now.advanced(bySeconds: -2 * 86_400))
+        let days = first...translator.day(of: .now.advanced(bySeconds: 86_400))
+        let ofTrips = Observations.Filter(generator.destinationOfTrips, days: days)
+        guard setup.deployment == nil else { return [ofTrips] }
+        return [ofTrips, .init(days: days)] + Publishers.names.map { .init(days: days, publisher: $0) }
+    }
+
+    /// Sends no more commands.
+    func stopLoad() {
         load.stop()
+        travellers?.sender.stop()
+    }
+
+    func close() async {
+        stopLoad()
         probe.stop()
         shopListeners?.stop()
         for client in clients { await client.close() }

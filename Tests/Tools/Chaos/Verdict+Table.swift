@@ -35,6 +35,7 @@ extension Verdict {
         for part in unchecked { output.line(part.sentence) }
         if waits.bookings > 0 { output.line(waits.sentence) }
         if let checkouts = counts.checkouts { output.line(checkouts.sentence) }
+        if let trips = counts.trips { output.line(trips.sentence) }
         output.line("\(Words.count(counts.chains, "chain")), \(NumberFormat.count(counts.misordered)) out of order")
         output.line(
             "\(Words.count(sent, "command")), \(NumberFormat.count(counts.lost)) lost, \(NumberFormat.count(counts.duplicated)) doubled"

@@ -18,8 +18,13 @@ struct Verdict: Codable, Sendable {
         var soak = false
         /// Whether the load included checkouts.
         var checkouts = true
+        /// Whether trips and the ledger were to be checked.
+        var trips = true
         /// Whether booking-intake ran with `REQUIRE_FLIGHT=1`.
         var requiresFlight = false
+
+        /// Nothing is killed or cut off, so the broker delivers each command once.
+        var isUndisturbed: Bool { faults.isEmpty && rollout == nil && deployment == nil }
 
         struct Rollout: Codable, Sendable {
             /// `sigterm` or `sigkill`.
@@ -70,6 +75,10 @@ struct Verdict: Codable, Sendable {
         var kills = 0
         /// Nil in a run without checkouts.
         var checkouts: CheckoutCounts?
+        /// Nil in a run without trips.
+        var trips: TripCounts?
+        /// The rows of the largest ledger that was compared; nil if none was.
+        var ledgerRows: Int?
     }
     struct Finding: Codable, Sendable {
         /// The name of a `Difference.Kind`, or `stalled`, `unhealthy`, `misreported` or `slow`.

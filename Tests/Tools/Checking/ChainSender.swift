@@ -50,11 +50,18 @@ package final class ChainSender: Sendable {
     }
 
     /// Publishes a chain as soon as there is a connection.
-    package func send(_ chain: Chain) {
+    /// - Returns: the index of the chain in ``sent``.
+    @discardableResult
+    package func send(_ chain: Chain) -> Int {
         var sent = SentChain(chain)
         sent.confirmed = 0
-        chains.withLock { $0.append(sent) }
+        return chains.withLock { chains in
+            chains.append(sent)
+            return chains.count - 1
+        }
     }
+
+    subscript(index: Int) -> SentChain { chains.withLock { $0[index] } }
 
     /// All chains so far, in the order of ``send(_:)``.
     package var sent: [SentChain] { chains.withLock { $0 } }
@@ -120,7 +127,7 @@ package final class ChainSender: Sendable {
             message.correlationID = "\(place.chain) \(place.link)"
         }
         let key = link.command.routingKey
-        return (message, chain.isNamed && place.link > 0 ? "\(key).\(publisher)" : key)
+        return (message, chain.isNamed && link.command.takesName ? "\(key).\(publisher)" : key)
     }
 
     private func take(_ incoming: AMQPIncoming, _ progress: inout Progress) throws {

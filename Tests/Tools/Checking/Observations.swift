@@ -101,6 +101,7 @@ package struct Observations: Sendable {
     /// The stored requests by id.
     package var bookings: [String: Booking] = [:]
     package var reports: [Filter: ReportStatistics] = [:]
+    package var ledgers: [Filter: Ledger] = [:]
     package var flights: [String: Flight] = [:]
     /// The customers by address.
     package var customers: [String: Customer] = [:]

@@ -5,7 +5,7 @@ import CarameloModel
 /// Asks the system what it knows, with the queries that any upstream system can send.
 package struct Observer: Sendable {
     private let client: BookingClient
-    private let translator: Translator
+    let translator: Translator
 
     package init(_ client: BookingClient, _ translator: Translator) {
         self.client = client
@@ -89,7 +89,7 @@ package struct Observer: Sendable {
             uniquingKeysWith: { $1 })
     }
 
-    private func ask<Answered: Decodable & Sendable>(
+    func ask<Answered: Decodable & Sendable>(
         _ key: String, _ query: some Encodable, _ type: Answered.Type
     ) async throws -> Answer<Answered> {
         try await client.ask(key, query, as: type, timeout: .seconds(30))

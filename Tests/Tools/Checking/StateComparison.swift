@@ -14,6 +14,7 @@ package struct StateComparison {
             let right = oracle.statistics(of: filter.destination, days: filter.days, publisher: filter.publisher)
             differences += report.differences(from: right, subject: "\(filter)")
         }
+        for (filter, ledger) in observed.ledgers { differences += ledger.differences(from: oracle, filter) }
         compareFlights()
         compareCustomers()
         compareDestinations()

@@ -56,7 +56,10 @@ package struct Translator: Sendable {
         // The outcomes of its bookings are compared by themselves.
         if object["bookings"] != nil { return .done }
         let reply = try JSON.decode(CommandReply.self, from: body)
-        if case .change = command, reply.repeated == true { return .repeated }
+        switch command {
+        case .change, .trip(.change): if reply.repeated == true { return .repeated }
+        default: break
+        }
         if reply.ok { return reply.superseded == true ? .superseded : .done }
         return .refused(reply.rawCode ?? "no code")
     }
@@ -107,6 +110,19 @@ extension Command {
         case .cancel: RoutingKey.bookingCancel
         case .set: RoutingKey.destinationSet
         case .schedule: RoutingKey.flightSchedule
+        case .trip(.change): RoutingKey.tripChange
+        case .trip(.cancel): RoutingKey.tripCancel
+        case .trip(.exchange): RoutingKey.tripExchange
+        case .trip(.hold): RoutingKey.seatsHold
+        case .trip(.release): RoutingKey.seatsRelease
+        }
+    }
+
+    /// Whether the routing key can end in a publisher's name.
+    var takesName: Bool {
+        switch self {
+        case .change, .comment, .cancel, .cancelGroup, .trip: true
+        case .request, .record, .group, .set, .end, .schedule, .unreadable: false
         }
     }
 }

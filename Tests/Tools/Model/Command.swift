@@ -16,10 +16,12 @@ package enum Command: Sendable, Hashable {
     case comment(String, text: String)
     /// A `destination.set`.
     case set(DestinationChange)
-    /// A `flight.cancel` that moves passengers to another flight, as far as that has seats.
-    case end(flight: String, moveTo: String, force: Bool = false)
+    /// A `flight.cancel` that moves passengers to other flights, as far as those have seats.
+    case end(flight: String, moveTo: [String], force: Bool = false)
     /// A `flight.schedule`.
     case schedule(FlightChange)
+    /// A command that is part of a ``Trip``.
+    case trip(TripCommand)
     /// Bytes that are not a message. Sent as `booking.request` or `booking.cancel`, they become a dead letter at once.
     case unreadable([UInt8])
 
@@ -34,14 +36,15 @@ package enum Command: Sendable, Hashable {
         case .change(let change): change.body
         case .comment(let id, let text):
             Array("{\"request_id\": \(Value.quoted(id)), \"text\": \(Value.quoted(text))}".utf8)
-        case .end(let flight, let other, let force):
+        case .end(let flight, let others, let force):
             Array(
                 """
-                {"flight_id": \(Value.quoted(flight)), "move_to": \(Value.quoted(other))\
+                {"flight_id": \(Value.quoted(flight)), "move_to": \(Value.oneOrList(others))\
                 \(force ? ", \"force\": true" : "")}
                 """.utf8)
         case .set(let change): change.body
         case .schedule(let change): change.body
+        case .trip(let command): command.body
         case .unreadable(let body): body
         }
     }
@@ -54,6 +57,7 @@ package enum Command: Sendable, Hashable {
         case .group(let group), .cancelGroup(let group): group.requests.map(\.id)
         case .change(let change): [change.id]
         case .cancel(let id), .comment(let id, _): [id]
+        case .trip(let command): command.requestIDs
         case .set, .schedule, .end, .unreadable: []
         }
     }
@@ -225,6 +229,11 @@ package enum Value: Sendable, Hashable {
             }
         }
         return result + "\""
+    }
+
+    /// Writes one text as a JSON string, and several as an array.
+    static func oneOrList(_ texts: [String]) -> String {
+        texts.count == 1 ? quoted(texts[0]) : "[" + texts.map(quoted).joined(separator: ", ") + "]"
     }
 
     package var text: String? { if case .text(let text) = self { text } else { nil } }

@@ -12,7 +12,7 @@ struct Judgement {
     /// How many others of its group want a seat on the same flight, by request id.
     var companionsOnFlight: [String: Int] = [:]
     /// Where the passengers of each cancelled flight go, as far as there are seats.
-    var ended: [String: String] = [:]
+    var ended: [String: [String]] = [:]
 
     init(_ phase: Phase, of oracle: Oracle) {
         self.phase = phase
@@ -42,8 +42,9 @@ struct Judgement {
             case .cancel(let id): cancellations.add(id, issued, to: id)
             case .change(let change): corrections.append((change.id, issued))
             case .comment(let id, _): corrections.append((id, issued))
-            case .end(let flight, let other, let force): judge(issued, ending: flight, moveTo: other, isForced: force)
+            case .end(let flight, let others, let force): judge(issued, ending: flight, moveTo: others, isForced: force)
             case .unreadable(let body): expectDeadLetter(body, issued)
+            case .trip(let command): report("\(command)", "can't be judged outside a trip")
             }
         }
         for (destination, changes) in destinations.all { judge(changes, of: destination) }
@@ -53,9 +54,10 @@ struct Judgement {
         for (id, copies) in groups.all { judge(copies, of: id) }
         for (id, issued) in corrections { judge(issued, about: id) }
         for chain in phase.chains { judge(chain) }
+        for trip in phase.trips { judge(trip) }
         for (id, copies) in cancellations.all { judge(copies, of: id, requests.all[id] ?? []) }
         let members = groups.all.values.flatMap { $0.first?.0.requests.map(\.id) ?? [] }
-        judgeFirstBookings(Array(requests.all.keys) + records.all.keys + members)
+        judgeFirstBookings(Array(requests.all.keys) + records.all.keys + members + phase.trips.flatMap(\.requestIDs))
         judgeSeats(flights, Array(requests.all.keys) + members)
         judgeEndedFlights()
         judgeCheckouts()

@@ -18,6 +18,8 @@ package struct Oracle: Sendable {
 
         /// It was cancelled with its flight.
         var lostFlight = false
+        /// It was cancelled by an exchange.
+        var isExchanged = false
         /// The passenger's name, if it was corrected.
         package internal(set) var correctedName: String?
         /// The address, if it was corrected. The points stay with the first one.
@@ -31,6 +33,7 @@ package struct Oracle: Sendable {
         package var cancelled: Outcome {
             var outcome = settled.cancelled
             if lostFlight { outcome.reason = "flight_cancelled" }
+            if isExchanged { outcome.reason = "exchanged" }
             return corrected(outcome)
         }
         private func corrected(_ outcome: Outcome) -> Outcome {
@@ -119,15 +122,21 @@ package struct Oracle: Sendable {
 
     // MARK: Reports
 
+    /// The bookings that a report with these filters counts, by request id.
+    package func bookings(to destination: String?, by publisher: String?) -> [String: Booking] {
+        bookings.filter { id, booking in
+            [nil, booking.destination].contains(destination)
+                && [nil, Publishers.names[Publishers.index(of: id)]].contains(publisher)
+        }
+    }
+
     /// Computes a report, filtered by destination, days and publisher where given.
     package func statistics(
         of destination: String? = nil, days: ClosedRange<String>? = nil, publisher: String? = nil
     ) -> ReportStatistics {
         var statistics = ReportStatistics(counts: [:])
         var lines: [String: ReportStatistics.Line] = [:]
-        for (id, booking) in bookings {
-            if let publisher, Publishers.names[Publishers.index(of: id)] != publisher { continue }
-            if let destination, booking.destination != destination { continue }
+        for booking in bookings(to: destination, by: publisher).values {
             if let days, !days.contains(booking.settled.day) { continue }
             add(booking, to: &statistics)
             guard booking.isLive, let name = booking.contents.destination, let amounts = booking.settled.amounts else {

@@ -37,7 +37,10 @@ package struct Phase: Sendable {
     /// The commands that have an order among themselves. They are not in ``issued``.
     package var chains: [SentChain] = []
     package var checkouts: [Checkout] = []
-    /// What became of the subjects of chains, and of bookings with several changes in flight.
+    /// The trips. Their commands are not in ``issued``.
+    package var trips: [Trip] = []
+    /// What became of the subjects of chains, and of bookings that are part of a trip, have several changes in flight,
+    /// or may have moved to one of several flights.
     package var traces: [String: Trace] = [:]
 
     package init(begins: Int = 0, ends: Int = 0, _ issued: [Issued] = [], outcomes: [String: Outcomes] = [:]) {
@@ -70,6 +73,8 @@ package struct Difference: Sendable, Equatable, CustomStringConvertible {
         case mispriced
         /// A seat was unavailable although it was neither sold nor in a valid hold.
         case blocked
+        /// A trip is in a state that no sequence of whole commands explains.
+        case partial
 
         /// The kind of a wrong count: too low is `lost`, too high `duplicated`.
         package static func of(_ count: Int, insteadOf right: Int) -> Kind { count < right ? .lost : .duplicated }

@@ -7,7 +7,10 @@ struct ChaosVerdictTests {
     private struct Verdict: Decodable {
         struct Setup: Decodable { let requiresFlight: Bool }
         struct Checkouts: Decodable { let guaranteed: Int }
+        struct Trips: Decodable { let exchanged: Int }
         struct Counts: Decodable {
+            let trips: Trips?
+            let ledgerRows: Int?
             let outcomes: [String: Int]
             let checkouts: Checkouts?
         }
@@ -22,7 +25,8 @@ struct ChaosVerdictTests {
     }
 
     /// Runs the command of the chart's Job with the permissions in the manual.
-    /// - Parameter isRestricted: the login may neither read `booking_outcomes` nor send health queries.
+    /// - Parameter isRestricted: the login may neither read `booking_outcomes` nor send health queries, exchanges or
+    ///   queries of the ledger.
     private func verdict(on system: TestSystem, isValid: Bool, isRestricted: Bool = false) async throws -> Verdict {
         let user = "chaos-\(system.name)"
         let manual = try ManualPage("chaos")["Broker login"]
@@ -36,7 +40,7 @@ struct ChaosVerdictTests {
         if isRestricted {
             try await system.broker(
                 "PUT", "topic-permissions/\(system.name)/\(user)",
-                #"{"exchange": "bookings", "write": "^(?!query.health)", "read": ".*"}"#)
+                #"{"exchange": "bookings", "write": "^(?!query.health|query.sales|trip.exchange)", "read": ".*"}"#)
         }
         let url = system.amqpURL.replacing("guest:guest", with: "\(user):secret")
         let options = ["--amqp-url", url, "--yes", "--json", "--seconds", "6", "--rate", "100", "--seed", "1"]
@@ -49,7 +53,7 @@ struct ChaosVerdictTests {
         return try JSONDecoder().decode(Verdict.self, from: Data(lastLine.utf8))
     }
 
-    @Test("is valid with required flights and short holds, and includes checkouts")
+    @Test("is valid with required flights and short holds, and includes checkouts and trips")
     func healthy() async throws {
         let settings = ["REQUIRE_FLIGHT": "1", "HOLD_MAX_SECONDS": "600"]
         try await TestSystem.with(hasBrokerUsers: true, environment: settings) { system in
@@ -57,6 +61,7 @@ struct ChaosVerdictTests {
             #expect(verdict.setup.requiresFlight)
             #expect(verdict.uncheckedSubjects == ["dead letters", "mail delivery"])
             #expect((verdict.counts.checkouts?.guaranteed ?? 0) > 0)
+            #expect((verdict.counts.trips?.exchanged ?? 0) > 0 && (verdict.counts.ledgerRows ?? 0) > 0)
             #expect(verdict.counts.outcomes["confirmed", default: 0] > 50)
             #expect(try await system.bookings("status = 'confirmed'") == 0)
             #expect(try await system.deadLetters().isEmpty)
@@ -68,7 +73,10 @@ struct ChaosVerdictTests {
         try await TestSystem.with(hasBrokerUsers: true, environment: ["HOLD_MAX_SEATS": "0"]) { system in
             let verdict = try await verdict(on: system, isValid: true, isRestricted: true)
             #expect(!verdict.setup.requiresFlight)
-            #expect(verdict.uncheckedSubjects.isSuperset(of: ["booking_outcomes", "consumers", "holds"]))
+            #expect(
+                verdict.uncheckedSubjects.isSuperset(of: [
+                    "booking_outcomes", "consumers", "holds", "trips", "the ledger",
+                ]))
         }
     }
 

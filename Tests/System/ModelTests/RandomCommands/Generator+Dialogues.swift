@@ -42,14 +42,16 @@ extension Generator {
         let requests = (0...4).map { booking("\($0)", to: place, seat) }
         if random.happens(30) { return departure(of: flight, to: place, with: requests[0]) }
         if random.happens(60) {
-            // One of three passengers can move to the other flight, unless they are a family with a child.
+            // One of three passengers can move to each other flight, unless they are a family with a child.
             let other = FlightChange("\(flight)-other", to: place, departs: Self.future, seats: 1, revision: 1)
+            let later = FlightChange("\(flight)-later", to: place, departs: Self.future, seats: random.number(1...3))
+            let alternatives = [other.flight] + (random.happens(60) ? [later.flight] : [])
             return .dialogue(
-                [schedule(3, 1), .schedule(other)] + requests.prefix(3).map(Command.request)
+                [schedule(3, 1), .schedule(other), .schedule(later)] + requests.prefix(3).map(Command.request)
                     + [
                         .move(requests[0].id, flight: other.flight), .move(requests[1].id, flight: other.flight),
                         .move(requests[0].id, flight: "\(flight)-none"), .move(requests[0].id, flight: flight),
-                        .end(flight: flight, moveTo: other.flight), .comment(requests[0].id, text: "Otro vuelo."),
+                        .end(flight: flight, moveTo: alternatives), .comment(requests[0].id, text: "Otro vuelo."),
                         .comment(requests[2].id, text: "Sin vuelo."),
                     ])
         }
@@ -73,8 +75,8 @@ extension Generator {
         return .dialogue([
             schedule(flight, seats: 1, 1), schedule(other, seats: 1, 1), .request(request),
             schedule(flight, departs: left.departs, seats: 1, 2), .schedule(left), .move(request.id, flight: other),
-            .end(flight: flight, moveTo: other), schedule(other, seats: 0, 2),
-            .end(flight: flight, moveTo: other, force: true), .comment(request.id, text: "No salió."),
+            .end(flight: flight, moveTo: [other]), schedule(other, seats: 0, 2),
+            .end(flight: flight, moveTo: [other], force: true), .comment(request.id, text: "No salió."),
         ])
     }
 }

@@ -71,7 +71,7 @@ extension Generator {
         return (0..<random.number(2...6)).map { _ in
             let id = "g\(next())"
             let flight = random.happens(70) ? random.one(of: flights) : nil
-            let requests = (1...random.number(2...4)).map { number in
+            let requests = (1...random.number(1...4)).map { number in
                 var member = random.happens(5) ? rejectedRequest() : request()
                 member.id = "\(id).\(number)"
                 if let flight, let scheduled = oracle.flights[flight] {

@@ -16,9 +16,12 @@ struct Generator {
 
     /// The destination of the chains' bookings.
     static let ofChains = "Bogotá"
+    /// The destination of the trips, whose flights have their own fares.
+    static let ofTrips = "Providencia"
 
     var random: Seeded
     private var chains: ChainMaker
+    private var trips: TripMaker
     /// The number of customers: few enough that each books several times.
     let addresses: Int
     /// The requests sent so far, except those of chains and dialogues, and their ids in order.
@@ -39,6 +42,8 @@ struct Generator {
     init(seed: UInt64, commands: Int) {
         random = Seeded(seed)
         chains = ChainMaker(seed: seed, prefix: "k", destination: Self.ofChains)
+        trips = TripMaker(seed: seed, prefix: "t", destination: Self.ofTrips)
+        trips.followsRequests = true
         addresses = max(20, commands / 12)
     }
 
@@ -47,6 +52,7 @@ struct Generator {
         let roomy = zip(Self.roomy, Self.fixed).map { FlightChange($0, to: $1, departs: Self.future, seats: 100_000) }
         let gone = FlightChange("D1", to: "Cartagena", departs: "2020-01-01T00:00:00-05:00", seats: 9, revision: 1)
         return (roomy + [gone] + chains.flights).map { .ask(.schedule($0)) } + newFlights()
+            + [.ask(.set(DestinationChange(Self.ofTrips, TripMaker.fare)))]
     }
 
     /// Makes about `size` commands.
@@ -69,7 +75,8 @@ struct Generator {
     private mutating func move() -> [Move] {
         if isCrowded, random.happens(60) { return random.happens(70) ? [race()] : cancellations() }
         switch random.number(0...99) {
-        case 0..<31: return [submit(request())]
+        case 0..<28: return [submit(request())]
+        case 28..<31: return [Move(steps: [], trip: trips.next(email: "t\(next())@example.com"))]
         case 31..<40: return [Move(steps: [], chain: chains.next(email: "k\(next())@example.com"))]
         case 40..<46: return [submit(random.invalidated(request()))]
         case 46..<54: return [submit(rejectedRequest())]

@@ -11,6 +11,7 @@ struct Load: Sendable {
     /// One for each publisher.
     let publishers: [BookingClient]
     let sender: ChainSender
+    let travellers: TripSender
     let probe: Probe
     let translator: Translator
 
@@ -24,11 +25,12 @@ struct Load: Sendable {
     /// Runs the moves.
     /// - Parameter oracle: the state before them.
     /// - Returns: the phases to judge in this order: the commands that were in flight together, each step of each
-    ///   dialogue, and the chains.
+    ///   dialogue, and the chains with the trips.
     func run(_ moves: [Move], after oracle: Oracle) async throws -> [Phase] {
         let earlierChains = sender.sent.count
         for chain in moves.compactMap(\.chain) { sender.send(chain) }
         let begins = Self.now
+        async let trips = perform(moves.compactMap(\.trip))
         let results = try await withThrowingTaskGroup(of: (Bool, [Performed]).self) { group in
             for move in moves { group.addTask { (move.isDialogue, try await perform(move)) } }
             return try await group.reduce(into: [(Bool, [Performed])]()) { $0.append($1) }
@@ -43,11 +45,15 @@ struct Load: Sendable {
         var phases = [Phase(begins: begins, ends: Self.now, together, outcomes: outcomes)]
         for (isDialogue, steps) in results where isDialogue {
             let all = Set(steps.flatMap(\.issued.command.requestIDs))
+            var observed = Observations()
+            observed.bookings = try await Observer(client, translator).bookings(all)
             phases += steps.map { step in
                 if case .end = step.issued.command {
-                    return Phase(
+                    var phase = Phase(
                         begins: step.begins, ends: step.ends, [step.issued],
                         outcomes: outcomes.filter { all.contains($0.key) })
+                    phase.traces = observed.traces(of: all, nil)
+                    return phase
                 }
                 let id = step.issued.command.requestIDs.first
                 var known = id.flatMap { outcomes[$0] } ?? Outcomes()
@@ -57,31 +63,41 @@ struct Load: Sendable {
                 return Phase(begins: step.begins, ends: step.ends, [step.issued], outcomes: outcomes)
             }
         }
-        return phases + [try await settleChains(from: earlierChains, begins: begins, after: oracle)]
+        return phases + [try await settleChains(from: earlierChains, trips, begins: begins, after: oracle)]
     }
 
-    /// Waits up to a minute until the chains have their answers and the right effects.
+    private func perform(_ trips: [Trip]) async throws -> [Trip] {
+        try await withThrowingTaskGroup(of: Trip.self) { group in
+            for trip in trips { group.addTask { try await travellers.perform(trip) } }
+            return try await group.reduce(into: []) { $0.append($1) }
+        }
+    }
+
+    /// Waits up to a minute until the chains and trips have their answers and the right effects.
     /// - Parameter first: the number of chains of earlier phases.
-    private func settleChains(from first: Int, begins: Int, after oracle: Oracle) async throws -> Phase {
+    private func settleChains(from first: Int, _ trips: [Trip], begins: Int, after oracle: Oracle) async throws -> Phase
+    {
         try? await eventually("the effects of the chains", within: 60) {
             guard sender.isConfirmed, sender.sent[first...].allSatisfy(\.isAnswered) else { return false }
             var copy = oracle
-            return copy.judge(try await observeChains(from: first, begins: begins)).isEmpty
+            return copy.judge(try await observeChains(from: first, trips, begins: begins)).isEmpty
         }
-        return try await observeChains(from: first, begins: begins)
+        return try await observeChains(from: first, trips, begins: begins)
     }
 
-    private func observeChains(from first: Int, begins: Int) async throws -> Phase {
+    private func observeChains(from first: Int, _ trips: [Trip], begins: Int) async throws -> Phase {
         let chains = Array(sender.sent[first...])
         let observer = Observer(client, translator)
         var observed = Observations()
-        observed.bookings = try await observer.bookings(chains.requestIDs)
+        let ids = chains.requestIDs + trips.flatMap(\.requestIDs)
+        observed.bookings = try await observer.bookings(ids)
         observed.add(comments: try await observer.comments(on: Generator.ofChains))
         observed.flights = try await observer.flights(chains.flights)
         observed.destinations = try await observer.destinations()
-        var phase = Phase(begins: begins, ends: Self.now, outcomes: probe.outcomes(of: Set(chains.requestIDs)))
+        var phase = Phase(begins: begins, ends: Self.now, outcomes: probe.outcomes(of: Set(ids)))
         phase.chains = chains
-        phase.traces = observed.traces(of: chains.map(\.chain.subject), probe.seen)
+        phase.trips = trips
+        phase.traces = observed.traces(of: chains.map(\.chain.subject) + ids, probe.seen)
         return phase
     }
 
@@ -139,7 +155,7 @@ struct Load: Sendable {
             case .cancelGroup(let group) where issued.reply == .done: cancelled.formUnion(group.requests.map(\.id))
             case .cancel(let id) where (issued.reply == .done || !issued.wantsReply) && !Self.isRecord(id):
                 cancelled.insert(id)
-            case .cancel, .cancelGroup, .change, .comment, .end, .set, .schedule, .unreadable: break
+            case .cancel, .cancelGroup, .change, .comment, .end, .set, .schedule, .trip, .unreadable: break
             }
         }
         let awaited = (requested, cancelled, recorded)
@@ -162,7 +178,7 @@ struct Load: Sendable {
             case .cancel(let id): requested.contains(id) && issued.reply != .done
             case .set(let change): change.revision == nil
             case .schedule(let change): change.revision == nil
-            case .request, .record, .group, .cancelGroup, .change, .comment, .end, .unreadable: false
+            case .request, .record, .group, .cancelGroup, .change, .comment, .end, .trip, .unreadable: false
             }
         }
         if mayChangeMore { try await Task.sleep(for: .seconds(5)) }

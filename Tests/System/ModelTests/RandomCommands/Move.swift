@@ -21,8 +21,10 @@ struct Move: Sendable {
     var isDialogue = false
     /// Commands that are sent in order without waiting, instead of steps.
     var chain: Chain?
+    /// The rounds of a trip, instead of steps.
+    var trip: Trip?
 
-    var commandCount: Int { steps.reduce(chain?.links.count ?? 0) { $0 + $1.commands.count } }
+    var commandCount: Int { steps.reduce(chain?.links.count ?? trip?.commands.count ?? 0) { $0 + $1.commands.count } }
 
     static func send(_ commands: [Command]) -> Move { Move(steps: [Step(commands: commands)]) }
     static func ask(_ command: Command) -> Move { Move(steps: [Step(commands: [command], wantsReply: true)]) }

@@ -33,10 +33,14 @@ struct WholeSystemTests {
             let publishers = Publishers.names.map { BookingClient(addresses: addresses, name: $0) }
             let sender = ChainSender(addresses, translator)
             defer { sender.stop() }
+            let travellers = TripSender(
+                addresses, translator, Observer(system.client, translator), isDisturbed: false, timeout: .hang)
+            defer { travellers.stop() }
             let result: History
             do {
                 let load = Load(
-                    client: system.client, publishers: publishers, sender: sender, probe: probe, translator: translator)
+                    client: system.client, publishers: publishers, sender: sender, travellers: travellers, probe: probe,
+                    translator: translator)
                 result = try await work(system, load, sampler, seed)
             } catch {
                 sampler.stop()
@@ -58,6 +62,7 @@ struct WholeSystemTests {
         var differences: [Difference] = []
         var sent = 0
         var chains = 0
+        var trips = 0
         /// The number of requests with each id.
         var requests: [String: Int] = [:]
         /// The ids of the records.
@@ -67,13 +72,15 @@ struct WholeSystemTests {
             differences += oracle.judge(phase)
             sent += phase.issued.count + phase.chains.reduce(0) { $0 + $1.chain.links.count }
             chains += phase.chains.count
-            for id in phase.chains.requestIDs { requests[id] = 1 }
+            sent += phase.trips.flatMap(\.commands).count
+            trips += phase.trips.count
+            for id in phase.chains.requestIDs + phase.trips.flatMap(\.requestIDs) { requests[id] = 1 }
             for issued in phase.issued {
                 switch issued.command {
                 case .request(let request): requests[request.id, default: 0] += 1
                 case .record(let record): records.insert(record.request.id)
                 case .group(let group): for request in group.requests { requests[request.id] = 1 }
-                case .cancel, .cancelGroup, .change, .comment, .end, .set, .schedule, .unreadable: break
+                case .cancel, .cancelGroup, .change, .comment, .end, .set, .schedule, .trip, .unreadable: break
                 }
             }
         }
@@ -169,6 +176,11 @@ struct WholeSystemTests {
             .compactMap { if case .text(let email) = $0 { email.lowercased() } else { nil } }
         var observations = Observations()
         observations.reports = try await observer.reports(filters)
+        let ledgers: [Observations.Filter] = [
+            .init(days: longAgo...today), .init(Generator.ofTrips, days: days[2]),
+            .init(days: days[2], publisher: Publishers.names[0]),
+        ]
+        observations.ledgers = try await observer.ledgers(ledgers)
         observations.bookings = try await observer.bookings(history.records.union(history.requests.keys))
         observations.flights = try await observer.flights(oracle.flights.keys)
         observations.customers = try await observer.customers(Set(rejected).union(oracle.customers.keys))
@@ -182,7 +194,8 @@ struct WholeSystemTests {
         let outcomes = history.oracle.bookings.values.map { $0.outcome.reason ?? $0.outcome.status.rawValue }
         let counts = Dictionary(grouping: outcomes) { $0 }.mapValues(\.count).sorted { $0.key < $1.key }
         return """
-            \(history.sent) commands, \(history.chains) chains, \(history.oracle.bookings.count) requests stored \
+            \(history.sent) commands, \(history.chains) chains, \(history.trips) trips, \
+            \(history.oracle.bookings.count) requests stored \
             (\(counts.map { "\($0.value) \($0.key)" }.joined(separator: ", "))), \(seen.events.count) events \
             (\(seen.repeated) published again), \(history.oracle.deadLetters.count) dead letters,
             """

@@ -44,7 +44,8 @@ struct Gaps: Sendable {
     private static let all: [Gap] = {
         let outcomes = ["booking.confirmed", "booking.rejected", "booking.cancelled"]
         let catalog = ["destination.set", "flight.schedule"]
-        let aftersales = ["booking.change", "booking.comment", "flight.cancel"]
+        let trips = ["trip.change", "trip.cancel", "trip.exchange"]
+        let aftersales = ["booking.change", "booking.comment", "flight.cancel"] + trips
         let announced = [
             "booking.cancel", "booking.group_cancel", "booking.change", "flight.schedule", "flight.cancel",
         ]
@@ -65,7 +66,8 @@ struct Gaps: Sendable {
                 "query.booking", "query.destination", "query.destinations", "query.flight", "query.customer",
             ],
             "booking-intake.holds": ["seats.hold", "seats.release"],
-            "booking-intake.searches": ["query.find", "query.history"],
+            "booking-intake.searches": ["query.find", "query.history", "query.sales"],
+            "booking-intake.aftersales-queries": ["query.trip"],
             "booking-intake.lists": ["query.bookings", "query.flights"],
             "pricing.quotes": ["quote.fared"],
             "stats.settled": outcomes + ["candy.accounted", "booking.replayed", "candy.replayed"],
@@ -81,7 +83,7 @@ struct Gaps: Sendable {
         return gaps(publishing, ["received", "stored", "published", "confirmed", "acked"])
             + gaps(notPublishing, ["received", "stored", "acked"])
             // Commands that wait in the inbox have been acknowledged.
-            + gaps(["inbox": announced], ["received", "stored", "published", "confirmed"])
+            + gaps(["inbox": announced + trips], ["received", "stored", "published", "confirmed"])
             + gaps(["inbox": ["booking.comment", "destination.set"]], ["received", "stored"])
     }()
 
@@ -95,6 +97,7 @@ struct Gaps: Sendable {
         "query.customer": #"{"email": "nobody@example.com"}"#, "query.report": "{}",
         "query.forecast": "{}", "query.advice": "{}", "query.bookings": "{}", "query.flights": "{}",
         "query.find": #"{"text": "nobody"}"#, "query.history": #"{"request_id": "nobody"}"#,
+        "query.trip": #"{"request_id": "nobody"}"#, "query.sales": "{}",
         "query.quote": """
         {"passenger_name": "Nobody", "passenger_age": 9, "email": "nobody@example.com", "destination": "Cali"}
         """,

@@ -14,8 +14,8 @@ extension Verdict {
             (counts.bystanders, counts.bystanders == 1 ? "bystander" : "bystanders"),
             (counts.misordered, "out of order"),
         ]
-        let ofCheckouts = (counts.checkouts?.rows ?? []).filter(\.mustBeZero).map { ($0.number, $0.name) }
-        let parts = (wrong + ofCheckouts).filter { $0.0 > 0 }.map { "\(NumberFormat.count($0.0)) \($0.1)" }
+        let others = counts.optionalRows.filter(\.mustBeZero).map { ($0.number, $0.name) }
+        let parts = (wrong + others).filter { $0.0 > 0 }.map { "\(NumberFormat.count($0.0)) \($0.1)" }
         return parts.isEmpty ? Words.count(findings.count, "finding") : parts.joined(separator: ", ")
     }
 

@@ -45,6 +45,7 @@ extension Verdict.Setup {
         var words = ["./dev", "chaos", "--seconds", "\(seconds)", "--seed", "\(seed)", "--rate", "\(rate)"]
         if let deployment {
             words += ["--amqp-url", deployment, "--yes"] + (checkouts ? [] : ["--no-checkouts"])
+            if !trips { words.append("--no-trips") }
         } else {
             words += ["--replicas", "\(replicas)"] + (cluster ? ["--cluster"] : []) + (soak ? ["--soak"] : [])
             if requiresFlight { words.append("--require-flight") }

@@ -97,7 +97,14 @@ extension Verdict.Counts {
     typealias Row = (name: String, number: Int, meaning: String, mustBeZero: Bool)
 
     /// The counts with their explanations, for the page and the terminal.
-    var rows: [Row] { rowsOfEveryRun + (checkouts?.rows ?? []) }
+    var rows: [Row] { rowsOfEveryRun + optionalRows }
+
+    /// The counts of the checks that a run can omit.
+    var optionalRows: [Row] {
+        let meaning = "Sales and refunds that were compared with the report and the bookings."
+        let ledger: [Row] = ledgerRows.map { [("ledger rows", $0, meaning, false)] } ?? []
+        return (checkouts?.rows ?? []) + (trips?.rows ?? []) + ledger
+    }
 
     private var rowsOfEveryRun: [Row] {
         [

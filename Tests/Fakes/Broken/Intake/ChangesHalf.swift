@@ -1,0 +1,20 @@
+import CarameloContract
+import CarameloRuntime
+
+/// Replaces the real `trip.change`. It changes only the first half of the bookings, and replies as if it had changed
+/// all of them. The chaos command must notice.
+struct TripChangeCommand: BookingCommand {
+    static let route = RouteTable.routes.tripChange
+    let received: Received<TripChange>
+
+    private var change: BookingChange { message.change(of: message.requestIDs[0]) }
+
+    var footprint: Footprint { change.footprint(on: message.requestIDs) }
+
+    var edits: [Edit] { Edit.all(of: message, in: delivery) }
+
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
+        let half = Array(bookings.prefix((bookings.count + 1) / 2))
+        return try work.decide(change, on: half, by: received.publisher, ignoring: received.ignored, move: .rebook)
+    }
+}

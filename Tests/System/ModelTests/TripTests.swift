@@ -1,0 +1,123 @@
+import CarameloChecking
+import CarameloContract
+import CarameloModel
+import Testing
+
+@Suite("Oracle: trips and the ledger")
+struct TripTests {
+    private let party = ["t.0", "t.1"].map { Sample.request($0, ["flight_id": .text("F")]) }
+    private let ids = ["t.0", "t.1"]
+
+    /// Books two passengers on F, and sends a command. G has two seats, and S has one.
+    private func trip(_ command: TripCommand) -> Trip {
+        var trip = Trip("t", at: Fare(base: 25_000_000, tax: 1_250_000, petTax: 4_000_000), isNamed: true)
+        let flights = [("F", 2), ("G", 2), ("S", 1)].map { id, seats in
+            Command.schedule(FlightChange(id, to: "Cartagena", departs: "2099-01-01T00:00:00Z", seats: seats))
+        }
+        trip.rounds = [flights, [.group(SentGroup(id: "t", party))], [.trip(command)]].map { commands in
+            .init(commands.map { Chain.Link($0, messageID: "m", wantsReply: true) })
+        }
+        return trip
+    }
+
+    private func exchange(onto flight: String) -> TripCommand {
+        .exchange(ids.map { Sample.request($0 + "n", ["flight_id": .text(flight), "replaces": .text($0)]) })
+    }
+
+    /// Judges a trip whose bookings are stored as a view says.
+    private func judge(_ trip: Trip, stored: TripView) -> (kinds: [Difference.Kind], oracle: Oracle) {
+        var phase = Phase()
+        phase.trips = [trip]
+        for id in trip.requestIDs {
+            guard let member = stored.members[id] else {
+                phase.outcomes[id] = Outcomes(settled: Sample.rejected(Sample.request(id), "flight_full"))
+                continue
+            }
+            let sale = Sample.confirmed(Sample.request(id), isFirst: id == "t.0")
+            phase.outcomes[id] = Outcomes(settled: sale, cancelled: member.status == .cancelled ? sale.cancelled : nil)
+            phase.traces[id, default: Trace()].details = member.details
+        }
+        var oracle = Oracle()
+        return (oracle.judge(phase).map(\.kind), oracle)
+    }
+
+    private var booked: TripView { trip(.release("h")).finalState.view }
+
+    @Test("a command takes effect for all bookings, and query.trip never shows a part of the effect")
+    func wholeCommands() {
+        for command in [.change(ids, Details(flight: "G")), .cancel(ids), exchange(onto: "F")] {
+            var trip = trip(command)
+            let whole = trip.finalState.view
+            var half = whole
+            half.members["t.1"] = booked.members["t.1"]
+            #expect(judge(trip, stored: whole).kinds == [])
+            #expect(judge(trip, stored: half).kinds == [.partial])
+            for (view, during, after) in [(whole, [], []), (booked, [], [.lost]), (half, [.partial], [.partial])]
+                as [(TripView, [Difference.Kind], [Difference.Kind])]
+            {
+                (trip.rounds[2].during, trip.rounds[2].after) = (view, nil)
+                #expect(judge(trip, stored: whole).kinds == during)
+                (trip.rounds[2].during, trip.rounds[2].after) = (nil, view)
+                #expect(judge(trip, stored: whole).kinds == after)
+            }
+        }
+    }
+
+    @Test("a party that does not fit keeps its seats")
+    func fullFlight() {
+        var move = trip(.change(ids, Details(flight: "S")))
+        move.rounds[2].replies[0] = .refused("flight_full")
+        #expect(judge(move, stored: booked).kinds == [])
+        var split = booked
+        split.members["t.0"]?.details.flight = "S"
+        #expect(judge(move, stored: split).kinds == [.partial])
+        move.rounds[2].replies[0] = .done
+        #expect(judge(move, stored: booked).kinds == [.unexpected])
+
+        let rejected = judge(trip(exchange(onto: "S")), stored: booked)
+        #expect(rejected.kinds == [] && rejected.oracle.seatsTaken(on: ["F", "S"]) == ["F": 2])
+        var seatless = booked
+        for id in ids { seatless.members[id]?.status = .cancelled }
+        #expect(judge(trip(exchange(onto: "S")), stored: seatless).kinds == [.partial])
+    }
+
+    @Test("the ledger has each sale and refund once, and equals the report")
+    func ledger() throws {
+        let trip = trip(.cancel(["t.1"]))
+        let oracle = judge(trip, stored: trip.finalState.view).oracle
+        let price = Price(baseFare: 25_000_000, discount: 0, tax: 1_250_000, petTax: 0)
+        let rows = [(LedgerEntry.Kind.sale, "t.0"), (.sale, "t.1"), (.refund, "t.1")].map { kind, id in
+            LedgerEntry(
+                at: Timestamp(milliseconds: 0), kind: kind, bookingNumber: 1, requestID: id, destination: "Cartagena",
+                price: price)
+        }
+        func kinds(_ rows: [LedgerEntry], refunds: Int = 1) -> [Difference.Kind] {
+            let refunded = Report.Sales(count: refunds, amount: refunds * price.total)
+            return Ledger(rows, sold: .init(count: 2, amount: 2 * price.total), refunded: refunded)
+                .differences(from: oracle, .init()).map(\.kind)
+        }
+        #expect(kinds(rows) == [])
+        #expect(kinds(rows, refunds: 2) == [.unexpected])
+        #expect(kinds(rows.dropLast(), refunds: 0) == [.lost])
+        #expect(kinds(rows + rows.suffix(1), refunds: 2) == [.duplicated])
+    }
+
+    @Test("random trips reach every reply, and no late duplicate can have an effect")
+    func randomTrips() {
+        var maker = TripMaker(seed: 1, prefix: "p", destination: "Cartagena")
+        var seen: Set<Reply> = []
+        for trip in (0..<300).map({ _ in maker.next(email: "a@example.com") }) {
+            var state = TripState(of: trip)
+            var earlier: [Chain.Link] = []
+            for link in trip.rounds.flatMap(\.links) {
+                seen.formUnion(state.apply(link))
+                if case .trip = link.command { earlier.append(link) }
+                var again = state
+                for duplicate in earlier { again.apply(duplicate) }
+                #expect(again.view == state.view, "\(trip.id)")
+            }
+        }
+        let codes = ["flight_full", "price_changed", "not_confirmed", "invalid_request", "flight_departed"]
+        #expect(seen.isSuperset(of: codes.map(Reply.refused) + [.done, .repeated]))
+    }
+}

@@ -1,0 +1,31 @@
+import CarameloChecking
+import CarameloModel
+
+/// Books and services trips beside the main load.
+struct TripLoad: Sendable {
+    /// A trip begins after this many other commands.
+    static let ordersPerTrip = 100
+
+    let sender: TripSender
+    let generator: Generator
+    let setup: Verdict.Setup
+
+    /// Starts trips until the main load is complete, and waits for their last rounds.
+    func run(beside load: Load, holdSeconds: Int) async throws {
+        var maker = TripMaker(seed: setup.seed, prefix: generator.prefix, destination: generator.destinationOfTrips)
+        maker.holdSeconds = setup.checkouts ? holdSeconds : nil
+        maker.followsRequests = setup.isUndisturbed
+        try await withThrowingDiscardingTaskGroup { group in
+            var due = ContinuousClock.now
+            var made = 0
+            while !load.isComplete {
+                let trip = maker.next(email: generator.address(made % generator.addresses + 1))
+                group.addTask { try await sender.perform(trip) }
+                made += 1
+                due += .seconds(Self.ordersPerTrip) / setup.rate
+                while .now < due, !load.isComplete, !Task.isCancelled { try? await Task.sleep(for: .milliseconds(50)) }
+                try Task.checkCancellation()
+            }
+        }
+    }
+}

@@ -1,0 +1,55 @@
+import CarameloContract
+import CarameloModel
+
+/// The rows of `query.sales`, and the sums of the report with the same filters.
+package struct Ledger: Sendable {
+    package var entries: [LedgerEntry]
+    package var sold: Report.Sales
+    package var refunded: Report.Sales
+
+    package init(_ entries: [LedgerEntry], sold: Report.Sales, refunded: Report.Sales) {
+        self.entries = entries
+        self.sold = sold
+        self.refunded = refunded
+    }
+
+    /// Compares the rows with the report and with the oracle's bookings.
+    /// - Parameter filter: its days include the whole run, and therefore all cancellations.
+    package func differences(from oracle: Oracle, _ filter: Observations.Filter) -> [Difference] {
+        let subject = "ledger for the \(filter)"
+        var differences: [Difference] = []
+        if zip(entries, entries.dropFirst()).contains(where: { $0.at > $1.at }) {
+            differences.append(Difference(subject, "is not sorted by time"))
+        }
+        let bookings = oracle.bookings(to: filter.destination, by: filter.publisher)
+        for (kind, sign, reported) in [(LedgerEntry.Kind.sale, 1, sold), (.refund, -1, refunded)] {
+            let rows = entries.filter { $0.kind == kind }
+            let sum = Report.Sales(count: rows.count, amount: sign * rows.reduce(0) { $0 + $1.totalPrice })
+            if sum != reported {
+                differences.append(
+                    Difference(subject, "each \(kind) adds up to \(sum), but the report has \(reported)"))
+            }
+            let expected = bookings.filter { _, booking in
+                kind == .refund ? booking.isCancelled : filter.days?.contains(booking.settled.day) ?? true
+            }.compactMapValues(\.settled.amounts)
+            let found = Dictionary(grouping: rows, by: \.requestID).mapValues { $0.map { $0.amounts(times: sign) } }
+            for id in Set(expected.keys).union(found.keys) {
+                let right = expected[id].map { [$0] } ?? []
+                let seen = found[id] ?? []
+                if seen == right { continue }
+                let error: Difference.Kind =
+                    seen.count == right.count ? .unexpected : .of(seen.count, insteadOf: right.count)
+                differences.append(Difference(id, "its \(kind) in the \(subject) is \(seen), not \(right)", error))
+            }
+        }
+        return differences
+    }
+}
+
+extension LedgerEntry {
+    fileprivate func amounts(times sign: Int) -> Amounts {
+        Amounts(
+            base: sign * baseFare, discount: sign * discount, tax: sign * tax, petTax: sign * petTax,
+            total: sign * totalPrice)
+    }
+}

@@ -1,0 +1,167 @@
+import CarameloModel
+
+/// Writes the commands of one trip. It follows their effects, so that each command refers to the current bookings.
+///
+/// No refused command may become executable later, because a late duplicate would then take effect. For that reason, a
+/// change moves a whole leg, to a flight that none of its bookings has, and the departure is the end of the trip.
+struct TripScript {
+    private(set) var trip: Trip
+    private var state: TripState
+    private var random: Seeded
+    private let destination: String
+    private let email: String
+    private let holdSeconds: Int?
+    private var serial = 0
+    private var requests = 0
+    private var isRoundOpen = false
+    /// The commands that have taken effect, for duplicates.
+    private var executed: [Chain.Link] = []
+
+    /// The outbound flights: two with a seat for each passenger, and one that lacks a seat.
+    private var outbound: [String] { ["first", "dearer", "small"].map { "\(trip.id)-\($0)" } }
+    private var back: String { "\(trip.id)-return" }
+
+    init(_ trip: Trip, to destination: String, email: String, holdSeconds: Int?, seed: UInt64) {
+        self.trip = trip
+        state = TripState(of: trip)
+        random = Seeded(seed)
+        self.destination = destination
+        self.email = email
+        self.holdSeconds = holdSeconds
+    }
+
+    /// Schedules the flights, and books them as a group or as a single request.
+    mutating func book(passengers: Int, hasReturn: Bool) {
+        let legs = [outbound[0]] + (hasReturn ? [back] : [])
+        for flight in legs + outbound.dropFirst() {
+            var change = FlightChange(
+                flight, to: destination, departs: "2099-05-\(flight == back ? 20 : 10)T10:00:00Z",
+                seats: flight == outbound[2] ? passengers - 1 : passengers, revision: 1)
+            if flight == outbound[1] { change.baseFare = trip.fare.base + 3_000_000 }
+            add(.schedule(change))
+        }
+        endRound()
+        let party = legs.flatMap { flight in (1...passengers).map { request(name: "Viajero \($0)", on: flight) } }
+        add(party.count == 1 && random.happens(50) ? .request(party[0]) : .group(SentGroup(id: trip.id, party)))
+    }
+
+    mutating func endRound() { isRoundOpen = false }
+
+    /// Adds a random command, unless the trip has no suitable bookings.
+    mutating func addCommand() {
+        guard let someone = random.one(of: confirmed()) else { return }
+        switch random.number(0...99) {
+        case 0..<22: move()
+        case 22..<36: add(.trip(.change(confirmed() + cancelledMember(), Details(email: "t\(serial).\(email)"))))
+        case 36..<46:
+            let name = state.view.members[someone]?.details.name
+            let ids = random.happens(75) ? confirmed { $0.name == name } : confirmed()
+            add(.trip(.change(ids, Details(name: "Corregido \(serial)"))))
+        case 46..<74: exchange(random.happens(75) ? leg(of: someone) : [someone])
+        case 74..<88:
+            let stranger = state.rejected.suffix(random.happens(40) ? 1 : 0)
+            add(.trip(.cancel((random.happens(60) ? leg(of: someone) : [someone]) + stranger)))
+        default: if let link = random.one(of: executed) { add(link) }
+        }
+    }
+
+    /// Lets the flight of some bookings depart, and then tries to move, cancel or exchange the bookings.
+    mutating func depart() {
+        guard let flight = random.one(of: confirmed()).flatMap({ state.view.members[$0]?.details.flight }),
+            let seats = state.flights[flight]?.seats
+        else { return }
+        var change = FlightChange(
+            flight, to: destination, departs: "2020-01-01T00:00:00Z", seats: seats, revision: 2, force: true)
+        change.baseFare = state.flights[flight]?.baseFare
+        endRound()
+        add(.schedule(change))
+        endRound()
+        switch random.number(0...3) {
+        case 0: add(.trip(.cancel(confirmed())))
+        case 1: add(.trip(.exchange(replacements(for: confirmed(), on: outbound.first { $0 != flight } ?? back))))
+        default: if flight != back { move() }
+        }
+    }
+
+    private mutating func move() {
+        let ids = confirmed { $0.flight != back }
+        let current = ids.map { state.view.members[$0]?.details.flight }
+        guard !ids.isEmpty, let flight = random.one(of: outbound.filter { !current.contains($0) }) else { return }
+        add(.trip(.change(ids, Details(flight: flight))))
+    }
+
+    private mutating func exchange(_ ids: [String]) {
+        let current = ids.map { state.view.members[$0]?.details.flight }
+        let flight = current.contains(back) ? back : random.one(of: outbound) ?? back
+        var requests = replacements(for: ids + cancelledMember(), on: flight)
+        if random.happens(60) {
+            let error = random.happens(25) ? 1 : 0
+            for index in requests.indices {
+                let total = state.amounts(of: requests[index]).total - (index == requests.count - 1 ? error : 0)
+                requests[index].fields["expected_total"] = .integer(total)
+            }
+        }
+        // The hold takes all seats, so an exchange that ignores its hold is rejected.
+        guard let holdSeconds, let seats = state.flights[flight]?.seats, seats > 0,
+            confirmed(where: { $0.flight == flight }).isEmpty, random.happens(50)
+        else { return add(.trip(.exchange(requests))) }
+        let hold = "\(trip.id).h\(serial)"
+        for index in requests.indices { requests[index].fields["hold_id"] = .text(hold) }
+        add(.trip(.hold(hold, flight: flight, seats: seats, seconds: holdSeconds)))
+        add(.trip(.exchange(requests)))
+        add(.trip(.release(hold)))
+    }
+
+    private mutating func replacements(for ids: [String], on flight: String) -> [SentRequest] {
+        ids.map { id in
+            var request = request(name: state.view.members[id]?.details.name ?? "", on: flight)
+            request.fields["replaces"] = .text(id)
+            return request
+        }
+    }
+
+    private mutating func request(name: String, on flight: String) -> SentRequest {
+        var request = random.request("\(trip.id).\(requests)", name: "", email: email, to: destination, on: flight)
+        request.fields["passenger_name"] = .text(name)
+        request.fields["email"] = .text(email)
+        requests += 1
+        return request
+    }
+
+    private func confirmed(where condition: (Details) -> Bool = { _ in true }) -> [String] {
+        state.view.members.filter { $1.status == .confirmed && condition($1.details) }.keys.sorted()
+    }
+
+    /// The confirmed bookings in the same direction as a booking.
+    private func leg(of id: String) -> [String] {
+        confirmed { ($0.flight == back) == (state.view.members[id]?.details.flight == back) }
+    }
+
+    /// Sometimes returns a cancelled booking, which makes a whole command fail.
+    private mutating func cancelledMember() -> [String] {
+        let cancelled = state.view.members.filter { $1.status == .cancelled }.keys.sorted()
+        return Array(cancelled.suffix(random.happens(25) ? 1 : 0))
+    }
+
+    private mutating func add(_ command: Command) {
+        serial += 1
+        let link = Chain.Link(command, messageID: "\(trip.id)-m\(serial)", wantsReply: true)
+        if add(link) == [.done], case .trip = command, !command.requestIDs.isEmpty { executed.append(link) }
+    }
+
+    /// Begins a new round if the contract does not order the command behind its predecessor.
+    @discardableResult
+    private mutating func add(_ link: Chain.Link) -> Set<Reply> {
+        let previous = trip.rounds.last?.links.last?.command
+        let isOrdered =
+            if case (.schedule, .schedule?) = (link.command, previous) {
+                true
+            } else {
+                link.command.requestIDs.contains { previous?.requestIDs.contains($0) == true }
+            }
+        if !isRoundOpen || !isOrdered { trip.rounds.append(.init([])) }
+        isRoundOpen = true
+        trip.rounds[trip.rounds.count - 1].links.append(link)
+        return state.apply(link)
+    }
+}

@@ -1,0 +1,128 @@
+/// A trip with its flights, and the rules for one command about the trip (contract, "Trips").
+package struct TripState: Sendable {
+    /// What `query.trip` must return.
+    package private(set) var view = TripView()
+    package private(set) var flights: [String: ScheduledFlight] = [:]
+    /// The requests of each group and exchange that is stored, whether accepted or rejected.
+    package private(set) var sales: [[SentRequest]] = []
+    /// The requests of the rejected exchanges. They are not part of the trip.
+    package private(set) var rejected: [String] = []
+    /// Each booking as it was requested, and after each of its changes.
+    private(set) var versions: [String: [Details]] = [:]
+    private var paid: [String: Amounts] = [:]
+    /// The message ids of the changes that have taken effect.
+    private var applied: Set<String?> = []
+    private let fare: Fare
+    private let isNamed: Bool
+
+    /// The flights of trips depart either long before or long after this time, which is in November 2023.
+    private static let now = 1_700_000_000_000
+
+    /// The state before the trip's first command.
+    package init(of trip: Trip) {
+        fare = trip.fare
+        isNamed = trip.isNamed
+    }
+
+    /// The price of a request on its flight.
+    package func amounts(of request: SentRequest) -> Amounts {
+        request.amounts(at: request.flight.flatMap { flights[$0] }?.fare(fare) ?? fare)
+    }
+
+    /// Executes a command for all of its bookings or for none.
+    /// - Returns: the correct replies. If several refusals apply, the contract allows any of them.
+    @discardableResult
+    package mutating func apply(_ link: Chain.Link) -> Set<Reply> {
+        switch link.command {
+        case .schedule(let change):
+            flights[change.flight] = ScheduledFlight(
+                destination: change.destination, departs: Clock.milliseconds(change.departs) ?? 0, seats: change.seats,
+                revision: change.revision, baseFare: change.baseFare)
+        case .request(let request): sell([request])
+        case .group(let group):
+            view.groupID = group.id
+            sell(group.requests)
+        case .trip(.change(let ids, let details)): return change(ids, to: details, messageID: link.messageID)
+        case .trip(.cancel(let ids)):
+            let codes = refusals(of: ids, needsConfirmed: false, needsFutureFlight: true)
+            guard codes.isEmpty else { return Set(codes.map(Reply.refused)) }
+            for id in ids { view.members[id]?.status = .cancelled }
+        case .trip(.exchange(let requests)) where !sales.contains(requests):
+            let codes = refusals(of: requests.compactMap(\.replaces), needsConfirmed: true, needsFutureFlight: true)
+            guard codes.isEmpty else { return Set(codes.map(Reply.refused)) }
+            sell(requests)
+        // The limit is a setting. The exchange has the same result without its hold, because nobody competes.
+        case .trip(.hold): return [.done, .refused("too_many_holds")]
+        default: break
+        }
+        return [.done]
+    }
+
+    /// Accepts all requests and cancels the bookings that they replace, or rejects all requests.
+    private mutating func sell(_ requests: [SentRequest]) {
+        sales.append(requests)
+        let replaced = requests.compactMap(\.replaces)
+        let isBookable = requests.allSatisfy { request in
+            let wanted = requests.count { $0.flight == request.flight }
+            return wanted <= freeSeats(on: request.flight, without: replaced)
+                && [nil, amounts(of: request).total].contains(request.expectedTotal)
+        }
+        guard isBookable else {
+            rejected += requests.map(\.id)
+            return
+        }
+        for request in requests {
+            let details = Details(
+                name: request.fields["passenger_name"]?.text, email: request.fields["email"]?.text,
+                flight: request.flight)
+            view.members[request.id] = .init(.confirmed, details, replaces: request.replaces)
+            versions[request.id] = [details]
+            paid[request.id] = amounts(of: request)
+            guard let old = request.replaces else { continue }
+            view.members[old]?.status = .cancelled
+            view.members[old]?.replacedBy = request.id
+        }
+    }
+
+    private mutating func change(_ ids: [String], to new: Details, messageID: String?) -> Set<Reply> {
+        if messageID != nil, applied.contains(messageID) { return [.repeated] }
+        let needsFutureFlight = isNamed && (new.flight != nil || new.name != nil)
+        var codes = refusals(of: ids, needsConfirmed: true, needsFutureFlight: needsFutureFlight)
+        if new.name != nil, Set(ids.map { view.members[$0]?.details.name }).count > 1 {
+            codes.append("invalid_request")
+        }
+        if let flight = new.flight { codes += refusals(ofMoving: ids, to: flight) }
+        guard codes.isEmpty else { return Set(codes.map(Reply.refused)) }
+        applied.insert(messageID)
+        for id in ids {
+            guard var details = view.members[id]?.details else { continue }
+            for (_, path) in Details.fields { details[keyPath: path] = new[keyPath: path] ?? details[keyPath: path] }
+            if details != versions[id]?.last { versions[id]?.append(details) }
+            view.members[id]?.details = details
+        }
+        return [.done]
+    }
+
+    private func refusals(of ids: [String], needsConfirmed: Bool, needsFutureFlight: Bool) -> [String] {
+        ids.flatMap { id -> [String] in
+            guard let member = view.members[id] else { return ["invalid_request", "not_confirmed"] }
+            if member.status == .cancelled { return needsConfirmed ? ["not_confirmed"] : [] }
+            let departs = member.details.flight.flatMap { flights[$0]?.departs } ?? .max
+            return needsFutureFlight && departs <= Self.now ? ["flight_departed"] : []
+        }
+    }
+
+    private func refusals(ofMoving ids: [String], to flight: String) -> [String] {
+        guard let new = flights[flight]?.fare(fare) else { return ["unknown_flight"] }
+        let isDearer = ids.compactMap { paid[$0] }.contains { new.base + new.tax > $0.base + $0.tax }
+        let isFull = ids.count > freeSeats(on: flight, without: ids)
+        return (isFull ? ["flight_full"] : []) + (isNamed && isDearer ? ["price_changed"] : [])
+    }
+
+    private func freeSeats(on flight: String?, without ids: [String]) -> Int {
+        let taken = view.members.count { id, member in
+            member.status == .confirmed && member.details.flight == flight && !ids.contains(id)
+        }
+        return (flight.flatMap { flights[$0]?.seats } ?? 0) - taken
+    }
+}
