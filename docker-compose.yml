@@ -126,6 +126,9 @@ services:
       SMTP_URL: ${SMTP_URL:-}
       MAIL_FROM: ${MAIL_FROM:-Caramelo <bookings@example.com>}
       MAIL_CONTACT: ${MAIL_CONTACT:-}
+      MAIL_FOOTER: ${MAIL_FOOTER:-}
+      MAIL_FOOTER_ES: ${MAIL_FOOTER_ES:-}
+      MAIL_FOOTER_EN: ${MAIL_FOOTER_EN:-}
       # Mount the token's folder in docker-compose.override.yml.
       SMTP_TOKEN_FILE: ${SMTP_TOKEN_FILE:-}
     depends_on: {rabbitmq: {condition: service_healthy}}

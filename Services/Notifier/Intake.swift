@@ -17,8 +17,8 @@ enum Lookup: Sendable {
 
 /// The queries and messages that notifier sends, apart from its verdicts. notifier stores nothing itself.
 protocol Intake: Sendable {
-    /// - Parameter withTrip: whether to ask for the booking's `trip`.
-    func booking(_ requestID: String, withTrip: Bool) async -> Lookup
+    /// - Parameter tripAt: asks for the booking's `trip`, with the news of its latest event up to this time.
+    func booking(_ requestID: String, tripAt: Timestamp?) async -> Lookup
     /// - Returns: false if the reports are to be published again.
     func publish(_ reports: MailReports) async -> Bool
     /// - Returns: false if it is to be published again.
@@ -26,7 +26,7 @@ protocol Intake: Sendable {
 }
 
 extension Intake {
-    func booking(_ requestID: String) async -> Lookup { await booking(requestID, withTrip: false) }
+    func booking(_ requestID: String) async -> Lookup { await booking(requestID, tripAt: nil) }
 }
 
 /// booking-intake, over connections that no mail depends on.
@@ -54,9 +54,10 @@ final class RemoteIntake: Intake {
         logger = service.logger
     }
 
-    func booking(_ requestID: String, withTrip: Bool) async -> Lookup {
+    func booking(_ requestID: String, tripAt: Timestamp?) async -> Lookup {
         var query = BookingQuery(requestID: requestID)
-        if withTrip { query.withTrip = true }
+        if tripAt != nil { query.withTrip = true }
+        query.tripAt = tripAt
         return switch await queries.ask(query) {
         case .success(.decided(let booking)): .found(booking)
         case .success(.pending): .lost

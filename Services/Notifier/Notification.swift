@@ -27,8 +27,10 @@ struct Notification: Sendable {
     var checkedAt: Timestamp?
     /// Whether its event was outdated, so that it tells the present state instead.
     var isRenewed = false
-    /// The confirmations of all bookings, if this is the confirmation of a trip.
+    /// The news of each booking, if this is a mail about a trip.
     var members: [Notification] = []
+    /// The other bookings of that trip.
+    var rest = TripRest()
     /// Why the event needs no mail; nil if it needs a mail.
     var omission: String?
 
@@ -122,7 +124,7 @@ extension Notification {
         guard 1...200 ~= id.utf8.count, 1...100 ~= booking.requestID.utf8.count, booking.isInRange else {
             throw Unreadable(.unexpectedFields, "an id is empty or too long, or a number is out of range")
         }
-        if booking.reason == nil, booking.refusal == nil, let reason = booking.rawReason {
+        if booking.reason == nil, booking.refusal == nil, !booking.isReplaced, let reason = booking.rawReason {
             throw Self.unknown(reason: reason)
         }
     }

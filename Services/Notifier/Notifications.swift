@@ -16,7 +16,7 @@ struct Notifications: Sendable {
     let backlog = MailBacklog()
     let retryQueues: RetryQueues
     private let logger: Logger
-    private let skipped = SkippedDepartures()
+    let skipped = SkippedDepartures()
 
     init(mail: MailSettings?, intake: any Intake, retrySchedule: RetryLadder, logger: Logger) {
         let reports = MailReporter(intake)
@@ -64,7 +64,7 @@ struct Notifications: Sendable {
         if delivery.wait > Self.maxWait { return delivery.requeued }
         if delivery.priority == .low, await !backlog.waitUntilGone() { return delivery.requeued }
         if let verdict = await mailer.postponeIfPaused(notification, of: delivery) { return verdict }
-        if let verdict = try await confirmTrip(of: notification, delivery, by: mailer) { return verdict }
+        if let verdict = try await mailTrip(of: notification, delivery, by: mailer) { return verdict }
         await lastMails.turns.begin(notification)
         defer { lastMails.turns.end(notification) }
         if mailed.contains(notification.id) { return .done() }
@@ -79,6 +79,12 @@ struct Notifications: Sendable {
         let askedAt = Timestamp.now
         switch await cancelWhenGracefulShutdown({ await intake.booking(notification.booking.requestID) }) {
         case .found(let booking):
+            if booking.isReplaced, notification.tripKey == nil {
+                // The exchange has made a trip of this booking.
+                var inTrip = notification
+                inTrip.booking.replacedBy = booking.replacedBy
+                if let verdict = try await mailTrip(of: inTrip, delivery, by: mailer) { return verdict }
+            }
             // A redelivered mail may have gone out after those that have outdated it. So none of them replaces it.
             let isInDoubt = delivery.mayHaveBeenSent
             guard let present = notification.checked(against: booking, at: askedAt, isInDoubt: isInDoubt) else {
@@ -87,10 +93,8 @@ struct Notifications: Sendable {
                     isLateWelcome ? "the booking is cancelled" : "the address was corrected, or is a forgotten person's"
                 return done(notification, mail: "left out: " + why)
             }
-            if !isInDoubt, present.booking.departsAt != notification.booking.departsAt, lastMails.skip(notification) {
-                skipped.insert(notification, replacedBy: .now)
-            }
-            if mailed.contains(present.id) || (!isInDoubt && lastMails.covers(present)) {
+            if !isInDoubt { noteSkippedDeparture(of: notification, present: present) }
+            if mailed.contains(present.id) || (!isInDoubt && lastMails.covers(present, since: present.occurredAt)) {
                 return done(notification, mail: "left out: another mail has told what is true now")
             }
             return try await send(present, for: notification.id, of: delivery, by: mailer)
@@ -102,6 +106,13 @@ struct Notifications: Sendable {
             return .tryForDays("booking-intake does not say whether this mail is still true")
         case .silent, .unknown:
             return try await send(notification, of: delivery, by: mailer)
+        }
+    }
+
+    /// Remembers an event's departure if the mail announces a later event's departure instead.
+    func noteSkippedDeparture(of event: Notification, present: Notification) {
+        if present.booking.departsAt != event.booking.departsAt, lastMails.skip(event) {
+            skipped.insert(event, replacedBy: .now)
         }
     }
 
@@ -120,17 +131,21 @@ struct Notifications: Sendable {
     func send(
         _ notification: Notification, for eventID: String? = nil, of delivery: Delivery, by mailer: Mailer
     ) async throws -> Verdict {
-        guard let notification = notification.withoutPastDeparture() else {
+        guard let notification = notification.members.isEmpty ? notification.withoutPastDeparture() : notification
+        else {
             skipped.insert(notification)
             return done(notification, mail: "left out: the new departure is in the past")
         }
-        let sequence = notification.parts.map(lastMails.calendarSequence).reduce(notification.calendarSequence, max)
-        switch try await mailer.send(notification, of: delivery, sequence: sequence) {
+        let sequences = notification.parts.map(lastMails.calendarSequence)
+        switch try await mailer.send(notification, of: delivery, sequences: sequences) {
         case .sent:
             if let eventID { mailed.insert(eventID) }
-            for part in notification.parts {
+            for (part, sequence) in zip(notification.parts, sequences) {
                 mailed.insert(part.id)
                 lastMails.note(part, sequence: sequence)
+            }
+            if notification.kind != .welcome {
+                lastMails.checkLater(notification.bookings, ofMail: notification.id)
             }
             return done(notification, mail: notification.isRenewed ? "sent as the booking is now" : "sent")
         case .dropped:

@@ -20,6 +20,10 @@ struct Notifier: AsyncParsableCommand {
                 "MAIL_FROM":
                     "the airline's name and address, such as Caramelo <bookings@example.com>; needed with SMTP_URL (unset)",
                 "MAIL_CONTACT": "contact for passengers: a phone number, a URL or a reply address (unset)",
+                "MAIL_FOOTER":
+                    "plain text at the end of every mail, such as check-in and baggage rules; \\n begins a new line (unset)",
+                "MAIL_FOOTER_ES": "the footer of Spanish mails (MAIL_FOOTER)",
+                "MAIL_FOOTER_EN": "the footer of English mails (MAIL_FOOTER)",
                 "MAIL_HELO":
                     "name sent in EHLO (the host name if it is fully qualified, otherwise MAIL_FROM's domain)",
                 "MAIL_CONNECTIONS": "maximum mails that a replica sends at a time, each on its own connection (8)",

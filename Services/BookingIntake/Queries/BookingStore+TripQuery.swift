@@ -25,7 +25,7 @@ extension BookingStore {
     }
 
     /// Selects the numbers of a trip's bookings.
-    private static func numbers(of trip: Trip.ID) -> PostgresStatement {
+    static func numbers(of trip: Trip.ID) -> PostgresStatement {
         switch trip {
         case .group(let id):
             "SELECT unnest(members) FROM groups WHERE group_id = \(id)"

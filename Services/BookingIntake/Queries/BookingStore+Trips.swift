@@ -1,25 +1,93 @@
 import CarameloContract
 import CarameloPostgres
 
+/// The `with_trip` lookup, by which notifier sends one mail for all bookings that a transaction has affected.
 extension BookingStore {
-    /// The trip of a booking, ordered by number like its events; nil without a group or an address.
-    func trip(of booking: BookingOutcome) async throws -> [TripMember]? {
-        guard let groupID = booking.groupID, let address = booking.email?.lowercased() else { return nil }
-        // LIMIT keeps PostgreSQL from joining the whole table.
+    /// The changes that are mailed. Changes without an event have numbers below 1.
+    private static let isMailedChange: PostgresStatement = """
+        change > 0 AND details -> 'after' ?| ARRAY['passenger_name', 'email', 'flight_id', 'departs_at']
+        """
+
+    /// The bookings of a trip that share this booking's address, ordered by number like their events.
+    /// - Parameter time: selects the booking's latest event up to this time. Nil selects the confirmations, and omits
+    ///   the other bookings, as notifier 0.5 expects.
+    /// - Returns: nil if no other booking of the trip has that address.
+    func tripMembers(of booking: StoredBooking, at time: Timestamp?) async throws -> [TripMember]? {
+        guard let address = booking.email?.lowercased(),
+            booking.groupID != nil || booking.replaces != nil || booking.replacedBy != nil
+        else { return nil }
+        let members = try await bookings(
+            where: "number = ANY(ARRAY(\(Self.numbers(of: booking.tripID)))) ORDER BY number"
+        ).filter { $0.email?.lowercased() == address }
+        guard members.count > 1 else { return nil }
+        let transaction = try await transactionTime(of: booking, upTo: time)
+        let changes = try await changes(of: members.map(\.number), at: transaction)
+        var news: [Int: TripMember.News] = [:]
+        for member in members {
+            news[member.number] = member.news(at: transaction, changes: changes[member.number] ?? [])
+        }
+        let states = try await mailStates(of: news)
+        return members.compactMap { member in
+            let news = news[member.number]
+            let isAffected = time != nil && (news != nil || member.number == booking.number)
+            guard member.status == .confirmed || member.status == .pending || isAffected else { return nil }
+            let state = news == nil ? .mailed : states[member.number] ?? .unmailed
+            var entry = TripMember(requestID: member.requestID, state: member.status == .pending ? .pending : state)
+            entry.version = member.latest?.version
+            entry.news = news
+            return entry
+        }
+    }
+
+    /// When the transaction began that caused the booking's latest event up to this time.
+    private func transactionTime(of booking: StoredBooking, upTo time: Timestamp?) async throws -> Timestamp {
+        guard let time, time != booking.settlement?.at else { return booking.request.acceptedAt }
+        if let cancellation = booking.cancellation, cancellation.at <= time { return booking.outcomeTransaction }
         let rows = try await run(
             """
-            SELECT b.request_id, b.email, b.status = 'pending' AS is_pending, (
-                SELECT bool_or(reason = '') FROM mails
-                WHERE booking_number = m.number AND mail = 'confirmed' AND reason <> 'put_off') AS is_mailed
-            FROM groups g CROSS JOIN LATERAL unnest(g.members) AS m(number)
-            CROSS JOIN LATERAL (SELECT request_id, email, status FROM bookings WHERE number = m.number LIMIT 1) b
-            WHERE g.group_id = \(groupID) AND b.status IN ('pending', 'confirmed') ORDER BY m.number
+            SELECT \(milliseconds: "changed_at") AS changed_ms FROM booking_changes
+            WHERE booking_number = \(booking.number) AND changed_at <= \(time: time) AND \(Self.isMailedChange)
+            ORDER BY changed_at DESC LIMIT 1
             """)
-        return try rows.filter { try $0.optionalString("email")?.lowercased() == address }.map { row in
-            var state = TripMember.State.unmailed
-            if let isMailed = try row.optionalBool("is_mailed") { state = isMailed ? .mailed : .failed }
-            if try row.bool("is_pending") { state = .pending }
-            return TripMember(requestID: try row.string("request_id"), state: state)
+        return try rows.first?.time("changed_ms") ?? booking.request.acceptedAt
+    }
+
+    /// The mailed changes of one transaction, oldest first, by booking number.
+    private func changes(of numbers: [Int], at time: Timestamp) async throws -> [Int: [StoredChange]] {
+        let rows = try await run(
+            """
+            SELECT booking_number, change, \(milliseconds: "changed_at") AS changed_ms, epoch, reason, details, origin,
+                arrives_ms
+            FROM booking_changes
+            WHERE booking_number = ANY(\(numbers)::bigint[]) AND changed_at = \(time: time) AND \(Self.isMailedChange)
+            ORDER BY booking_number, change
+            """)
+        var changes: [Int: [StoredChange]] = [:]
+        for row in rows { changes[try row.int("booking_number"), default: []].append(try StoredChange(row)) }
+        return changes
+    }
+
+    /// The final results that notifier has reported, by booking number.
+    private func mailStates(of news: [Int: TripMember.News]) async throws -> [Int: TripMember.State] {
+        let input = [
+            InputColumn("number", "bigint", .ints(news.map(\.key))),
+            InputColumn("event_id", "text", .texts(news.map(\.value.eventID))),
+            InputColumn("is_outcome", "boolean", .bools(news.map { $0.value.reason == nil })),
+        ]
+        // A confirmation or rejection may have been reported under the id of its mail instead of its event.
+        let rows = try await run(
+            """
+            SELECT r.number, (
+                SELECT bool_or(m.reason = '') FROM mails m
+                WHERE m.booking_number = r.number AND m.reason <> 'put_off' AND (m.id = r.event_id
+                    OR r.is_outcome AND m.mail = (SELECT status FROM bookings WHERE number = r.number))
+            ) AS is_mailed
+            FROM \(input.allRows)
+            """)
+        var states: [Int: TripMember.State] = [:]
+        for row in rows {
+            states[try row.int("number")] = try row.optionalBool("is_mailed").map { $0 ? .mailed : .failed }
         }
+        return states
     }
 }

@@ -38,8 +38,8 @@ struct Queries: Sendable {
     private func booking(_ query: Received<BookingQuery>) async throws -> Verdict {
         let booking = try await store.booking(query.message.requestID)
         let isVisible = query.publisher == nil || booking?.publisher == query.publisher
-        if isVisible, query.message.withTrip == true, case .decided(var outcome)? = booking?.reply {
-            outcome.trip = try await store.trip(of: outcome)
+        if isVisible, query.message.withTrip == true, let booking, case .decided(var outcome) = booking.reply {
+            outcome.trip = try await store.tripMembers(of: booking, at: query.message.tripAt)
             return query.reply(outcome)
         }
         return query.reply(ifFound: isVisible ? booking?.reply : nil)

@@ -61,7 +61,7 @@ extension Notification {
         return switch kind {
         case .resent: .unlimited
         case .change, .followUp: .neverDropped
-        case .outcome, .welcome: booking.status == .cancelled ? .neverDropped : .droppable
+        case .outcome, .welcome: booking.status == .cancelled || booking.replaces != nil ? .neverDropped : .droppable
         }
     }
 }

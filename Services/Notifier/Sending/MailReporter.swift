@@ -8,7 +8,7 @@ final class MailReporter: Sendable {
     static let putOff = "put_off"
 
     private let intake: any Intake
-    /// The reports of each mail. They stay in one message, so that no replica sees a trip as partly mailed.
+    /// The reports of each mail. They stay in one message if they fit, so that no replica sees a trip as partly mailed.
     private let waiting = Locked<[[MailReport]]>([])
     private let putOffIDs = RecentIDs(limit: 20_000)
 
@@ -18,17 +18,21 @@ final class MailReporter: Sendable {
 
     /// - Parameter reason: why the mail was not sent; nil if it was.
     func add(_ notification: Notification, reason: String?) {
-        guard let subject = Self.subject(of: notification) else { return }
+        guard notification.kind != .welcome else { return }
         if reason == Self.putOff {
             if putOffIDs.contains(notification.id) { return }
             putOffIDs.insert(notification.id)
         }
         let reports = notification.parts.map { part in
             MailReport(
-                bookingNumber: part.booking.bookingNumber, requestID: part.booking.requestID, id: notification.id,
-                mail: subject, at: .now, reason: reason)
+                bookingNumber: part.booking.bookingNumber, requestID: part.booking.requestID, id: part.id,
+                mail: Self.subject(of: part), at: .now, reason: reason)
         }
-        waiting.withLock { if $0.count < Self.capacity { $0.append(reports) } }
+        // The first member is reported last, because the events of the other members wait until it is mailed.
+        let messages = stride(from: 0, to: reports.count, by: MailReports.maxCount).reversed().map {
+            Array(reports[$0...].prefix(MailReports.maxCount))
+        }
+        waiting.withLock { if $0.count < Self.capacity { $0 += messages } }
     }
 
     /// Publishes all that wait. Those that the broker doesn't take stay for the next call.
@@ -53,13 +57,10 @@ final class MailReporter: Sendable {
     }
 
     /// See ``MailReport/mail``.
-    private static func subject(of notification: Notification) -> String? {
-        let status = notification.booking.status
-        return switch notification.kind {
-        case .welcome: nil
-        case .resent: "resent"
-        case .outcome: status.rawValue
-        case .change, .followUp: status == .confirmed ? "changed" : status.rawValue
-        }
+    private static func subject(of notification: Notification) -> String {
+        let booking = notification.booking
+        if notification.kind == .resent { return "resent" }
+        let isChange = booking.isReplaced || (booking.status == .confirmed && notification.kind != .outcome)
+        return isChange ? "changed" : booking.status.rawValue
     }
 }

@@ -68,21 +68,20 @@ struct MailSettings: Sendable {
     }
 
     /// The mail for a notification. Mail programs sort by its date, so that is the time at which it was true.
-    /// - Parameter sequence: the version of its calendar entry.
-    func mail(_ notification: Notification, to address: MailAddress, sequence: Int) -> Mail {
+    /// - Parameter sequences: the version of each part's calendar entry.
+    func mail(_ notification: Notification, to address: MailAddress, sequences: [Int]) -> Mail {
         let style = style.inLanguage(notification.booking.language)
-        let members = notification.members
-        let text = members.isEmpty ? MailText(notification, style) : MailText(trip: members, style)
-        let addressee = members.first { !$0.isForChild } ?? notification
+        let isTrip = !notification.members.isEmpty
+        let text = isTrip ? MailText(trip: notification, style) : MailText(notification, style)
         var mail = Mail(
-            from: sender, to: Mailbox(name: addressee.name ?? "", address: address), subject: text.subject,
+            from: sender, to: Mailbox(name: notification.addressee.name ?? "", address: address), subject: text.subject,
             text: text.text, html: text.html, language: text.language, id: notification.id,
             date: Int(notification.trueAt.unixSeconds))
         mail.replyTo = style.replyTo
-        mail.calendarEntries = notification.parts.compactMap { part in
+        mail.calendarEntries = zip(notification.parts, sequences).compactMap { part, sequence in
             var entry = part.calendarEntry(
-                members.isEmpty ? text : MailText(part, style), sequence: sequence, organizer: sender.address)
-            if !members.isEmpty { entry?.name = "\(part.booking.flightID ?? "")-\(part.booking.bookingNumber)" }
+                isTrip ? MailText(part, style) : text, sequence: sequence, organizer: sender.address)
+            if isTrip { entry?.name = "\(part.booking.flightID ?? "")-\(part.booking.bookingNumber)" }
             return entry
         }
         return mail

@@ -54,9 +54,9 @@ final class Mailer: Sendable {
         return retryQueues.postpone(delivery, for: .throttling, pause: pause)
     }
 
-    /// - Parameter sequence: the version of its calendar entry.
+    /// - Parameter sequences: the version of each part's calendar entry.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
-    func send(_ notification: Notification, of delivery: Delivery, sequence: Int) async throws -> Result {
+    func send(_ notification: Notification, of delivery: Delivery, sequences: [Int]) async throws -> Result {
         guard let email = notification.email, let address = MailAddress(email) else {
             return refused(
                 notification, "recipient_refused", "the e-mail address can't be used in SMTP without quoting")
@@ -77,7 +77,7 @@ final class Mailer: Sendable {
         var isSent = false
         defer { if !isSent, rank != .unlimited { limit.release(email) } }
         do {
-            let mail = settings.mail(notification, to: address, sequence: sequence)
+            let mail = settings.mail(notification, to: address, sequences: sequences)
             let age = max(0, Timestamp.now.milliseconds - notification.occurredAt.milliseconds)
             let result = try await transmit(mail, of: delivery, retryAge: hasFailed ? .milliseconds(age) : .zero)
             isSent = result == .sent

@@ -5,6 +5,8 @@ enum Detail: CaseIterable {
     case number, passenger, formerPassenger, origin, destination, flight, departure, arrival
     case formerFlight, formerDeparture
     case fare, discount, tax, petTax, total, points, confirmedAt, rejectedAt, cancelledAt, request
+    /// Only among the sums of an exchange.
+    case replacedTotal, difference
 
     /// The rows of a mail, in the order of the cases.
     static func values(of notification: Notification, _ style: MailStyle) -> [(detail: Detail, value: String)] {
@@ -47,7 +49,8 @@ enum Detail: CaseIterable {
         case .confirmedAt:
             return isChange ? nil : booking.confirmedAt.map(style.time) ?? decided(RoutingKey.bookingConfirmed)
         case .rejectedAt: return decided(RoutingKey.bookingRejected)
-        case .cancelledAt: return decided(RoutingKey.bookingCancelled)
+        case .cancelledAt: return booking.isReplaced ? nil : decided(RoutingKey.bookingCancelled)
+        case .replacedTotal, .difference: return nil
         case .request: return booking.requestID.isHarmlessID ? booking.requestID : nil
         }
     }

@@ -6,8 +6,6 @@ import CarameloTime
 struct English: Wording {
     let language = "en"
     let invitation = "After your trip, tell us how it was:"
-    let tripPriceTitle = "Price of all bookings"
-    let quoteAnyNumber = "If you have a question, please quote one of the booking numbers."
     let earlierMark = "EARLIER DEPARTURE!"
     let cancelledMark = "CANCELLED:"
     let units = [(one: "day", many: "days"), (one: "hour", many: "hours"), (one: "minute", many: "minutes")]
@@ -18,26 +16,21 @@ struct English: Wording {
 
     func booking(_ number: Int) -> String { "Booking \(number)" }
 
-    func tripSubject(_ first: BookingOutcome, others: Int, isMoved: Bool) -> String {
-        "\(booking(first.bookingNumber))\(to(first)) and \(others) more: confirmed"
-            + (isMoved ? ", with a change of flight" : "")
+    func subject(_ headline: Headline, _ booking: BookingOutcome) -> String {
+        "Booking \(booking.bookingNumber)\(to(booking)): \(state(headline))"
     }
 
-    func tripConfirmed(bookings count: Int) -> String { "Your \(count) bookings are confirmed. Have a good trip!" }
-
-    func subject(_ headline: Headline, _ booking: BookingOutcome) -> String {
-        let state =
-            switch headline {
-            case .confirmed: "confirmed"
-            case .confirmedOnOtherFlight: "confirmed on another flight"
-            case .rejected: "rejected"
-            case .cancelled: "cancelled"
-            case .flightCancelled: "flight cancelled"
-            case .otherFlight: "moved to another flight"
-            case .otherDeparture: "new flight time"
-            case .changed: "changed"
-            }
-        return "Booking \(booking.bookingNumber)\(to(booking)): \(state)"
+    func state(_ headline: Headline) -> String {
+        switch headline {
+        case .confirmed: "confirmed"
+        case .confirmedOnOtherFlight: "confirmed on another flight"
+        case .rejected: "rejected"
+        case .cancelled: "cancelled"
+        case .flightCancelled: "flight cancelled"
+        case .otherFlight: "moved to another flight"
+        case .otherDeparture: "new flight time"
+        case .changed: "changed"
+        }
     }
 
     func sentence(_ news: News, _ booking: BookingOutcome) -> String {
@@ -59,6 +52,9 @@ struct English: Wording {
         case .otherFlight: "Your booking\(to) is moved to another flight:\(flight). Its price stays the same."
         case .otherDeparture: "Your flight\(flight)\(to) departs at another time. Your seat is kept."
         case .changed: "Your booking\(to) is changed. Its price stays the same."
+        case .exchanged: "Your trip is changed: your new booking\(to) is confirmed. Have a good trip!"
+        case .replaced: "Your booking \(booking.bookingNumber) is replaced by a new booking, and is no longer valid."
+        case .nothingLeft: "You have no other upcoming flight on this trip."
         case .alternatives: "If that does not suit you, please contact us or whoever sold you the ticket."
         case .addressCorrected: "From now on, mails about this booking come to this address."
         case .resent: "We are sending this again on request. It shows the booking as it is now."
@@ -82,12 +78,12 @@ struct English: Wording {
         "Flight" + (booking.flightID.map { " \($0)" } ?? "") + to(booking)
     }
 
-    private func to(_ booking: BookingOutcome) -> String {
+    func to(_ booking: BookingOutcome) -> String {
         guard let destination = booking.destination else { return "" }
         return (booking.origin.map { " from \($0)" } ?? "") + " to \(destination)"
     }
 
-    private func cause(_ outcome: BookingOutcome) -> String {
+    func cause(_ outcome: BookingOutcome) -> String {
         let destination = outcome.destination ?? "that destination"
         return switch outcome.reason {
         case .invalidRequest:
@@ -139,6 +135,8 @@ struct English: Wording {
         case .rejectedAt: "Rejected on"
         case .cancelledAt: "Cancelled on"
         case .request: "Request"
+        case .replacedTotal: "Price before the change"
+        case .difference: "Difference"
         case .formerPassenger: "Passenger before"
         case .flight: "Flight"
         case .formerFlight: "Flight before"

@@ -12,6 +12,8 @@ struct MailStyle: Sendable {
     let comments: String?
     /// Whom passengers can ask, in the operator's words; nil if there is nobody.
     let contact: String?
+    /// The lines of the footer, by language.
+    private let footers: [String: [String]]
     private let clock: LocalClock
     /// The city that names the time zone; nil for a zone without one, such as UTC.
     private let city: String?
@@ -31,6 +33,12 @@ struct MailStyle: Sendable {
         city = Self.city(of: clock.name)
         comments = try Self.comments(settings)
         contact = try Self.contact(settings)
+        let common = try Self.footer(settings, "MAIL_FOOTER")
+        var footers: [String: [String]] = [:]
+        for language in Self.wordings.map(\.language) {
+            footers[language] = try Self.footer(settings, "MAIL_FOOTER_" + language.uppercased()) ?? common
+        }
+        self.footers = footers
     }
 
     /// The style for a booking's `language`. Without a known language, `NOTIFY_LOCALE` applies.
@@ -39,6 +47,9 @@ struct MailStyle: Sendable {
         style.wording = Self.wordings.first { $0.language == language } ?? wording
         return style
     }
+
+    /// The lines of the operator's footer, which may be none.
+    var footer: [String] { footers[wording.language] ?? [] }
 
     /// Where replies go: the contact, if it is an address.
     var replyTo: Mailbox? { contact.flatMap { Mailbox($0) }.flatMap { $0.address.isBeyondASCII ? nil : $0 } }
@@ -71,6 +82,21 @@ struct MailStyle: Sendable {
                 "MAIL_COMMENT_URL", "'\(address)' is no address like https://example.com/comment?booking={request_id}")
         }
         return address
+    }
+
+    /// Lines end with a line break, or with the characters `\n`, because not every settings file allows line breaks.
+    private static func footer(_ settings: Settings, _ variable: String) throws(WrongSetting) -> [String]? {
+        let text = settings.text(variable, default: "")
+        guard text.unicodeScalars.count <= 2_000 else {
+            throw WrongSetting(variable, "it has more than 2,000 characters")
+        }
+        let lines = text.replacing("\\n", with: "\n").split(
+            omittingEmptySubsequences: false, whereSeparator: \.isNewline
+        )
+        .map { String($0).onOneLine }
+        guard let first = lines.firstIndex(where: { !$0.isEmpty }), let last = lines.lastIndex(where: { !$0.isEmpty })
+        else { return nil }
+        return Array(lines[first...last])
     }
 
     private static func contact(_ settings: Settings) throws(WrongSetting) -> String? {

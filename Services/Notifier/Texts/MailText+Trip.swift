@@ -1,76 +1,107 @@
 import CarameloContract
 import CarameloSMTP
 
-/// The confirmation of a trip: a section for each flight with its passengers, then the sums.
+/// The mail about a trip: what has happened, the affected flights, their sums, and what remains booked.
 extension MailText {
-    private static let flightDetails: [Detail] = [.departure, .arrival, .formerFlight, .formerDeparture]
-    private static let priceDetails: [Detail] = [.fare, .discount, .tax, .petTax, .total, .points, .confirmedAt]
+    /// Bookings with the same news share a sentence. These sentences name a flight, so each flight has its own.
+    private static let newsOfOneFlight: [News] = [.cancelled, .seatLost, .rebooked, .otherFlight, .otherDeparture]
+    /// These sentences follow all others.
+    private static let notes: [News] = [.nothingLeft, .refund, .alternatives, .addressCorrected, .resent, .followUp]
 
-    /// - Parameter members: at least one.
-    init(trip members: [Notification], _ style: MailStyle) {
+    /// - Parameter trip: has at least one member.
+    init(trip: Notification, _ style: MailStyle) {
+        let legs = MailedLeg.all(of: trip.members.map(\.withoutUnknownNames))
+        let members = legs.flatMap(\.members)
         self.init(members.first { !$0.isForChild } ?? members[0], style)
         let wording = style.wording
-        let legs = Self.legs(of: members)
-        let warnings = legs.compactMap { leg in
-            Self.warning(leg[0], style).map { "\(wording.calendarTitle(leg[0].booking)). \($0)".onOneLine }
-        }
-        let changes = legs.compactMap { leg in
-            leg[0].newsOfFlight.first.map { wording.sentence($0, leg[0].booking).onOneLine }
-        }
-        let isMoved = members.contains(where: \.isRebooking)
-        let first = legs[0][0].booking
-        let title = wording.tripSubject(first, others: members.count - 1, isMoved: isMoved).onOneLine
-        subject = warnings.isEmpty ? title : "\(wording.earlierMark) \(title)"
-        warning = warnings.isEmpty ? nil : warnings.joined(separator: " ")
-        paragraphs = changes.isEmpty ? [] : changes + [wording.sentence(.alternatives, first)]
-        paragraphs.append(wording.tripConfirmed(bookings: members.count))
-        sections = legs.map { Self.section(of: $0, style) }
-        rowsTitle = wording.tripPriceTitle
-        rows = Self.rows(of: .outcome(Self.sum(of: members.map(\.booking))), style)
-            .filter { Self.priceDetails.contains($0.detail) }
+        greeting = Self.greeting(trip.addressee, style)
+        paragraphs = Self.paragraphs(of: members, in: trip, wording)
         help[0] = wording.quoteAnyNumber
+        // The news of a single booking keeps the details of a mail about that booking.
+        if members.count > 1 {
+            let warnings = legs.compactMap { leg in
+                Self.warning(leg.first, style).map { "\(wording.calendarTitle(leg.first.booking)). \($0)".onOneLine }
+            }
+            warning = warnings.isEmpty ? nil : warnings.joined(separator: " ")
+            subject = (warnings.isEmpty ? "" : wording.earlierMark + " ") + Self.subject(of: members, wording).onOneLine
+            sections = legs.map { $0.section($0.heading, style) }
+            if let sums = Self.sums(of: members, style) { sections.append(sums) }
+        }
+        // Like a resent booking, a remaining booking is shown without former values.
+        let remaining = trip.rest.upcoming.map {
+            Notification(id: trip.id, kind: .resent, occurredAt: trip.occurredAt, booking: $0)
+        }
+        sections += MailedLeg.all(of: remaining).map { $0.section(.stillBooked, style) }
     }
 
-    /// The members by flight, in the order of departure. Members with another former flight or departure are listed
-    /// separately.
-    private static func legs(of members: [Notification]) -> [[Notification]] {
-        func key(_ member: Notification) -> [String?] {
-            let booking = member.booking
-            return [
-                booking.destination, booking.flightID, booking.departsAt?.description, member.before.flightID,
-                member.before.departsAt?.description,
-            ]
+    private static func subject(of members: [Notification], _ wording: any Wording) -> String {
+        let headline = members.compactMap(\.headline).min() ?? .changed
+        var named = members.filter { $0.headline == headline || headline == .confirmedOnOtherFlight }
+        if named.contains(where: \.isExchange) { named = named.filter(\.isExchange) }
+        let first = named[0].booking
+        return named.count == 1
+            ? wording.subject(headline, first) : wording.subject(headline, first, others: named.count - 1)
+    }
+
+    private static func paragraphs(of members: [Notification], in trip: Notification, _ wording: any Wording)
+        -> [String]
+    {
+        func sentence(_ news: News, _ booking: BookingOutcome, count: Int) -> String {
+            let plural = count > 1 ? wording.sentence(news, booking, count: count) : nil
+            return (plural ?? wording.sentence(news, booking)).onOneLine
         }
-        func departure(_ leg: [Notification]) -> Int { leg[0].booking.departsAt.map { Int($0.unixSeconds) } ?? .max }
-        var legs: [[Notification]] = []
-        for member in members {
-            if let index = legs.firstIndex(where: { key($0[0]) == key(member) }) {
-                legs[index].append(member)
-            } else {
-                legs.append([member])
+        let told = members.flatMap { member in member.news.map { (news: $0, booking: member.booking) } }
+        let subjects = told.filter { !notes.contains($0.news) }.grouped { news, booking in
+            newsOfOneFlight.contains(news) ? ["\(news)", booking.flightID, booking.destination] : ["\(news)"]
+        }
+        let sentences = subjects.map { same in
+            // The rejection of a group is explained by the booking that caused it.
+            let first = same.first { $0.booking.reason != .group } ?? same[0]
+            return sentence(first.news, first.booking, count: same.count)
+        }
+        var all = told.map(\.news)
+        if trip.kind == .followUp { all.append(.followUp) }
+        let hasSeats = trip.rest.hasPending || trip.bookings.contains { $0.status == .confirmed }
+        if !hasSeats, all.contains(.cancelled) || all.contains(.refund) { all.append(.nothingLeft) }
+        return sentences + notes.filter(all.contains).map { sentence($0, members[0].booking, count: members.count) }
+    }
+
+    /// The sums of the confirmed bookings, or else of the cancelled bookings; nil if the mail has neither.
+    private static func sums(of members: [Notification], _ style: MailStyle) -> Section? {
+        func rows(_ details: [Detail], of sum: BookingOutcome) -> [Row] {
+            Self.rows(of: .outcome(sum), style).filter { details.contains($0.detail) }
+        }
+        let wording = style.wording
+        guard let sum = sum(of: members.filter(\.isConfirmation)) else {
+            return Self.sum(of: members.filter { $0.booking.status == .cancelled && !$0.booking.isReplaced }).map {
+                Section(title: wording.heading(.cancelledPrice), rows: rows([.total], of: $0))
             }
         }
-        return legs.sorted { departure($0) < departure($1) }
-    }
-
-    private static func section(of leg: [Notification], _ style: MailStyle) -> Section {
-        let passengers = leg.map { member in
-            let values = rows(of: member, style).filter { $0.detail == .passenger || $0.detail == .total }.map(\.value)
-            return Row(
-                detail: .passenger, label: style.wording.booking(member.booking.bookingNumber),
-                value: values.joined(separator: ", "))
+        let prices: [Detail] = [.fare, .discount, .tax, .petTax, .total]
+        let successors = Set(members.filter(\.isConfirmation).map(\.booking.requestID))
+        let replaced = members.filter { $0.booking.replacedBy.map(successors.contains) == true }
+        // A booking that was replaced under another address would make the comparison misleading.
+        guard replaced.count == successors.count, let former = Self.sum(of: replaced)?.totalPrice,
+            let total = sum.totalPrice
+        else {
+            return Section(title: wording.heading(.price), rows: rows(prices + [.points, .confirmedAt], of: sum))
         }
-        return Section(
-            title: style.wording.calendarTitle(leg[0].booking).onOneLine,
-            rows: rows(of: leg[0], style).filter { flightDetails.contains($0.detail) } + passengers)
+        let currency = sum.currency ?? Contract.currency
+        let difference = (total > former ? "+" : "") + wording.amount(total - former, currency)
+        let comparison = [
+            Row(detail: .replacedTotal, label: wording.label(.replacedTotal), value: wording.amount(former, currency)),
+            Row(detail: .difference, label: wording.label(.difference), value: difference),
+        ]
+        return Section(title: wording.heading(.newPrice), rows: rows(prices, of: sum) + comparison)
     }
 
-    /// The first booking with the amounts of all bookings.
-    private static func sum(of bookings: [BookingOutcome]) -> BookingOutcome {
+    /// The first booking with the amounts of all bookings; nil if there is none.
+    private static func sum(of members: [Notification]) -> BookingOutcome? {
+        let bookings = members.map(\.booking)
         let amounts: [WritableKeyPath<BookingOutcome, Int?>] = [
             \.baseFare, \.discount, \.tax, \.petTax, \.totalPrice, \.loyaltyPoints,
         ]
-        var sum = bookings[0]
+        guard var sum = bookings.first else { return nil }
         for amount in amounts { sum[keyPath: amount] = bookings.compactMap { $0[keyPath: amount] }.reduce(0, +) }
         // The points of a changed booking may belong to its former address.
         if bookings.contains(where: { $0.change != nil }) { sum.loyaltyPoints = nil }

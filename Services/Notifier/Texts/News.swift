@@ -1,8 +1,8 @@
 import CarameloContract
 
-/// What a mail's subject says of the booking.
-enum Headline: CaseIterable {
-    case confirmed, confirmedOnOtherFlight, rejected, cancelled, flightCancelled, otherFlight, otherDeparture, changed
+/// What a mail's subject says of the booking. If a mail has news of several bookings, the first case applies.
+enum Headline: CaseIterable, Comparable {
+    case flightCancelled, rejected, otherFlight, otherDeparture, cancelled, changed, confirmedOnOtherFlight, confirmed
 }
 
 /// What a paragraph of a mail says.
@@ -15,6 +15,12 @@ enum News: CaseIterable {
     /// The flight is cancelled, and she has a seat on another.
     case rebooked
     case otherFlight, otherDeparture, changed
+    /// An exchange has confirmed the booking in place of another booking.
+    case exchanged
+    /// An exchange has cancelled the booking.
+    case replaced
+    /// No booking of the trip remains.
+    case nothingLeft
     /// Whom to ask if the airline's change does not suit her.
     case alternatives
     case addressCorrected, resent, followUp
@@ -26,6 +32,8 @@ extension Notification {
         if kind == .welcome { return nil }
         switch booking.status {
         case .rejected: return .rejected
+        case .cancelled where booking.isReplaced: return .changed
+        case .confirmed where isExchange: return .changed
         case .cancelled: return booking.reason == .flightCancelled ? .flightCancelled : .cancelled
         case .confirmed where isConfirmation:
             return kind == .outcome && isRebooking ? .confirmedOnOtherFlight : .confirmed
@@ -39,19 +47,25 @@ extension Notification {
         var news: [News] =
             switch headline {
             case nil: [.welcome]
+            // The booking that it was to replace stays cancelled.
+            case .rejected where booking.replaces != nil: [.rejected, .refund]
             case .rejected: [.rejected]
             case .cancelled: [.cancelled]
             case .flightCancelled: [.seatLost, .refund]
             case .confirmed: [.confirmed] + newsOfFlight
             case .confirmedOnOtherFlight: newsOfFlight + [.confirmed]
             case .otherFlight, .otherDeparture: newsOfFlight
-            case .changed: [.changed]
+            case .changed where booking.isReplaced: [.replaced]
+            case .changed: isExchange ? [.exchanged] + newsOfFlight : [.changed]
             }
         if kind == .resent { news.append(.resent) }
         if kind == .followUp { news.append(.followUp) }
         if before.email != nil { news.append(.addressCorrected) }
         return news
     }
+
+    /// Whether it is the confirmation of a booking that replaces another booking.
+    var isExchange: Bool { kind == .outcome && booking.status == .confirmed && booking.replaces != nil }
 
     /// A booking that gets its first flight is not moved.
     private var hasOtherFlight: Bool { before.flightID?.isEmpty == false }

@@ -6,8 +6,6 @@ import CarameloTime
 struct Spanish: Wording {
     let language = "es"
     let invitation = "Después del viaje, cuéntenos cómo le fue:"
-    let tripPriceTitle = "Precio de todas las reservas"
-    let quoteAnyNumber = "Si tiene alguna pregunta, indique uno de los números de reserva."
     let earlierMark = "¡SALE ANTES!"
     let cancelledMark = "CANCELADO:"
     let units = [(one: "día", many: "días"), (one: "hora", many: "horas"), (one: "minuto", many: "minutos")]
@@ -18,26 +16,21 @@ struct Spanish: Wording {
 
     func booking(_ number: Int) -> String { "Reserva \(number)" }
 
-    func tripSubject(_ first: BookingOutcome, others: Int, isMoved: Bool) -> String {
-        "\(booking(first.bookingNumber))\(to(first)) y \(others) más: confirmadas"
-            + (isMoved ? ", con cambio de vuelo" : "")
+    func subject(_ headline: Headline, _ booking: BookingOutcome) -> String {
+        "Reserva \(booking.bookingNumber)\(to(booking)): \(state(headline))"
     }
 
-    func tripConfirmed(bookings count: Int) -> String { "Sus \(count) reservas están confirmadas. ¡Buen viaje!" }
-
-    func subject(_ headline: Headline, _ booking: BookingOutcome) -> String {
-        let state =
-            switch headline {
-            case .confirmed: "confirmada"
-            case .confirmedOnOtherFlight: "confirmada en otro vuelo"
-            case .rejected: "rechazada"
-            case .cancelled: "cancelada"
-            case .flightCancelled: "vuelo cancelado"
-            case .otherFlight: "cambio de vuelo"
-            case .otherDeparture: "nueva hora de vuelo"
-            case .changed: "modificada"
-            }
-        return "Reserva \(booking.bookingNumber)\(to(booking)): \(state)"
+    func state(_ headline: Headline) -> String {
+        switch headline {
+        case .confirmed: "confirmada"
+        case .confirmedOnOtherFlight: "confirmada en otro vuelo"
+        case .rejected: "rechazada"
+        case .cancelled: "cancelada"
+        case .flightCancelled: "vuelo cancelado"
+        case .otherFlight: "cambio de vuelo"
+        case .otherDeparture: "nueva hora de vuelo"
+        case .changed: "modificada"
+        }
     }
 
     func sentence(_ news: News, _ booking: BookingOutcome) -> String {
@@ -59,6 +52,9 @@ struct Spanish: Wording {
         case .otherFlight: "Su reserva\(to) pasó a otro vuelo:\(flight). El precio sigue igual."
         case .otherDeparture: "Su vuelo\(flight)\(to) sale a otra hora. Su puesto se mantiene."
         case .changed: "Su reserva\(to) quedó modificada. El precio sigue igual."
+        case .exchanged: "Su viaje quedó modificado: su nueva reserva\(to) está confirmada. ¡Buen viaje!"
+        case .replaced: "Su reserva \(booking.bookingNumber) fue reemplazada por una nueva y ya no es válida."
+        case .nothingLeft: "No le queda ningún otro vuelo en este viaje."
         case .alternatives: "Si no le sirve, comuníquese con nosotros o con quien le vendió el tiquete."
         case .addressCorrected: "Desde ahora, los mensajes sobre esta reserva llegan a esta dirección."
         case .resent: "Le reenviamos este mensaje porque nos lo pidieron. Muestra la reserva como está ahora."
@@ -82,12 +78,12 @@ struct Spanish: Wording {
         "Vuelo" + (booking.flightID.map { " \($0)" } ?? "") + to(booking)
     }
 
-    private func to(_ booking: BookingOutcome) -> String {
+    func to(_ booking: BookingOutcome) -> String {
         guard let destination = booking.destination else { return "" }
         return (booking.origin.map { " de \($0)" } ?? "") + " a \(destination)"
     }
 
-    private func cause(_ outcome: BookingOutcome) -> String {
+    func cause(_ outcome: BookingOutcome) -> String {
         let destination = outcome.destination ?? "ese destino"
         return switch outcome.reason {
         case .invalidRequest:
@@ -139,6 +135,8 @@ struct Spanish: Wording {
         case .rejectedAt: "Fecha del rechazo"
         case .cancelledAt: "Fecha de la cancelación"
         case .request: "Solicitud"
+        case .replacedTotal: "Precio antes del cambio"
+        case .difference: "Diferencia"
         case .formerPassenger: "Pasajero anterior"
         case .flight: "Vuelo"
         case .formerFlight: "Vuelo anterior"

@@ -2,15 +2,11 @@ import CarameloContract
 import CarameloTime
 
 /// The texts of mails in one language, with its way of writing amounts and times.
-protocol Wording: Sendable {
+protocol Wording: TripWording, Sendable {
     /// As in `Content-Language`.
     var language: String { get }
     /// Asks for a comment after the journey. A URL follows it.
     var invitation: String { get }
-    /// The heading of a trip's sums.
-    var tripPriceTitle: String { get }
-    /// Asks to quote one of a trip's booking numbers.
-    var quoteAnyNumber: String { get }
     /// Begins the subject of a mail about an earlier departure.
     var earlierMark: String { get }
     /// Begins the title of a cancelled calendar entry, because some calendars keep showing the entry.
@@ -21,9 +17,6 @@ protocol Wording: Sendable {
     func welcomeSubject(airline: String?) -> String
     /// Names a booking by its number.
     func booking(_ number: Int) -> String
-    /// - Parameter others: the number of the trip's other bookings.
-    func tripSubject(_ first: BookingOutcome, others: Int, isMoved: Bool) -> String
-    func tripConfirmed(bookings count: Int) -> String
     func subject(_ headline: Headline, _ booking: BookingOutcome) -> String
     func sentence(_ news: News, _ booking: BookingOutcome) -> String
     func warning(earlierBy length: String, _ departure: String) -> String
@@ -44,6 +37,27 @@ protocol Wording: Sendable {
     func departure(_ time: WallTime, city: String?) -> String
     /// Days, hours and minutes, each in the singular and the plural.
     var units: [(one: String, many: String)] { get }
+}
+
+/// The texts that only mails about several bookings have.
+protocol TripWording {
+    /// Asks to quote one of a trip's booking numbers.
+    var quoteAnyNumber: String { get }
+
+    /// - Parameter others: the number of further bookings with the same headline, at least one.
+    func subject(_ headline: Headline, _ first: BookingOutcome, others: Int) -> String
+    /// The plural of a sentence.
+    /// - Returns: nil if the singular also fits several bookings.
+    func sentence(_ news: News, _ first: BookingOutcome, count: Int) -> String?
+    func heading(_ heading: TripHeading) -> String
+}
+
+/// The headings in a mail about a trip.
+enum TripHeading {
+    /// The prefixes of a flight's title.
+    case new, replaced, cancelled, rejected, stillBooked
+    /// The titles of the sums.
+    case price, newPrice, cancelledPrice
 }
 
 extension Wording {

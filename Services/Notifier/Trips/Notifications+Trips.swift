@@ -1,55 +1,77 @@
 import CarameloContract
 import CarameloRuntime
+import CarameloSMTP
 import ServiceLifecycle
 
-/// One confirmation for the members of a group that share an address. See ``TripPlan``.
+/// One mail for each command, trip and address: decides which event sends it. See ``TripPlan``.
 extension Notifications {
     /// An event that waits longer for another event of its trip follows the retry schedule.
     private static let expectedWait = Duration.seconds(5)
+    /// While booking-intake is silent for less than this, a trip's events wait instead of being mailed one by one.
+    private static let maxSilence = Duration.seconds(30)
 
-    /// - Returns: nil if the notification gets its own mail.
-    func confirmTrip(of event: Notification, _ delivery: Delivery, by mailer: Mailer) async throws -> Verdict? {
+    /// - Returns: nil if the notification gets a mail about its booking alone.
+    func mailTrip(of event: Notification, _ delivery: Delivery, by mailer: Mailer) async throws -> Verdict? {
         guard let key = event.tripKey else { return nil }
         if mailed.contains(event.id) { return .done() }
         guard lastMails.turns.isIdle(key) else { return retryQueues.postpone(delivery, for: .trip) }
 
         let askedAt = Timestamp.now
-        let requestID = event.booking.requestID
-        let lookup = await cancelWhenGracefulShutdown { await intake.booking(requestID, withTrip: true) }
-        guard case .found(let present) = lookup, present.status == .confirmed, let trip = present.trip, trip.count > 1
-        else { return nil }
+        let lookup = await cancelWhenGracefulShutdown {
+            await intake.booking(event.booking.requestID, tripAt: event.tripTime)
+        }
+        if case .silent(let time) = lookup, time < Self.maxSilence, delivery.priority != .high {
+            return Task.isShuttingDownGracefully ? .putBack : .tryForDays("booking-intake does not return the trip")
+        }
+        guard case .found(let present) = lookup, var view = TripView(present, askedAt: askedAt) else { return nil }
 
-        switch TripPlan(for: requestID, in: trip, retries: delivery.attempts) {
-        case .alreadyMailed:
-            // The replica that sent the mail may have crashed before it could follow up an outdated mail.
-            if delivery.mayHaveBeenSent, present.fingerprint != event.booking.fingerprint { return nil }
-            return done(event, mail: "left out: the group's confirmation is already sent")
-        case .wait(let reason):
-            let isOverdue = delivery.attempts > 0 || delivery.timeWaited(for: .trip) ?? .zero > Self.expectedWait
-            return isOverdue ? .tryForDays(reason) : retryQueues.postpone(delivery, for: .trip)
-        case .send(let requestIDs):
-            guard lastMails.turns.beginIfIdle(key) else { return retryQueues.postpone(delivery, for: .trip) }
-            defer { lastMails.turns.end(key) }
-            // A booking may have changed since the trip was read, and the latest reports may not be stored yet.
-            let bookings = await cancelWhenGracefulShutdown { await self.bookings(requestIDs) }.filter {
-                $0.status == .confirmed && $0.email?.lowercased() == present.email?.lowercased()
-                    && !mailed.contains($0.eventID)
-            }
-            guard bookings.count > 1, bookings.contains(where: { $0.requestID == requestID }) else { return nil }
-            let verdict = try await send(.trip(bookings, checkedAt: askedAt), of: delivery, by: mailer)
-            // Other replicas wait for these reports, so publish them before the event is acknowledged.
-            await cancelWhenGracefulShutdown { await reports.publish() }
-            return verdict
+        if view.isFromEarlierRelease {
+            guard event.kind == .outcome, present.status == .confirmed, view.members.count > 1 else { return nil }
+        } else if event.isRepetition {
+            let requestIDs = view.members.filter { $0.news != nil || event.kind == .resent }.map(\.requestID)
+            return try await send(view, newsOf: requestIDs, for: event, delivery, by: mailer)
+        } else if view.ownNews?.eventID != event.id {
+            let isCancelledSince = event.booking.status == .confirmed && present.status == .cancelled
+            let isSuperseded = isCancelledSince || view.ownNews?.includedEventIDs?.contains(event.id) == true
+            // Otherwise the database does not know the event, as after a restore.
+            guard isSuperseded else { return nil }
+            return leaveOut(event, delivery, present, because: "the mail of a later event tells what is true now")
+        } else if case .change = event.kind, let checked = event.checked(against: present, at: askedAt),
+            checked.withoutPastDeparture() == nil
+        {
+            skipped.insert(skipped.applied(to: event))
+            return done(event, mail: "left out: the new departure is in the past")
+        }
+
+        // The latest reports of this replica may not be stored yet.
+        for (index, member) in view.members.enumerated() where member.news.map({ mailed.contains($0.eventID) }) == true
+        {
+            view.members[index].state = .mailed
+        }
+        let plan = TripPlan(
+            for: present.requestID, in: view.members, retries: delivery.attempts, awaitsPrices: event.awaitsPrices)
+        switch plan {
+        case .alreadyMailed: return leaveOut(event, delivery, present, because: "the trip's mail is already sent")
+        case .wait(let reason): return wait(delivery, reason)
+        case .send(let requestIDs): return try await send(view, newsOf: requestIDs, for: event, delivery, by: mailer)
         }
     }
 
-    /// The bookings that booking-intake returns, in the given order. A single reply could exceed the message size limit.
-    private func bookings(_ requestIDs: [String]) async -> [BookingOutcome] {
-        await withTaskGroup(of: Lookup.self) { group in
-            for requestID in requestIDs { group.addTask { await intake.booking(requestID) } }
-            var found: [String: BookingOutcome] = [:]
-            for await case .found(let booking) in group { found[booking.requestID] = booking }
-            return requestIDs.compactMap { found[$0] }
+    func wait(_ delivery: Delivery, _ reason: String) -> Verdict {
+        let isOverdue = delivery.attempts > 0 || delivery.timeWaited(for: .trip) ?? .zero > Self.expectedWait
+        return isOverdue ? .tryForDays(reason) : retryQueues.postpone(delivery, for: .trip)
+    }
+
+    /// Ends an event that needs no mail. If a replica had the event before, that replica may have sent an outdated
+    /// mail, and crashed before the check after sending. So this replica makes the check.
+    private func leaveOut(
+        _ event: Notification, _ delivery: Delivery, _ present: BookingOutcome, because reason: String
+    )
+        -> Verdict
+    {
+        if delivery.mayHaveBeenSent, event.booking.fingerprint != present.fingerprint, let key = event.tripKey {
+            lastMails.checkLater([event.booking], ofMail: key)
         }
+        return done(event, mail: "left out: " + reason)
     }
 }

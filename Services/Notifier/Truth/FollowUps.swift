@@ -49,15 +49,18 @@ struct FollowUps: Sendable {
         }
     }
 
+    /// Checks the bookings of one mail. The first outdated booking causes the follow-up, which shows its whole trip.
     /// - Returns: false if booking-intake or the broker is unavailable.
-    private func check(_ mail: LastMails.Unconfirmed) async -> Bool {
-        let lookup = await intake.booking(mail.booking.requestID)
-        if case .silent = lookup { return false }
-        if case .found(let booking) = lookup, let followUp = Self.followUp(of: mail, booking) {
-            guard lastMails.isLast(mail) else { return true }
+    private func check(_ mail: [LastMails.Unconfirmed]) async -> Bool {
+        for shown in mail {
+            let lookup = await intake.booking(shown.booking.requestID)
+            if case .silent = lookup { return false }
+            guard case .found(let booking) = lookup, let followUp = Self.followUp(of: shown, booking) else { continue }
+            guard lastMails.isLast(shown) else { return true }
             guard await intake.publish(followUp) else { return false }
+            break
         }
-        lastMails.confirm(mail)
+        for shown in mail { lastMails.confirm(shown) }
         return true
     }
 

@@ -3,8 +3,10 @@ import CarameloLocking
 
 /// What this replica has last mailed about each recent booking. Welcomes don't count.
 final class LastMails: Sendable {
-    /// A mail that may have been outdated by the time that the mail server took it.
+    /// What a mail has said of a booking. It may have been outdated by the time that the mail server took the mail.
     struct Unconfirmed: Sendable {
+        /// The same for all bookings of a mail.
+        let mailID: String
         let booking: BookingOutcome
         let sentAt: Timestamp
     }
@@ -40,11 +42,11 @@ final class LastMails: Sendable {
 
     func hasMail(about requestID: String) -> Bool { state.withLock { $0.last(requestID) != nil } }
 
-    /// Whether a mail sent after this event already had the same contents.
-    func covers(_ notification: Notification) -> Bool {
+    /// Whether a mail sent since this time already had the same contents.
+    func covers(_ notification: Notification, since time: Timestamp) -> Bool {
         guard notification.kind != .welcome, notification.kind != .resent else { return false }
         guard let last = state.withLock({ $0.last(notification.booking.requestID) }) else { return false }
-        return last.fingerprint == notification.booking.fingerprint && last.trueAt >= notification.occurredAt
+        return last.fingerprint == notification.booking.fingerprint && last.trueAt >= time
             && last.points.isSuperset(of: Self.points(of: notification))
     }
 
@@ -87,9 +89,19 @@ final class LastMails: Sendable {
                 fingerprint: fingerprint, trueAt: notification.trueAt, points: points, sequence: sequence,
                 departure: booking.departsAt,
                 earlierThan: notification.secondsEarlier == nil ? nil : notification.before.departsAt)
-            // Rejections and cancellations are final.
-            let isKept = booking.status == .confirmed && state.unconfirmed.count < Self.capacity
-            state.unconfirmed[booking.requestID] = isKept ? Unconfirmed(booking: booking, sentAt: .now) : nil
+        }
+    }
+
+    /// Adds the bookings that a mail has shown to ``unconfirmed``.
+    func checkLater(_ bookings: [BookingOutcome], ofMail id: String) {
+        let now = Timestamp.now
+        state.withLock { state in
+            for booking in bookings {
+                // Rejections and cancellations are final.
+                let isKept = booking.status == .confirmed && state.unconfirmed.count < Self.capacity
+                state.unconfirmed[booking.requestID] =
+                    isKept ? Unconfirmed(mailID: id, booking: booking, sentAt: now) : nil
+            }
         }
     }
 
@@ -101,8 +113,13 @@ final class LastMails: Sendable {
         }
     }
 
-    /// The mails that have not been compared with their bookings since they were sent.
-    var unconfirmed: [Unconfirmed] { state.withLock { Array($0.unconfirmed.values) } }
+    /// The mails that have not been compared with their bookings since they were sent, each with its bookings.
+    var unconfirmed: [[Unconfirmed]] {
+        let all = state.withLock { Array($0.unconfirmed.values) }
+        return Dictionary(grouping: all, by: \.mailID).values.map { mail in
+            mail.sorted { $0.booking.bookingNumber < $1.booking.bookingNumber }
+        }
+    }
 
     /// Whether no later mail about its booking is sent or under way.
     func isLast(_ mail: Unconfirmed) -> Bool {
@@ -110,7 +127,16 @@ final class LastMails: Sendable {
         return state.withLock { $0.unconfirmed[requestID]?.sentAt == mail.sentAt } && turns.isIdle(requestID)
     }
 
-    /// Takes a mail out of ``unconfirmed``.
+    /// Takes the bookings of a mail out of ``unconfirmed``.
+    func confirm(_ bookings: [BookingOutcome], ofMail id: String) {
+        state.withLock { state in
+            for booking in bookings where state.unconfirmed[booking.requestID]?.mailID == id {
+                state.unconfirmed[booking.requestID] = nil
+            }
+        }
+    }
+
+    /// Takes a booking out of ``unconfirmed``.
     func confirm(_ mail: Unconfirmed) {
         let requestID = mail.booking.requestID
         state.withLock { state in

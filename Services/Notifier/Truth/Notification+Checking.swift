@@ -14,7 +14,8 @@ extension Notification {
         if kind == .welcome {
             checked.booking.passengerName = present.passengerName
             // Thanks for a booking must not follow the news that it is cancelled.
-            return present.status != .cancelled && address.lowercased() == email?.lowercased() ? checked : nil
+            let isCancelled = present.status == .cancelled && !present.isReplaced
+            return !isCancelled && address.lowercased() == email?.lowercased() ? checked : nil
         }
         var present = present.withKnownDestination
         present.language = checked.booking.language
@@ -53,7 +54,7 @@ extension Notification {
             return renewed
         }
         renewed.before = BookingChanged.Before()
-        if kind == .resent || kind == .followUp { return renewed }
+        if isRepetition { return renewed }
         // It is now the mail of the cancellation, which is sent once.
         renewed.kind = .outcome
         if !isInDoubt { renewed.id = present.eventID }

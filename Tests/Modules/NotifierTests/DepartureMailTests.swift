@@ -58,7 +58,8 @@ struct DepartureMailTests {
         let mail = try text(.outcome(booking), language)
         #expect(Notification.outcome(booking).news == [.confirmed, .otherDeparture, .alternatives])
         #expect(mail.subject.contains(language == "es" ? "ANTES" : "EARLIER") == (hours > 0))
-        #expect(mail.rows.first { $0.detail == .formerDeparture }?.value.contains("\(9 + hours):05") == true)
+        #expect(
+            mail.sections[0].rows.first { $0.detail == .formerDeparture }?.value.contains("\(9 + hours):05") == true)
     }
 
     @Test("are no part of a late confirmation if the flight has left")

@@ -16,13 +16,29 @@ final class IntakeInMemory: Intake {
         var reports: [MailReports] = []
         var followUps: [FollowUp] = []
 
+        /// The changes of the transaction that the trip describes; nil if it describes the latest outcomes.
+        var changes: [BookingChanged]?
+        /// Whether the trip is as booking-intake 0.5 returns it.
+        var isEarlierRelease = false
+
         func member(_ requestID: String) -> TripMember? {
             guard let booking = bookings[requestID] else { return TripMember(requestID: requestID, state: .pending) }
-            guard booking.status == .confirmed else { return nil }
-            let isMailed = reports.flatMap(\.mails).contains {
-                $0.requestID == requestID && $0.mail == "confirmed" && $0.reason == nil
-            }
-            return TripMember(requestID: requestID, state: isMailed ? .mailed : .unmailed)
+            let news = news(of: booking)
+            let isMailed = reports.flatMap(\.mails).contains { $0.id == news?.eventID && $0.reason == nil }
+            var member = TripMember(requestID: requestID, state: isMailed || news == nil ? .mailed : .unmailed)
+            if isEarlierRelease { return booking.status == .confirmed ? member : nil }
+            member.version = booking.version
+            member.news = news
+            return member
+        }
+
+        private func news(of booking: BookingOutcome) -> TripMember.News? {
+            guard let changes else { return TripMember.News(eventID: booking.eventID) }
+            guard let change = changes.first(where: { $0.booking.requestID == booking.requestID }) else { return nil }
+            var news = TripMember.News(eventID: change.eventID)
+            news.reason = change.reason
+            news.before = change.before
+            return news
         }
     }
 
@@ -34,17 +50,21 @@ final class IntakeInMemory: Intake {
 
     func setTrip(_ requestIDs: [String]) { state.withLock { $0.trip = requestIDs } }
 
+    func setChanges(_ changes: [BookingChanged]) { state.withLock { $0.changes = changes } }
+
+    func beEarlierRelease() { state.withLock { $0.isEarlierRelease = true } }
+
     func lose(_ requestID: String) { state.withLock { _ = $0.lost.insert(requestID) } }
 
     func beSilent(for time: Duration?) { state.withLock { $0.silence = time } }
 
-    func booking(_ requestID: String, withTrip: Bool) -> Lookup {
+    func booking(_ requestID: String, tripAt: Timestamp?) -> Lookup {
         state.withLock { state in
             state.questions += 1
             if let silence = state.silence { return .silent(for: silence) }
             if state.lost.contains(requestID) { return .lost }
             guard var booking = state.bookings[requestID] else { return .unknown }
-            if withTrip, !state.trip.isEmpty { booking.trip = state.trip.compactMap(state.member) }
+            if tripAt != nil, !state.trip.isEmpty { booking.trip = state.trip.compactMap(state.member) }
             return .found(booking)
         }
     }

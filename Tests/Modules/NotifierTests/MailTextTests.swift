@@ -53,6 +53,21 @@ struct MailTextTests {
         #expect(try !mail(outcome.cancelled(at: dawn)).text.contains("how it was"))
     }
 
+    @Test("A mail names the airline, links the contact page, and ends with the footer of its language")
+    func airline() throws {
+        let settings = [
+            "MAIL_FROM": "Aero & Sol <a@example.com>", "MAIL_CONTACT": "555 0100 (https://example.com/?a=1&b=2).",
+            "MAIL_FOOTER": "Bags <10 kg\\nCheck-in\n\nEnd\n", "MAIL_FOOTER_ES": "Equipaje",
+        ]
+        let mail = try text(.outcome(confirmed()), "en", settings)
+        #expect(mail.text.contains("\n\nAero & Sol\n\nBags <10 kg\nCheck-in\n\nEnd\n\nThis message"))
+        #expect(mail.html.contains("Aero &amp; Sol") && mail.html.contains("Bags &lt;10 kg<br>\nCheck-in"))
+        let url = "https://example.com/?a=1&amp;b=2"
+        #expect(mail.html.contains("555 0100 (<a href=\"\(url)\">\(url)</a>)."))
+        #expect(try text(.outcome(confirmed()), "es", settings).footer == ["Equipaje"])
+        #expect(throws: WrongSetting.self) { try mailSettings(["MAIL_FOOTER": String(repeating: "x", count: 2_001)]) }
+    }
+
     @Test("A cancelled booking in English, with a discount and no pet")
     func english() throws {
         var outcome = confirmed()

@@ -6,7 +6,7 @@ import Testing
 @testable import CarameloNotifier
 @testable import CarameloRuntime
 
-@Suite("The confirmation of a trip", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("The mail about a trip", .enabled(if: MailServer.isThere, serverIsMissing))
 struct TripMailTests {
     private let server: MailServer
     private let intake = IntakeInMemory()
@@ -58,17 +58,43 @@ struct TripMailTests {
 
     @Test("keeps its Message-ID when it is sent again")
     func stableID() {
-        let id = Notification.trip(family, checkedAt: dawn).id
-        #expect(id == Notification.trip(family, checkedAt: evening).id)
-        #expect(id != Notification.trip(family.dropLast(), checkedAt: dawn).id)
+        let parts = family.map(Notification.outcome)
+        let id = parts[0].trip(parts, rest: TripRest(), checkedAt: dawn).id
+        #expect(id == parts[1].trip(parts, rest: TripRest(), checkedAt: evening).id)
+        #expect(id != parts[0].trip(parts.dropLast(), rest: TripRest(), checkedAt: dawn).id)
     }
 
-    @Test("reaches the other members if the first member is cancelled")
+    @Test("reaches the other members if the first member is cancelled, also with booking-intake 0.5")
     func firstCancelled() async throws {
+        intake.beEarlierRelease()
         #expect(try await deliver(1, 2) == [1, 2])
         intake.store(family[0].cancelled(at: dawn))
         #expect(try await deliver(0, 1, 2).isEmpty)
         #expect(try names() == [["Ana"], ["Luis", "Eva"]] && mails()[0].subject.hasSuffix("cancelada"))
+    }
+
+    @Test("announces an earlier departure once, and says what remains booked")
+    func rescheduled() async throws {
+        let changes = family.dropFirst().map { $0.change(to: $0.on("OUT", hours: -2), .flightRescheduled) }
+        for member in family.dropFirst() { intake.store(member.on("OUT", hours: -2)) }
+        intake.setChanges(changes)
+        for change in changes + changes {
+            _ = try await notifications(server, intake: intake).verdict(on: delivery(change))
+        }
+        try #require(try names() == [["Ana", "Luis", "Eva"]])
+        let mail = try mails()[0]
+        #expect(mail.subject == "¡SALE ANTES! Reserva 1043 a San Andrés y 1 más: nueva hora de vuelo")
+        #expect(mail.parts[0].text.contains(/(?s)Salida anterior.*Luis.*Sigue reservado: Vuelo BACK.*Ana/))
+        #expect(Set(mail.calendarFiles.keys) == ["OUT-1043.ics", "OUT-1044.ics"])
+    }
+
+    @Test("reports the largest exchange in messages that booking-intake accepts, the first booking last")
+    func largeReport() async {
+        let parts = (1...100).map { Notification.outcome(confirmed("r\($0)", number: $0)) }
+        let reporter = MailReporter(intake)
+        reporter.add(parts[0].trip(parts, rest: TripRest(), checkedAt: dawn), reason: nil)
+        await reporter.publish()
+        #expect(intake.seen.reports.map { $0.mails.map(\.bookingNumber) } == [Array(65...100), Array(1...64)])
     }
 
     @Test("reaches the other members if booking-intake 0.4 replies for the first member")
@@ -77,16 +103,30 @@ struct TripMailTests {
         #expect(try await deliver(0).isEmpty)
         intake.setTrip(family.map(\.requestID))
         #expect(try await deliver(1, 2).isEmpty)
-        #expect(try names() == [["Ana"], ["Luis", "Eva"]])
+        try #require(try names() == [["Ana"], ["Ana", "Luis", "Eva"]])
+        #expect(try mails()[1].parts[0].text.contains(/(?s)Sus 2 reservas.*Sigue reservado: Vuelo BACK.*Ana/))
     }
 
-    @Test("is followed up for a member that changed while it was sent")
+    @Test("is followed up once if its members changed while it was sent")
     func followUp() async throws {
+        let replica = try notifications(server, intake: intake)
+        try server.allow(0)
+        async let verdict = replica.verdict(on: delivery(family[0]))
+        try await eventually("the mail is in progress") { try server.report().inProgress == 1 }
+        for member in family.dropFirst() { intake.store(member.seatLost) }
+        try server.allow(1)
+        _ = try await verdict
+        await replica.followUps.check()
+        #expect(intake.seen.followUps.map(\.booking.requestID) == ["trip.1"])
+    }
+
+    @Test("is not followed up for a change after it was sent")
+    func laterChange() async throws {
         let replica = try notifications(server, intake: intake)
         _ = try await replica.verdict(on: delivery(family[0]))
         intake.store(family[2].seatLost)
         await replica.followUps.check()
-        #expect(intake.seen.followUps.map(\.booking.requestID) == ["trip.2"])
+        #expect(intake.seen.followUps.isEmpty)
     }
 
     @Test("warns if one of its flights was replaced by an earlier flight")
@@ -127,11 +167,11 @@ struct TripMailTests {
     func limits() {
         func plan(after state: TripMember.State, retries: Int) -> TripPlan {
             let trip = [TripMember(requestID: "a", state: state), TripMember(requestID: "b", state: .unmailed)]
-            return TripPlan(for: "b", in: trip, retries: retries)
+            return TripPlan(for: "b", in: trip, retries: retries, awaitsPrices: true)
         }
-        #expect(plan(after: .pending, retries: 2) == .wait(reason: "another member of the group is not priced yet"))
+        #expect(plan(after: .pending, retries: 2) == .wait(reason: "another booking of the trip is not priced yet"))
         #expect(plan(after: .pending, retries: 3) == .send(requestIDs: ["b"]))
-        #expect(plan(after: .unmailed, retries: 3) == .wait(reason: "the group's confirmation is not sent yet"))
+        #expect(plan(after: .unmailed, retries: 3) == .wait(reason: "the trip's mail is not sent yet"))
         #expect(plan(after: .unmailed, retries: 4) == .send(requestIDs: ["a", "b"]))
         #expect(plan(after: .failed, retries: 0) == .send(requestIDs: ["a", "b"]))
     }

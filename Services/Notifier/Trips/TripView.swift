@@ -1,0 +1,60 @@
+import CarameloContract
+
+/// What booking-intake knows of the bookings of a trip at one address, and of one transaction that affected them.
+struct TripView: Sendable {
+    /// The queried booking.
+    let booking: BookingOutcome
+    /// By booking number.
+    var members: [TripMember]
+    let askedAt: Timestamp
+
+    /// - Returns: nil if no other booking shares the mails of this booking.
+    init?(_ reply: BookingOutcome, askedAt: Timestamp) {
+        guard let members = reply.trip else { return nil }
+        booking = reply
+        self.members = members
+        self.askedAt = askedAt
+    }
+
+    /// Whether the reply is from release 0.5, which lists only confirmations and does not describe them.
+    var isFromEarlierRelease: Bool { own?.version == nil }
+
+    /// The transaction's news of the queried booking.
+    var ownNews: TripMember.News? { own?.news }
+
+    private var own: TripMember? { members.first { $0.requestID == booking.requestID } }
+
+    /// Whether none of the members has had an event since the other view was read.
+    func isUnchanged(since other: TripView) -> Bool {
+        !isFromEarlierRelease
+            && members.map { [$0.requestID, $0.version] } == other.members.map { [$0.requestID, $0.version] }
+    }
+
+    /// Reads the members that are not pending. A single reply with all of them could exceed the message size limit.
+    /// - Returns: nil if a query fails, or a member has changed since this view was read.
+    func bookings(from intake: any Intake) async -> [(member: TripMember, booking: BookingOutcome)]? {
+        let decided = members.filter { !$0.isPending }
+        let found = await withTaskGroup(of: Lookup.self) { group in
+            for member in decided where member.requestID != booking.requestID {
+                group.addTask { await intake.booking(member.requestID) }
+            }
+            var found = [booking.requestID: booking]
+            for await case .found(let other) in group { found[other.requestID] = other }
+            return found
+        }
+        var bookings: [(member: TripMember, booking: BookingOutcome)] = []
+        for member in decided {
+            guard var present = found[member.requestID], present.email?.lowercased() == booking.email?.lowercased(),
+                member.version.map({ $0 == present.version }) ?? (present.status == .confirmed)
+            else { return nil }
+            // Follow-ups carry these values, and no mail shows them.
+            (present.phone, present.trip) = (nil, nil)
+            bookings.append((member, present))
+        }
+        return bookings
+    }
+}
+
+extension TripMember {
+    var isPending: Bool { state == .pending }
+}

@@ -1,0 +1,72 @@
+import CarameloClient
+import CarameloContract
+import CarameloMailServer
+import CarameloSupport
+import Testing
+
+extension MailTests {
+    @Test("announce each command once for each address of a trip, with two replicas")
+    func tripCommands() async throws {
+        let server = try MailServer()
+        defer { server.stop() }
+        let settings = environment(server).merging(["NOTIFY_LOCALE": "en"]) { $1 }
+        try await TestSystem.with(["booking-intake", "pricing", "notifier"], environment: settings) { system in
+            try system.start("notifier")
+            var seen: Set<String> = []
+            /// Sends a command, and returns the mails that are new when each booking's history has one more mail.
+            func mails(after key: String, _ body: String, about ids: [String]) async throws -> [ReceivedMail] {
+                var counts: [String: Int] = [:]
+                for id in ids { counts[id] = try await mailCount(id, system) }
+                _ = try await system.client.ask(key, Array(body.utf8), id: nil, timeout: .seconds(60))
+                for id in ids {
+                    try await eventually("a mail about \(id)") { try await mailCount(id, system) > counts[id] ?? 0 }
+                }
+                let all = try server.report().mails.filter { !$0.subject.hasPrefix("Welcome") }
+                return all.filter { seen.insert($0.messageID).inserted }.sorted { $0.to < $1.to }
+            }
+            for (flight, day) in [("OUT", 1), ("NEW", 2), ("BACK", 9)] {
+                try await system.command(
+                    "flight schedule \(flight) --destination Cali --departs 2100-01-0\(day)T14:00:00Z --seats 9")
+            }
+            let requests = [
+                request("a", "OUT"), request("b", "OUT"), request("c", "BACK"), request("d", "BACK"),
+                request("guest", "OUT", to: "guest"),
+            ]
+            let group = #"{"group_id": "g", "requests": [\#(requests.joined(separator: ","))]}"#
+            #expect(try await mails(after: "booking.group", group, about: ["a", "d", "guest"]).count == 2)
+
+            let delay =
+                #"{"flight_id": "OUT", "destination": "Cali", "departs_at": "2100-01-01T18:00:00Z", "seats": 9}"#
+            let delayed = try await mails(after: "flight.schedule", delay, about: ["a", "b", "guest"])
+            #expect(delayed.map { $0.parts[0].text.contains("Still booked: Flight BACK") } == [true, false])
+            #expect(delayed.allSatisfy { $0.subject.hasSuffix("new flight time") })
+
+            let new = ["a", "b"].map { request("new-\($0)", "NEW", #", "replaces": "\#($0)", "has_pet": true"#) }
+            let exchange = #"{"requests": [\#(new.joined(separator: ","))]}"#
+            let exchanged = try await mails(after: "trip.exchange", exchange, about: ["a", "new-b"])
+            try #require(exchanged.map { $0.subject.hasSuffix("and 1 more: changed") } == [true])
+            #expect(exchanged[0].parts[0].text.contains("Difference: +COP 80,000"))
+            let entries = exchanged[0].calendarFiles.sorted { $0.key < $1.key }
+            #expect(entries.map { $0.value.contains("METHOD:CANCEL") } == [false, false, true, true])
+
+            let cancelled = try await mails(after: "trip.cancel", #"{"request_ids": ["c", "d"]}"#, about: ["c", "d"])
+            #expect(cancelled.map { $0.parts[0].text.contains("Still booked: Flight NEW") } == [true])
+
+            let lost = try await mails(after: "flight.cancel", #"{"flight_id": "NEW"}"#, about: ["new-a", "new-b"])
+            #expect(lost.map { $0.parts[0].text.contains("no other upcoming flight") } == [true])
+        }
+    }
+
+    private func request(_ id: String, _ flight: String, to name: String = "family", _ more: String = "") -> String {
+        """
+        {"request_id": "\(id)", "passenger_name": "Ana \(id)", "passenger_age": 30, "email": "\(name)@example.com",
+         "destination": "Cali", "flight_id": "\(flight)"\(more)}
+        """
+    }
+
+    private func mailCount(_ requestID: String, _ system: TestSystem) async throws -> Int {
+        let query = JSON.encode(HistoryQuery(requestID: requestID))
+        let history = try await system.client.ask("query.history", query, id: nil, timeout: .seconds(60))
+        return String(decoding: history, as: UTF8.self).ranges(of: "\"mailed\"").count
+    }
+}
