@@ -126,7 +126,7 @@ let package = Package(
         shared("Locking"),
         shared("Drivers/Connections", ["CarameloLocking"]),
         shared("Contract"),
-        shared("Time", ["CarameloContract"]),
+        shared("Time", ["CarameloContract", "CarameloLocking"]),
         shared("Drivers/AMQP", ["CarameloCRabbitMQ", "CarameloConnections"], isWrapper: true),
         shared(
             "Drivers/Postgres", ["CarameloCLibPQ", "CarameloConnections", "CarameloLocking", metrics], isWrapper: true),
@@ -237,7 +237,8 @@ let package = Package(
         tests("Postgres", ["CarameloConnections", "CarameloSupport"]),
         tests("Redis", ["CarameloConnections", "CarameloSupport"]),
         tests("SMTP", ["CarameloConnections", "CarameloMailServer", "CarameloSupport"]),
-        tests("CommandLine"),
+        tests("CommandLine", ["CarameloContract"]),
+        tests("Time", ["CarameloContract", "CarameloSupport"]),
         tests(
             "Runtime",
             [

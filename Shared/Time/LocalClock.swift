@@ -1,5 +1,4 @@
 import CarameloContract
-import Glibc
 
 /// A time zone, which converts between timestamps and local dates and times.
 package struct LocalClock: Sendable {
@@ -32,34 +31,19 @@ package struct LocalClock: Sendable {
         offsetAtTime = offset
     }
 
-    /// A zone of the system's database, read by the C library. FoundationEssentials supports only fixed offsets.
-    ///
-    /// The C library supports one zone per process, which this sets in `TZ`. Call it before other threads read the
-    /// environment.
+    /// A zone of the system's database.
     package init(timeZone name: String) throws(UnknownZone) {
-        let isPlain = !name.isEmpty && !name.hasPrefix("/") && !name.split(separator: "/").contains("..")
-        guard isPlain, Self.isZone("/usr/share/zoneinfo/" + name) else {
-            guard name == Self.defaultName else { throw UnknownZone(name: name) }
+        let isPlain = !name.hasPrefix("/") && !name.utf8.contains(0) && !name.split(separator: "/").contains("..")
+        if isPlain, let rules = ZoneRules(path: "/usr/share/zoneinfo/" + name) {
+            self.init(name: name) {
+                rules.offset(atSecond: Int(($0.milliseconds - ($0.milliseconds < 0 ? 999 : 0)) / 1000))
+            }
+        } else if name == Self.defaultName {
             // The default also works without tzdata, because Colombia has no daylight saving time.
             self.init(name: name) { _ in -5 * 3600 }
-            return
+        } else {
+            throw UnknownZone(name: name)
         }
-        setenv("TZ", ":" + name, 1)
-        tzset()
-        self.init(name: name) { time in
-            var seconds = time_t(time.milliseconds / 1000)
-            var local = tm()
-            localtime_r(&seconds, &local)
-            return local.tm_gmtoff
-        }
-    }
-
-    /// Whether a file is a time zone. The zone database also contains tables and folders.
-    private static func isZone(_ path: String) -> Bool {
-        guard let file = fopen(path, "re") else { return false }
-        defer { fclose(file) }
-        var magic = [UInt8](repeating: 0, count: 4)
-        return fread(&magic, 1, 4, file) == 4 && magic == Array("TZif".utf8)
     }
 
     /// How many seconds the clocks are ahead of UTC at a time.
