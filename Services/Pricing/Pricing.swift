@@ -29,6 +29,5 @@ private func price(_ event: ReceivedEvent<BookingAccepted>) -> Verdict {
 }
 
 private func quote(_ query: Received<QuoteFared>) -> Verdict {
-    let quote = Quote(destination: query.message.destination, price: query.message.price)
-    return .done(replies: Reply.to(query.delivery, quote, asked: RoutingKey.queryQuote))
+    .done(replies: Reply.to(query.delivery, query.message.quote, asked: RoutingKey.queryQuote))
 }

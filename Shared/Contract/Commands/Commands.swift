@@ -33,6 +33,8 @@ public struct DestinationSet: TableMessage {
     /// Orders the changes, from 0 to the largest Int64; nil if none was sent. A change is superseded unless its
     /// revision is greater than the stored one.
     public var revision: Int?
+    /// The IANA name of the time zone; nil keeps the stored zone. An unusable value is ignored.
+    public var timeZone: String?
 
     /// A message without fields.
     public init() {}
@@ -53,6 +55,7 @@ public struct DestinationSet: TableMessage {
         MessageField("tax", required: \Self.tax, Rules.amount),
         MessageField("pet_tax", required: \Self.petTax, Rules.amount),
         MessageField("revision", \Self.revision, Rules.revision),
+        MessageField("time_zone", lenient: \Self.timeZone, .text(1...64)),
     ]
 }
 

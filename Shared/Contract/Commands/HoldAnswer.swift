@@ -16,6 +16,10 @@ public struct HoldAnswer: Codable, Sendable, Equatable {
         public let petTax: Int
         /// The amount that a promotion deducts; nil if release 0.5 has granted the hold.
         public let promotionDiscount: Int?
+        /// The IANA name of the origin's time zone, if one is set.
+        public var originTimeZone: String?
+        /// The IANA name of the destination's time zone, if one is set.
+        public var destinationTimeZone: String?
 
         package init(flightID: String, seats: Int, departsAt: Timestamp, fare: FareAmounts) {
             self.flightID = flightID
@@ -40,6 +44,8 @@ public struct HoldAnswer: Codable, Sendable, Equatable {
             case tax
             case petTax = "pet_tax"
             case promotionDiscount = "promotion_discount"
+            case originTimeZone = "origin_time_zone"
+            case destinationTimeZone = "destination_time_zone"
         }
     }
 

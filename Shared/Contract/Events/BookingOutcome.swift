@@ -101,6 +101,10 @@ public struct BookingOutcome: Event {
     public var currentTotal: Int?
     /// The passenger's phone number; only in replies.
     public var phone: String?
+    /// The IANA name of the origin's time zone, if one is set. Only in the replies to queries.
+    public var originTimeZone: String?
+    /// The IANA name of the destination's time zone, if one is set. Only in the replies to queries.
+    public var destinationTimeZone: String?
     /// The number of the latest `booking.changed`; only in replies, and absent if the booking has not changed.
     public var change: Int?
     /// The bookings that share its mails; only in the reply to a `query.booking` with `with_trip`.
@@ -216,6 +220,8 @@ public struct BookingOutcome: Event {
         heldDepartsAt = try members[.heldDepartsAt]
         currentTotal = try members[.currentTotal]
         phone = try members[.phone]
+        originTimeZone = try members[.originTimeZone]
+        destinationTimeZone = try members[.destinationTimeZone]
         trip = try members[.trip]
         change = event == RoutingKey.bookingChanged ? nil : try members[.change]
         // See ``forServices``.
@@ -260,6 +266,8 @@ public struct BookingOutcome: Event {
         case movedFrom = "moved_from"
         case heldDepartsAt = "held_departs_at"
         case currentTotal = "current_total"
+        case originTimeZone = "origin_time_zone"
+        case destinationTimeZone = "destination_time_zone"
         case phone, change, trip
         case isFlightCancelled = "flight_cancelled"
     }

@@ -56,7 +56,7 @@ public struct CandyAccounted: Event {
     /// When the booking was confirmed: the statistics belong to that day.
     public let confirmedAt: Timestamp
     /// ISO 4217.
-    public let currency: String
+    public package(set) var currency: String
 
     /// The candies of a booking that was confirmed at `confirmedAt`.
     public init(

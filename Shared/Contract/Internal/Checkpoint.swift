@@ -85,6 +85,8 @@ public struct FiguresCheckpoint: Codable, Sendable, Equatable {
     package var gaps: [NumberGap]?
     /// When booking-intake last found that PostgreSQL had gone back in time.
     package var wentBackAt: Timestamp?
+    /// The database's currency; absent if a release up to 0.5 has made or forwarded the checkpoint.
+    package var currency: String?
 
     /// A checkpoint.
     public init(
@@ -106,6 +108,7 @@ public struct FiguresCheckpoint: Codable, Sendable, Equatable {
         case candyMaxAge = "candy_max_age"
         case gaps
         case wentBackAt = "went_back_at"
+        case currency
     }
 }
 

@@ -40,6 +40,10 @@ public struct Flight: Codable, Sendable, Equatable {
     public var seatsFree: Int?
     /// The price of a seat without pet and promotion, in minor units.
     public var totalPrice: Int?
+    /// The IANA name of the origin's time zone, if one is set.
+    public var originTimeZone: String?
+    /// The IANA name of the destination's time zone, if one is set.
+    public var destinationTimeZone: String?
 
     /// Whether the flight replaces an amount of its destination.
     package var hasOwnFare: Bool { baseFare != nil || tax != nil }
@@ -83,5 +87,7 @@ public struct Flight: Codable, Sendable, Equatable {
         case seatsHeld = "seats_held"
         case seatsFree = "seats_free"
         case totalPrice = "total_price"
+        case originTimeZone = "origin_time_zone"
+        case destinationTimeZone = "destination_time_zone"
     }
 }

@@ -134,6 +134,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package let version: String
     /// The replica's time, against which `since` is to be read.
     package let at: Timestamp
+    /// The replica's `CURRENCY`; absent in the replies of releases up to 0.5.
+    package var currency: String?
     package var dependencies: [Dependency] = []
     package var queues: [Queue] = []
     /// booking-intake's pending bookings.

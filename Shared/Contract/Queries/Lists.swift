@@ -158,11 +158,20 @@ public struct DestinationList: Codable, Sendable, Equatable {
     public let destinations: [Destination]
     /// Asks for the next page, as `after`; absent on the last page, and where all were asked for at once.
     public let next: String?
+    /// The installation's currency. Releases up to 0.5 send neither this field nor the next.
+    public var currency: String?
+    /// The installation's `REPORT_TIME_ZONE`, which also applies to places without a time zone.
+    public var timeZone: String?
 
     /// A page, or all of them.
     public init(destinations: [Destination], next: String? = nil) {
         self.destinations = destinations
         self.next = next
+    }
+
+    private enum CodingKeys: String, CodingKey {
+        case destinations, next, currency
+        case timeZone = "time_zone"
     }
 }
 

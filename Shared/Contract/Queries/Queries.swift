@@ -146,6 +146,8 @@ public struct Destination: Codable, Sendable, Equatable {
     public let petTax: Int
     /// ISO 4217.
     public let currency: String
+    /// The IANA name of the destination's time zone, if one is set.
+    public var timeZone: String?
 
     /// A destination at its present fare and taxes.
     public init(destination: String, baseFare: Int, tax: Int, petTax: Int, currency: String = Contract.currency) {
@@ -162,6 +164,7 @@ public struct Destination: Codable, Sendable, Equatable {
         case tax
         case petTax = "pet_tax"
         case currency
+        case timeZone = "time_zone"
     }
 }
 

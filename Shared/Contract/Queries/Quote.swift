@@ -60,7 +60,7 @@ public struct Quote: Codable, Sendable, Equatable {
     /// tax + pet_tax; nil in the reply of a version that didn't have it.
     public let taxes: Int?
     /// ISO 4217.
-    public let currency: String
+    public package(set) var currency: String
     /// The flight asked about; absent for none.
     public let flightID: String?
     /// Why a booking on the flight would be rejected now, as on the wire; absent if it would be accepted.
@@ -115,6 +115,8 @@ public struct QuoteFared: Codable, Sendable, Equatable {
     public let tax: Int
     /// In minor units, whether there is a pet or not.
     public let petTax: Int
+    /// ISO 4217; absent if a release up to 0.5 has sent the query.
+    public let currency: String?
 
     /// The query with the current fare and taxes.
     public init(_ request: QuoteRequest, _ fares: Destination) {
@@ -124,6 +126,14 @@ public struct QuoteFared: Codable, Sendable, Equatable {
         baseFare = fares.baseFare
         tax = fares.tax
         petTax = fares.petTax
+        currency = fares.currency
+    }
+
+    /// The reply to the query.
+    package var quote: Quote {
+        var quote = Quote(destination: destination, price: price)
+        quote.currency = Currency(known: currency).code
+        return quote
     }
 
     /// The price of such a booking.
@@ -138,5 +148,6 @@ public struct QuoteFared: Codable, Sendable, Equatable {
         case baseFare = "base_fare"
         case tax
         case petTax = "pet_tax"
+        case currency
     }
 }

@@ -38,6 +38,8 @@ public struct SaleTerms: Codable, Sendable, Equatable {
     public var tax: Int?
     /// Of a destination, in minor units.
     public var petTax: Int?
+    /// Of a destination.
+    public var timeZone: String?
     /// Of a flight.
     public var destination: String?
     /// Of a flight.
@@ -60,6 +62,7 @@ public struct SaleTerms: Codable, Sendable, Equatable {
         case baseFare = "base_fare"
         case tax
         case petTax = "pet_tax"
+        case timeZone = "time_zone"
         case destination
         case departsAt = "departs_at"
         case seats, cancelled, origin

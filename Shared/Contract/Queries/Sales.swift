@@ -73,6 +73,8 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
     public var origin: String?
     /// The current departure of that flight.
     public var departsAt: Timestamp?
+    /// The IANA name of the origin's time zone, if one is set.
+    public var originTimeZone: String?
 
     /// An entry without its optional fields.
     /// - Parameter price: what the booking has cost. A refund negates the amounts.
@@ -104,6 +106,7 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
         case flightID = "flight_id"
         case origin
         case departsAt = "departs_at"
+        case originTimeZone = "origin_time_zone"
     }
 }
 

@@ -149,9 +149,12 @@ package struct CommandRoutes: Sendable {
                 A command without `reply_to` becomes a dead letter if it is invalid, or if it repeats the stored
                 revision with different values (`revision_reused`).
 
-                A new database contains San Andrés, Cartagena, Bogotá, Medellín, Cali, Santa Marta and Leticia. Bookings
-                to a destination whose name begins with `caramelo-test-` are counted only in reports for that
-                destination.
+                `time_zone` also applies to an origin of the same name. An omitted zone keeps its stored value. A name
+                that the system's time zone database does not have is listed in `ignored`.
+
+                With the default `CURRENCY` and `SAMPLE_DESTINATIONS`, a new database contains San Andrés, Cartagena,
+                Bogotá, Medellín, Cali, Santa Marta and Leticia. Bookings to a destination whose name begins with
+                `caramelo-test-` are counted only in reports for that destination.
                 """))
 
     package let flightSchedule = TypedRoute(

@@ -59,7 +59,8 @@ package struct QueryRoutes: Sendable {
     package let queryDestinations = TypedRoute(
         .query, RoutingKey.queryDestinations, DestinationsQuery.read, to: QueueName.intakeQueries, from: .everybody,
         documentation: .init(
-            title: "Destination list query", summary: "List all destinations with their fares and taxes."))
+            title: "Destination list query", summary: "List all destinations with their fares and taxes.",
+            details: "The reply also has the installation's currency and time zone."))
 
     package let queryFlight = TypedRoute(
         .query, RoutingKey.queryFlight, FlightQuery.read, to: QueueName.intakeQueries, from: .everybody,
@@ -73,7 +74,8 @@ package struct QueryRoutes: Sendable {
             title: "Flight list query", summary: "Search for flights by route, dates and free seats.",
             details: """
                 To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
-                `next`. `from` and `to` are dates in `REPORT_TIME_ZONE`. Flights are sorted by departure time.
+                `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
+                has no origin with a zone. Flights are sorted by departure time.
                 """))
 
     package let queryCustomer = TypedRoute(

@@ -4,7 +4,7 @@ public enum Contract {
     public static let version = "0.5.0"
     /// The largest body of a message, in bytes.
     public static let maximumBodySize = 65_536
-    /// The currency of every amount, ISO 4217. Amounts are in its minor unit: 100 is one peso.
+    /// The default currency, ISO 4217. An installation can have another: use the `currency` of a reply or event.
     public static let currency = "COP"
     /// Bookings whose destination begins with this are tests. Only reports for that destination count them.
     public static let testPrefix = "caramelo-test-"

@@ -24,7 +24,7 @@ public struct BookingAccepted: Event {
     /// The tax on the pet in force at the acceptance, in minor units; 0 without a pet.
     public let petTax: Int
     /// ISO 4217.
-    public let currency: String
+    public package(set) var currency: String
 
     /// The acceptance of a request; `petTax` is dropped without a pet.
     public init(
@@ -205,8 +205,16 @@ public enum Loyalty {
     /// The points that an e-mail address gets with its first confirmed booking, and keeps when that is cancelled.
     public static let firstBookingBonus = 500
 
-    /// One point for each full 1000000 minor units of a total price.
-    public static func points(forTotal total: Int) -> Int { total / 1_000_000 }
+    /// One point for each full 1000000 minor units of a total price, which is the default for Colombian pesos.
+    public static func points(forTotal total: Int) -> Int { points(forTotal: total, per: pointAmount(in: .cop)) }
+
+    /// One point for each full `amount` of a total price. With the bonus, the result still fits into an event.
+    package static func points(forTotal total: Int, per amount: Int) -> Int {
+        min(total / amount, Contract.amounts.upperBound - firstBookingBonus)
+    }
+
+    /// The amount that earns a point, unless the installation sets another.
+    package static func pointAmount(in currency: Currency) -> Int { currency == .cop ? 1_000_000 : 100 }
 }
 
 /// Infants, whom the report counts.

@@ -18,6 +18,7 @@ private struct HealthResponder: Sendable {
         async let queues = lookAtQueues()
         var health = await checked()
         health.queues = await queues
+        health.currency = service.settings.currency.code
         let problems = service.health.problems(olderThan: Self.minProblemAge)
         health.problems = problems.isEmpty ? nil : problems
         let missing = service.topology.missing.all.map(\.name)

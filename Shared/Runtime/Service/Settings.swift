@@ -1,5 +1,6 @@
 import CarameloAMQP
 import CarameloConnections
+import CarameloContract
 import CarameloTime
 import Glibc
 import Logging
@@ -44,6 +45,8 @@ public struct Settings: Sendable {
     public let fastRetry: Bool
     /// Whether an operator declares exchanges, queues and bindings: `AMQP_TOPOLOGY`, `declare` (default) or `check`.
     public let checksTopology: Bool
+    /// The installation's currency: `CURRENCY`, default COP.
+    package let currency: Currency
 
     /// Reads and checks the settings that all services have.
     /// - Parameters:
@@ -71,6 +74,11 @@ public struct Settings: Sendable {
         logsJSON = try Self.choice(environment, "LOG_FORMAT", ["text", "json"]) == 1
         fastRetry = try Self.choice(environment, "FAST_RETRY", ["0", "1"]) == 1
         checksTopology = try Self.choice(environment, "AMQP_TOPOLOGY", ["declare", "check"]) == 1
+        let code = Self.read(environment, Currency.variable) ?? Currency.cop.code
+        guard let currency = Currency(code) else {
+            throw WrongSetting(Currency.variable, "'\(code)' is not an ISO 4217 code with two decimals, such as EUR")
+        }
+        self.currency = currency
     }
 
     /// The text of a variable, or its default where it is not set or empty.
@@ -111,6 +119,7 @@ public struct Settings: Sendable {
         let all: [(String, String)] =
             [("AMQP_URL", "RabbitMQ URL; separate several nodes with commas (amqp://guest:guest@127.0.0.1:5672/)")]
             + more.map { ($0.key, $0.value) } + [
+                ("CURRENCY", "ISO 4217 code with two decimals; the same in all services (COP)"),
                 (
                     "TLS_CA_FILE",
                     "PEM file with trusted CA certificates; SMTP and HTTP also trust the system's CAs (unset)"
