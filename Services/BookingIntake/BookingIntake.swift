@@ -15,8 +15,11 @@ struct BookingIntake: AsyncParsableCommand {
             port: 8081,
             more: [
                 "DATABASE_URL": "PostgreSQL connection URI (postgres://postgres@127.0.0.1:5432/bookings)",
-                "REPORT_TIME_ZONE": "the time zone of the dates in queries (America/Bogota)",
+                "REPORT_TIME_ZONE": "the time zone of dates, and of places without their own zone (America/Bogota)",
                 "PUBLISH_BOOKING_CHANGED": "0 hides booking.changed from listeners, but still mails passengers (1)",
+                "SAMPLE_DESTINATIONS": "0 creates a new database without destinations; so does another CURRENCY (1)",
+                "LOYALTY_POINT_AMOUNT":
+                    "the amount in minor units that earns a point (1000000 with COP, otherwise 100)",
                 "REQUIRE_FLIGHT": "1 rejects requests without a flight_id (0)",
                 "HOLD_MAX_SECONDS": "the longest time for which seats can be held (1800)",
                 "HOLD_MAX_SEATS": "the most seats that one publisher can hold at a time (2000)",
@@ -39,12 +42,13 @@ struct BookingIntake: AsyncParsableCommand {
             let handlers = Handlers(store: store, clock: clock, retrySchedule: service.retrySchedule)
             if let plan = maintenance.plan(handlers.inbox) { return plan }
             let health = Subscription(healthOf: .bookingIntake, service, dependency: "PostgreSQL") { health in
+                try await store.requireOwnCurrency()
                 health = try await store.health()
             }
             return ServicePlan(
                 handlers.subscriptions + [health],
                 prepare: store.migrate,
-                probe: ServerProbe("PostgreSQL") { try await store.run("SELECT 1") },
+                probe: ServerProbe("PostgreSQL") { try await store.requireOwnCurrency() },
                 jobs: { broker in
                     handlers.rebuilds.begin(broker)
                     return handlers.jobs(broker, databaseURL: url, settings: service.settings)
@@ -57,6 +61,10 @@ struct BookingIntake: AsyncParsableCommand {
 extension SaleSettings {
     fileprivate init(_ settings: Settings) throws(WrongSetting) {
         self.init()
+        currency = settings.currency
+        pointAmount = try settings.integer(
+            "LOYALTY_POINT_AMOUNT", default: Loyalty.pointAmount(in: currency), in: 1...Contract.amounts.upperBound)
+        hasSampleDestinations = try settings.flag("SAMPLE_DESTINATIONS", default: hasSampleDestinations)
         requiresFlight = try settings.flag("REQUIRE_FLIGHT", default: requiresFlight)
         maxHoldSeconds = try settings.integer("HOLD_MAX_SECONDS", default: maxHoldSeconds, in: SeatHold.durations)
         maxHeldSeats = try settings.integer("HOLD_MAX_SEATS", default: maxHeldSeats, in: 0...1_000_000)

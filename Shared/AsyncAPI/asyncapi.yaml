@@ -448,9 +448,12 @@ operations:
       A command without `reply_to` becomes a dead letter if it is invalid, or if it repeats the stored
       revision with different values (`revision_reused`).
 
-      A new database contains San Andrés, Cartagena, Bogotá, Medellín, Cali, Santa Marta and Leticia. Bookings
-      to a destination whose name begins with `caramelo-test-` are counted only in reports for that
-      destination.
+      `time_zone` also applies to an origin of the same name. An omitted zone keeps its stored value. A name
+      that the system's time zone database does not have is listed in `ignored`.
+
+      With the default `CURRENCY` and `SAMPLE_DESTINATIONS`, a new database contains San Andrés, Cartagena,
+      Bogotá, Medellín, Cali, Santa Marta and Leticia. Bookings to a destination whose name begins with
+      `caramelo-test-` are counted only in reports for that destination.
     messages:
     - {$ref: '#/channels/destinationSet/messages/destinationSet'}
     bindings: {$ref: common.yaml#/operationBindings/command}
@@ -735,6 +738,7 @@ operations:
     action: receive
     channel: {$ref: '#/channels/queryDestinations'}
     summary: List all destinations with their fares and taxes.
+    description: The reply also has the installation's currency and time zone.
     messages:
     - {$ref: '#/channels/queryDestinations/messages/queryDestinations'}
     bindings: {$ref: common.yaml#/operationBindings/query}
@@ -762,7 +766,8 @@ operations:
     summary: Search for flights by route, dates and free seats.
     description: |-
       To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
-      `next`. `from` and `to` are dates in `REPORT_TIME_ZONE`. Flights are sorted by departure time.
+      `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
+      has no origin with a zone. Flights are sorted by departure time.
     messages:
     - {$ref: '#/channels/queryFlights/messages/queryFlights'}
     bindings: {$ref: common.yaml#/operationBindings/query}

@@ -20,10 +20,17 @@ extension BookingStore {
     }
 
     private func destinations(where condition: PostgresStatement) async throws -> [Destination] {
-        try await run("SELECT destination, base_fare, tax, pet_tax FROM destinations WHERE \(condition)").map { row in
-            Destination(
+        let rows = try await run(
+            """
+            SELECT destination, base_fare, tax, pet_tax, time_zone, \(.currency) AS currency FROM destinations
+            WHERE \(condition)
+            """)
+        return try rows.map { row in
+            var destination = Destination(
                 destination: try row.string("destination"), baseFare: try row.int("base_fare"),
-                tax: try row.int("tax"), petTax: try row.int("pet_tax"))
+                tax: try row.int("tax"), petTax: try row.int("pet_tax"), currency: try row.string("currency"))
+            destination.timeZone = try row.optionalString("time_zone")
+            return destination
         }
     }
 }

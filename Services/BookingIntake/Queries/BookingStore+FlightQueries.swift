@@ -13,7 +13,10 @@ extension BookingStore {
         var filter: PostgresStatement = "true"
         if let origin = query.origin { filter = "\(filter) AND origin = \(origin)" }
         if let destination = query.destination { filter = "\(filter) AND destination = \(destination)" }
-        if let days = query.days.map({ clock.time(of: $0) }) {
+        if let dates = query.days {
+            var zone: String?
+            if let origin = query.origin { zone = try await destination(origin)?.timeZone }
+            let days = clock.ofPlace(in: zone).time(of: dates)
             filter = "\(filter) AND departs_at >= \(time: days.lowerBound) AND departs_at < \(time: days.upperBound)"
         }
         if let last = query.after.flatMap({ FlightCursor($0) }) {

@@ -23,7 +23,9 @@ struct Ledger {
         // The entry at the scan's limit is returned even if it is not wanted, because the next page begins there.
         let rows = try await store.run(
             """
-            SELECT e.*, \(milliseconds: "e.at") AS at_ms, schedule_of(e.flight_id) AS schedule FROM (
+            SELECT e.*, \(milliseconds: "e.at") AS at_ms, schedule_of(e.flight_id) AS schedule,
+                zones_of(e.flight_id) AS zones
+            FROM (
                 SELECT * FROM (
                     SELECT *, \(isWanted) AS is_wanted,
                         row_number() OVER (ORDER BY at, number, is_refund ROWS UNBOUNDED PRECEDING) AS place
@@ -42,7 +44,7 @@ struct Ledger {
             end = try LedgerEntry(last)
         }
         let next = end.map { LedgerCursor(at: $0.at, bookingNumber: $0.bookingNumber, kind: $0.kind).text }
-        return SalesList(sales: page, currency: Contract.currency, next: next)
+        return SalesList(sales: page, currency: store.sale.currency.code, next: next)
     }
 
     /// The sums for each route.
@@ -121,5 +123,6 @@ extension LedgerEntry {
         flightID = try row.optionalString("flight_id")
         origin = schedule?.origin
         departsAt = schedule?.departsAt
+        originTimeZone = FlightZones(try row.optionalString("zones"))?.origin
     }
 }

@@ -58,10 +58,15 @@ struct Queries: Sendable {
     }
 
     private func destinations(_ query: Received<DestinationsQuery>) async throws -> Verdict {
-        guard let after = query.message.after else {
-            return query.reply(DestinationList(destinations: try await store.destinations()))
-        }
-        return query.reply(try await store.destinationPage(after: after))
+        var list =
+            if let after = query.message.after {
+                try await store.destinationPage(after: after)
+            } else {
+                DestinationList(destinations: try await store.destinations())
+            }
+        list.currency = store.sale.currency.code
+        list.timeZone = clock.name
+        return query.reply(list)
     }
 
     private func settled(_ query: Received<SettledQuery>) async throws -> Verdict {
@@ -92,6 +97,7 @@ struct Queries: Sendable {
         let fare = refusal == .wrongDestination ? nil : flight?.fare
         let price = fare?.price(hasPet: request.hasPet, hasPromotion: request.hasPromotion) ?? fared.price
         var quote = Quote(destination: fared.destination, price: price, flightID: flightID)
+        quote.currency = destination.currency
         quote.rawReason = refusal?.rawValue
         return query.reply(quote)
     }

@@ -46,7 +46,8 @@ extension BookingStore {
     private func confirm(_ prices: [BookingPriced], lockWait: Duration) async throws -> Settlements {
         if prices.isEmpty { return Settlements() }
         let distinct = Array(Dictionary(prices.map { ($0.bookingNumber, $0) }, uniquingKeysWith: { $1 }).values)
-        let confirmation: PostgresStatement = distinct.count == 1 ? .confirmOne(distinct[0]) : .confirm(distinct)
+        let confirmation: PostgresStatement =
+            distinct.count == 1 ? .confirmOne(distinct[0], sale) : .confirm(distinct, sale)
         return try await inStatements(lockWait: lockWait) { connection throws(PostgresError) in
             var settlements = Settlements()
             for booking in try connection.bookings(returnedBy: confirmation) {
@@ -66,7 +67,7 @@ extension BookingStore {
 
     /// As ``warmUpForRequests()``.
     func warmUpForPrices() async {
-        _ = try? await run(.confirmOne(nil))
-        _ = try? await run(.confirm([]))
+        _ = try? await run(.confirmOne(nil, sale))
+        _ = try? await run(.confirm([], sale))
     }
 }

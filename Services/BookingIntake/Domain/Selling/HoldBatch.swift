@@ -38,9 +38,11 @@ struct HoldBatch {
                 return .failed(refusal.reply(about: leg.flightID))
             }
             if let flight {
-                granted.append(
-                    HoldAnswer.Leg(
-                        flightID: leg.flightID, seats: leg.seats, departsAt: flight.departsAt, fare: flight.fare))
+                var held = HoldAnswer.Leg(
+                    flightID: leg.flightID, seats: leg.seats, departsAt: flight.departsAt, fare: flight.fare)
+                held.originTimeZone = flight.stored.originTimeZone
+                held.destinationTimeZone = flight.stored.destinationTimeZone
+                granted.append(held)
             }
         }
         let total = legs.reduce(held[publisher, default: 0]) { $0 + $1.seats }

@@ -5,12 +5,14 @@ import CarameloRuntime
 extension StoredBooking {
     /// `booking.accepted`, to which pricing responds with `booking.priced`.
     var accepted: BookingAccepted {
-        BookingAccepted(
+        var event = BookingAccepted(
             requestID: booking.requestID, bookingNumber: booking.number, occurredAt: request.acceptedAt,
             destination: booking.destination ?? "", hasPet: booking.hasPet ?? false,
             hasPromotion: booking.hasPromotion ?? false, baseFare: booking.fare?.baseFare ?? 0,
             tax: booking.fare?.tax ?? 0, petTax: booking.fare?.petTax ?? 0
-        ).inEpoch(request.epoch)
+        )
+        event.currency = currency
+        return event.inEpoch(request.epoch)
     }
 
     /// The events of all outcomes so far, and those that accompany a confirmation.
@@ -49,10 +51,12 @@ extension StoredBooking {
     /// The outcome for our own services; nil if they get the public event.
     private func copyForServices(of outcome: BookingOutcome) -> BookingOutcome? {
         let isUnmailed = settlement?.isUnmailed == true
-        guard !hasKnownDestination || isUnmailed else { return nil }
+        guard !hasKnownDestination || isUnmailed || zones != nil else { return nil }
         var copy = hasKnownDestination ? outcome : outcome.withoutDestination
         // notifier sends no mail without an address.
         if isUnmailed { copy.email = nil }
+        // notifier sends a new confirmation without a query.
+        copy.setZones(zones)
         return copy
     }
 

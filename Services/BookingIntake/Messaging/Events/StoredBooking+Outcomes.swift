@@ -43,6 +43,7 @@ extension StoredBooking {
     var reply: BookingStatus {
         guard var outcome = latest else { return .pending(requestID: booking.requestID, bookingNumber: booking.number) }
         outcome.set(PassengerField.all.filter { !$0.isPublished }, from: booking.details)
+        outcome.setZones(zones)
         return .decided(outcome)
     }
 
@@ -60,7 +61,7 @@ extension StoredBooking {
         outcome.tax = booking.fare?.tax
         outcome.petTax = booking.fare?.petTax
         outcome.totalPrice = settlement?.totalPrice
-        outcome.currency = Contract.currency
+        outcome.currency = currency
         outcome.loyaltyPoints = settlement?.loyaltyPoints
         outcome.firstBooking = settlement?.isFirstBooking
         if booking.publisher != nil { outcome.departsAt = booking.confirmedDeparture }

@@ -34,6 +34,7 @@ struct CheckpointPublisher: Sendable {
         var checkpoint = FiguresCheckpoint(
             checkpoint: number, madeAt: madeAt, lastBooking: last, eventsWaiting: waiting, chunks: chunks)
         if !gaps.isEmpty { checkpoint.gaps = gaps.suffix(Self.maxGaps) }
+        checkpoint.currency = store.sale.currency.code
         checkpoint.wentBackAt = loss?.noticedAt
         try await broker.publish([
             .between(services: RoutingKey.figuresSettled, checkpoint, causedBy: nil)

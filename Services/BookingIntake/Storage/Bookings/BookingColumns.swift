@@ -3,11 +3,14 @@ import CarameloPostgres
 
 extension StoredBooking {
     /// What ``init(_:)`` reads, from the table `bookings` with the alias `b`.
-    static let columns = columns(schedule: "schedule_of(b.flight_id)")
+    static let columns = columns(schedule: "schedule_of(b.flight_id)", zones: "NULL::text")
+    /// The same with the time zones, which replies to queries need, and commands do not.
+    static let columnsWithZones = columns(schedule: "schedule_of(b.flight_id)", zones: "zones_of(b.flight_id)")
 
     /// The double of `date_part` is exact enough for milliseconds, and cheaper than the numeric of `extract`.
     /// - Parameter schedule: the expression for the current schedule of the booking's flight.
-    static func columns(schedule: PostgresStatement) -> PostgresStatement {
+    /// - Parameter zones: the expression for the time zones of that flight.
+    static func columns(schedule: PostgresStatement, zones: PostgresStatement) -> PostgresStatement {
         """
         b.number, b.request_id, b.content_hash, b.expires_ms, b.status,
         (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,
@@ -19,6 +22,7 @@ extension StoredBooking {
         b.replaces, b.replaced_by, b.exchange_id, b.trip_start,
         b.confirmed_as, b.reads_spellings, b.accepted_epoch, b.settled_epoch, b.cancelled_epoch,
         b.promised_total, b.current_total, b.is_unmailed, b.moved_from, \(latestChange) AS latest_change,
+        \(.currency) AS currency, \(zones) AS zones,
         \(schedule) AS schedule, b.confirmed_schedule, b.cancelled_schedule, b.held_departure_ms,
         (date_part('epoch', b.confirmed_departure) * 1000)::bigint AS confirmed_departure_ms,
         (date_part('epoch', b.cancelled_departure) * 1000)::bigint AS cancelled_departure_ms,
@@ -37,7 +41,7 @@ extension StoredBooking {
     static let generatedColumns: PostgresStatement = """
         b.request_id, b.number, b.status, (date_part('epoch', b.accepted_at) * 1000)::bigint AS accepted_ms,
         (date_part('epoch', b.settled_at) * 1000)::bigint AS settled_ms, b.reason, b.base_fare, b.tax, b.pet_tax,
-        b.accepted_epoch
+        b.accepted_epoch, \(.currency) AS currency
         """
 
     /// The new value of `confirmed_as` in an UPDATE of `bookings b` that changes the passenger's details.

@@ -64,8 +64,9 @@ extension PostgresConnection {
         var customers: [StoredKey: (points: Int, bookings: Int)] = [:]
         for booking in bookings {
             guard let customer = booking.customer.map(StoredKey.init) else { continue }
-            // A record has earned no points.
-            let points = booking.isRecord ? 0 : Loyalty.points(forTotal: booking.settlement?.totalPrice ?? 0)
+            // The stored points count, because the setting may have changed. A record has earned no points.
+            let bonus = booking.settlement?.isFirstBooking == true ? Loyalty.firstBookingBonus : 0
+            let points = booking.isRecord ? 0 : (booking.settlement?.loyaltyPoints ?? bonus) - bonus
             customers[customer, default: (0, 0)].points += points
             customers[customer, default: (0, 0)].bookings += 1
         }

@@ -17,7 +17,8 @@ extension BookingStore {
     /// Selects bookings, in a transaction of its own.
     /// - Parameter condition: what follows WHERE, with any ORDER BY or LIMIT clause.
     func bookings(where condition: PostgresStatement) async throws -> [StoredBooking] {
-        try await run("SELECT \(StoredBooking.columns) FROM bookings b WHERE \(condition)").map(StoredBooking.init)
+        try await run("SELECT \(StoredBooking.columnsWithZones) FROM bookings b WHERE \(condition)").map(
+            StoredBooking.init)
     }
 
     /// The booking of a request; `nil` if none is stored.

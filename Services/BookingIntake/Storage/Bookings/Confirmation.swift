@@ -19,9 +19,9 @@ extension PostgresStatement {
     ///   loop, which takes half of the time for 256 bookings.
     /// - Each flight's schedule is read once, not once per booking. The full join acts as a left join here, but
     ///   PostgreSQL cannot execute it as a nested loop.
-    static func confirm(_ prices: [BookingPriced]) -> PostgresStatement {
+    static func confirm(_ prices: [BookingPriced], _ sale: SaleSettings) -> PostgresStatement {
         let numbers = PostgresBinding(.ints(prices.map(\.bookingNumber)))
-        let points = prices.map { Loyalty.points(forTotal: $0.totalPrice) }
+        let points = prices.map(sale.points)
         return """
             WITH locked AS (
                 SELECT number, request_id, flight_id, promised_total, coalesce(customer, email) AS customer FROM bookings
@@ -47,11 +47,12 @@ extension PostgresStatement {
                 INSERT INTO announcements (first_number, numbers)
                 SELECT min(number), array_agg(number) FROM open HAVING count(*) > 0 ON CONFLICT DO NOTHING
             ), schedules AS MATERIALIZED (
-                SELECT flight_id, departure_of(flight_id) AS departure, schedule_of(flight_id) AS schedule
+                SELECT flight_id, departure_of(flight_id) AS departure, schedule_of(flight_id) AS schedule,
+                    zones_of(flight_id) AS zones
                 FROM open WHERE flight_id IS NOT NULL GROUP BY flight_id
             ), priced AS MATERIALIZED (
-                SELECT number, discount, total_price, points, departure, schedule, number IN (SELECT first FROM earned)
-                    AND customer IN (SELECT email FROM served WHERE is_new) AS is_first
+                SELECT number, discount, total_price, points, departure, schedule, zones,
+                    number IN (SELECT first FROM earned) AND customer IN (SELECT email FROM served WHERE is_new) AS is_first
                 FROM open FULL JOIN schedules USING (flight_id)
             )
             UPDATE bookings b SET status = 'confirmed', settled_at = now(), discount = p.discount,
@@ -59,14 +60,14 @@ extension PostgresStatement {
                 confirmed_departure = p.departure, confirmed_schedule = p.schedule,
                 loyalty_points = p.points + CASE WHEN p.is_first THEN \(bonus) ELSE 0 END, settled_epoch = \(epoch)
             FROM priced p WHERE b.number = p.number
-            RETURNING \(confirmedColumns)
+            RETURNING \(confirmedColumns.ofBatch)
             """
     }
 
     /// Confirms one booking, or none for nil. Without the joins it takes a third less time.
-    static func confirmOne(_ price: BookingPriced?) -> PostgresStatement {
+    static func confirmOne(_ price: BookingPriced?, _ sale: SaleSettings) -> PostgresStatement {
         let number = PostgresBinding(.int(price?.bookingNumber))
-        let points = PostgresBinding(.int(price.map { Loyalty.points(forTotal: $0.totalPrice) }))
+        let points = PostgresBinding(.int(price.map(sale.points)))
         return """
             WITH open AS (
                 SELECT number, coalesce(customer, email) AS customer FROM bookings
@@ -89,7 +90,7 @@ extension PostgresStatement {
                 loyalty_points = \(points)::bigint + CASE WHEN s.is_new THEN \(bonus) ELSE 0 END,
                 settled_epoch = \(epoch)
             FROM served s WHERE b.number = \(number)::bigint
-            RETURNING \(confirmedColumns)
+            RETURNING \(confirmedColumns.ofOne)
             """
     }
 
@@ -99,7 +100,10 @@ extension PostgresStatement {
         """
 
     /// The statements have just read the schedule, so they return it without another lookup.
-    private static let confirmedColumns = StoredBooking.columns(schedule: "b.confirmed_schedule")
+    private static let confirmedColumns = (
+        ofBatch: StoredBooking.columns(schedule: "b.confirmed_schedule", zones: "p.zones"),
+        ofOne: StoredBooking.columns(schedule: "b.confirmed_schedule", zones: "zones_of(b.flight_id)")
+    )
 
     private static let bonus: PostgresStatement = "\(constant: Loyalty.firstBookingBonus)"
 }

@@ -65,6 +65,10 @@ final class StoredBooking: Sendable {
     let latestChange: Int?
     /// Nil also if a release up to 0.3 has erased the booking.
     let erasedAt: Timestamp?
+    /// The currency of the database.
+    let currency: String
+    /// Nil also if the statement has not looked them up.
+    let zones: FlightZones?
 
     subscript<Value>(dynamicMember property: KeyPath<Booking, Value>) -> Value { booking[keyPath: property] }
 
@@ -80,6 +84,8 @@ final class StoredBooking: Sendable {
         customer = try row.optionalString("customer") ?? booking.email
         latestChange = try row.optionalInt("latest_change")
         erasedAt = try row.optionalTime("erased_ms")
+        currency = try row.string("currency")
+        zones = FlightZones(try row.optionalString("zones"))
     }
 
     /// A request that was just inserted.
@@ -97,5 +103,7 @@ final class StoredBooking: Sendable {
         customer = booking.email?.lowercased()
         latestChange = nil
         erasedAt = nil
+        currency = try row.string("currency")
+        zones = nil
     }
 }

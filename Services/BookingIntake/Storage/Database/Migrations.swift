@@ -12,12 +12,15 @@ extension BookingStore {
         Embedded.v11_spellings_sql, Embedded.v12_stories_sql, Embedded.v13_erasures_sql, Embedded.v14_epochs_sql,
         Embedded.v15_operations_sql, Embedded.v16_duplicates_sql, Embedded.v17_selling_sql, Embedded.v18_turns_sql,
         Embedded.v19_checkouts_sql, Embedded.v20_footprints_sql, Embedded.v21_trips_sql,
+        Embedded.v22_places_sql,
     ]
 
     /// Brings the database to the newest version, and begins an epoch if one is due.
     /// Several replicas may start at once.
+    /// - Throws: ``DependencyUnavailable`` also if the database has another currency.
     func migrate() async throws {
         while try await migrateOneStep() {}
+        try await requireOwnCurrency()
         try await beat()
     }
 
@@ -48,7 +51,10 @@ extension BookingStore {
                 try connection.execute(script: script)
                 try connection.run("INSERT INTO schema_versions (version) VALUES (\(index + 1))")
             }
-            for index in BackgroundIndex.all where version == 0 { try connection.run(index.creation) }
+            if version == 0 {
+                for index in BackgroundIndex.all { try connection.run(index.creation) }
+                try connection.setUpInstallation(sale)
+            }
             return target < Self.migrations.count
         }
     }

@@ -17,7 +17,8 @@ extension SeatedFlight {
             \(milliseconds: "f.sale_ends_at") AS sale_ends_ms, f.departs_at <= now() AS has_departed,
             f.cancelled_at IS NOT NULL AS is_cancelled, (f.sale_ends_at <= now()) IS TRUE AS is_sale_closed,
             (f.held_until > now()) IS TRUE AS has_holds, f.base_fare AS own_fare, f.tax AS own_tax,
-            d.base_fare, d.tax, d.pet_tax
+            d.base_fare, d.tax, d.pet_tax, d.time_zone AS destination_zone,
+            (SELECT time_zone FROM destinations WHERE destination = f.origin) AS origin_zone
         FROM f LEFT JOIN LATERAL (SELECT * FROM destinations WHERE destination = f.destination LIMIT 1) d ON true
         ORDER BY f.departs_at, f.flight_id
         """
@@ -34,6 +35,8 @@ extension SeatedFlight {
             departsAt: try row.time("departs_ms"), seats: try row.int("seats"), seatsTaken: taken,
             status: try row.bool("is_cancelled") ? .cancelled : hasDeparted ? .departed : .scheduled)
         stored.origin = try row.optionalString("origin")
+        stored.originTimeZone = try row.optionalString("origin_zone")
+        stored.destinationTimeZone = try row.optionalString("destination_zone")
         stored.arrivesAt = try row.optionalTime("arrives_ms")
         stored.baseFare = try row.optionalInt("own_fare")
         stored.tax = try row.optionalInt("own_tax")
