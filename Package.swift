@@ -184,7 +184,10 @@ let package = Package(
             ]),
         service(
             "Notifier",
-            ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloLanguages", "CarameloSMTP", lifecycle]),
+            [
+                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloLanguages",
+                "CarameloSMTP", lifecycle,
+            ]),
         service(
             "DeadLetter",
             [
@@ -255,7 +258,7 @@ let package = Package(
                 "CarameloContract", "CarameloLanguages", "CarameloRedis", "CarameloRuntime", "CarameloSupport",
                 "CarameloHistory", "CarameloTime", "CarameloWebPages", "CarameloWorkbook", log,
             ]),
-        tests("Assistant", ["CarameloContract", "CarameloLanguages"], except: ["questions.txt"]),
+        tests("Assistant", ["CarameloContract", "CarameloLanguages", "CarameloTime"], except: ["questions.txt"]),
         tests(
             "BookingIntake",
             [

@@ -16,15 +16,17 @@ struct Notifications: Sendable {
     let backlog = MailBacklog()
     let retryQueues: RetryQueues
     private let logger: Logger
+    private let currencyMismatch: CurrencyMismatch
     let skipped = SkippedDepartures()
 
-    init(mail: MailSettings?, intake: any Intake, retrySchedule: RetryLadder, logger: Logger) {
+    init(mail: MailSettings?, intake: any Intake, retrySchedule: RetryLadder, currency: Currency, logger: Logger) {
         let reports = MailReporter(intake)
         let retryQueues = RetryQueues(retrySchedule)
         self.reports = reports
         self.retryQueues = retryQueues
         self.intake = intake
         self.logger = logger
+        currencyMismatch = CurrencyMismatch(own: currency, logger: logger)
         mailer = mail.map { Mailer($0, reports: reports, retryQueues: retryQueues) }
         followUps = FollowUps(lastMails, intake: intake)
     }
@@ -53,6 +55,8 @@ struct Notifications: Sendable {
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
     func handle(_ event: ReceivedEvent<Notification>) async throws -> Verdict {
         let (notification, delivery) = (event.message, event.delivery)
+        // Rejections and welcome mails have no currency.
+        if let code = notification.booking.currency { currencyMismatch.check(code) }
         guard let mailer, notification.email != nil else {
             return done(notification, mail: mailer == nil ? "off" : "no address")
         }

@@ -33,7 +33,7 @@ struct Notifier: AsyncParsableCommand {
                 "MAIL_COMMENT_URL":
                     "feedback page that confirmations link to, such as https://example.com/comment?id={request_id} (unset)",
                 "NOTIFY_LOCALE": "language of the mails for bookings without a language: es or en (es)",
-                "NOTIFY_TIME_ZONE": "time zone of the times in the mails (REPORT_TIME_ZONE)",
+                "NOTIFY_TIME_ZONE": "time zone in the mails, except for places with their own zone (REPORT_TIME_ZONE)",
                 "REPORT_TIME_ZONE": "time zone of all services (\(LocalClock.defaultName))",
             ]),
         version: Contract.version)
@@ -42,7 +42,7 @@ struct Notifier: AsyncParsableCommand {
         await runService("notifier", defaultPort: 8085) { service in
             let notifications = Notifications(
                 mail: try MailSettings(service.settings), intake: RemoteIntake(service),
-                retrySchedule: service.retrySchedule, logger: service.logger)
+                retrySchedule: service.retrySchedule, currency: service.settings.currency, logger: service.logger)
             // Workers that send mails mostly wait, so they share a thread.
             let thread: HandlerThread = notifications.mailer == nil ? .own : .executor(ConnectionThread(name: "work"))
             let mails = (QueueName.bookingMails + [QueueName.welcomes]).map { queue in

@@ -24,6 +24,7 @@ struct Mails: Sendable {
         if let first = booking.settlement?.details, first.email?.lowercased() != booking.email?.lowercased() {
             outcome.loyaltyPoints = nil
         }
+        outcome.setZones(booking.zones)
         let request = MailRequest(
             id: Self.id(of: command), booking: booking.hasKnownDestination ? outcome : outcome.withoutDestination)
         return .done(

@@ -20,7 +20,7 @@ enum Detail: CaseIterable {
         let before = notification.before
         let isChange = booking.status == .confirmed && !notification.isConfirmation
         func amount(_ minor: Int?) -> String? {
-            minor.map { style.wording.amount($0, booking.currency ?? Contract.currency) }
+            minor.map { style.wording.amount($0, Currency(known: booking.currency)) }
         }
         /// A change repeats only the total.
         func part(_ minor: Int?) -> String? { isChange ? nil : amount(minor) }
@@ -34,10 +34,11 @@ enum Detail: CaseIterable {
         case .origin: return booking.origin
         case .destination: return booking.destination
         case .flight: return booking.flightID
-        case .departure: return booking.flightID == nil ? nil : booking.departsAt.map(style.departure)
-        case .arrival: return booking.arrivesAt.map(style.departure)
+        case .departure:
+            return booking.flightID == nil ? nil : booking.departsAt.map { style.departure($0, of: booking) }
+        case .arrival: return booking.arrivesAt.map { style.arrival($0, of: booking) }
         case .formerFlight: return before.flightID == "" ? nil : before.flightID
-        case .formerDeparture: return before.departsAt.map(style.departure)
+        case .formerDeparture: return before.departsAt.map { style.departure($0, of: booking) }
         case .fare: return part(booking.baseFare)
         case .discount: return booking.discount == 0 ? nil : part(booking.discount.map { -$0 })
         case .tax: return part(booking.tax)

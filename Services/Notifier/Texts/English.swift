@@ -1,3 +1,4 @@
+import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 import CarameloTime
@@ -150,15 +151,15 @@ struct English: Wording {
         age.map { "\(name) (\($0) \($0 == 1 ? "year" : "years"))" } ?? name
     }
 
-    func amount(_ minor: Int, _ currency: String) -> String {
-        "\(sign(minor))\(currency) \(number(minor, group: ",", decimal: "."))"
+    func amount(_ minor: Int, _ currency: Currency) -> String {
+        currency.write(minor, .english, isShort: minor.isMultiple(of: 100), isCoded: true, minus: "−")
     }
 
     func time(_ time: WallTime) -> String { "\(dateAndHour(time)) (\(time.zone))" }
 
-    func departure(_ time: WallTime, city: String?) -> String {
+    func departure(_ time: WallTime, place: String?) -> String {
         let weekday = Words(language: .english).long(time.day).prefix { $0 != "," }
-        return "\(weekday), \(dateAndHour(time))\(city.map { ", \($0) time" } ?? "") (\(time.zone))"
+        return "\(weekday), \(dateAndHour(time))\(place.map { ", \($0) time" } ?? "") (\(time.zone))"
     }
 
     private func dateAndHour(_ time: WallTime) -> String {

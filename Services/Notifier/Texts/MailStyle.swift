@@ -15,7 +15,7 @@ struct MailStyle: Sendable {
     /// The lines of the footer, by language.
     private let footers: [String: [String]]
     private let clock: LocalClock
-    /// The city that names the time zone; nil for a zone without one, such as UTC.
+    /// The city that names the configured time zone; nil for a zone without one, such as UTC.
     private let city: String?
 
     private static let wordings: [any Wording] = [Spanish(), English()]
@@ -56,8 +56,24 @@ struct MailStyle: Sendable {
 
     func time(_ time: Timestamp) -> String { wording.time(clock.wallTime(time)) }
 
-    /// With its weekday, and the name of its time zone.
-    func departure(_ time: Timestamp) -> String { wording.departure(clock.wallTime(time), city: city) }
+    /// A departure of the booking, present or former, in the local time of its origin.
+    func departure(_ time: Timestamp, of booking: BookingOutcome) -> String {
+        flightTime(time, at: booking.origin, in: booking.originTimeZone)
+    }
+
+    /// The booking's arrival, in the local time of its destination.
+    func arrival(_ time: Timestamp, of booking: BookingOutcome) -> String {
+        flightTime(time, at: booking.destination, in: booking.destinationTimeZone)
+    }
+
+    /// A time with its weekday and the place whose clocks show it. If the place's zone is unknown, the time is in the
+    /// configured zone and names that zone's city, so that it is still true.
+    private func flightTime(_ time: Timestamp, at place: String?, in zone: String?) -> String {
+        guard let place, let local = zone.flatMap(LocalClock.named) else {
+            return wording.departure(clock.wallTime(time), place: city)
+        }
+        return wording.departure(local.wallTime(time), place: place.onOneLine)
+    }
 
     private static func city(of zone: String) -> String? {
         let parts = zone.split(separator: "/")

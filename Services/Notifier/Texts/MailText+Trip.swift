@@ -86,7 +86,7 @@ extension MailText {
         else {
             return Section(title: wording.heading(.price), rows: rows(prices + [.points, .confirmedAt], of: sum))
         }
-        let currency = sum.currency ?? Contract.currency
+        let currency = Currency(known: sum.currency)
         let difference = (total > former ? "+" : "") + wording.amount(total - former, currency)
         let comparison = [
             Row(detail: .replacedTotal, label: wording.label(.replacedTotal), value: wording.amount(former, currency)),

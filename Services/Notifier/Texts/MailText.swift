@@ -71,7 +71,8 @@ struct MailText: Equatable {
         guard let seconds = notification.secondsEarlier, let departure = notification.booking.departsAt else {
             return nil
         }
-        return style.wording.warning(earlierBy: style.wording.length(seconds), style.departure(departure))
+        return style.wording.warning(
+            earlierBy: style.wording.length(seconds), style.departure(departure, of: notification.booking))
     }
 
     static func rows(of notification: Notification, _ style: MailStyle) -> [Row] {

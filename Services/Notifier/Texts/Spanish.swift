@@ -1,3 +1,4 @@
+import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 import CarameloTime
@@ -150,17 +151,16 @@ struct Spanish: Wording {
         age.map { "\(name) (\($0) \($0 == 1 ? "año" : "años"))" } ?? name
     }
 
-    func amount(_ minor: Int, _ currency: String) -> String {
-        let symbol = currency == "COP" ? "$" : currency
-        return "\(sign(minor))\(symbol) \(number(minor, group: ".", decimal: ","))"
+    func amount(_ minor: Int, _ currency: Currency) -> String {
+        currency.write(minor, .spanish, isShort: minor.isMultiple(of: 100), minus: "−")
     }
 
     func time(_ time: WallTime) -> String {
         "\(Words(language: .spanish).date(time.day)), \(hour(time)) (\(time.zone))"
     }
 
-    func departure(_ time: WallTime, city: String?) -> String {
-        let zone = city.map { ", hora de \($0)" } ?? ""
+    func departure(_ time: WallTime, place: String?) -> String {
+        let zone = place.map { ", hora de \($0)" } ?? ""
         return "\(Words(language: .spanish).long(time.day)), \(hour(time))\(zone) (\(time.zone))"
     }
 

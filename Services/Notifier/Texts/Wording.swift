@@ -28,13 +28,11 @@ protocol Wording: TripWording, Sendable {
     func calendarTitle(_ booking: BookingOutcome) -> String
     func label(_ detail: Detail) -> String
     func passenger(_ name: String, age: Int?) -> String
-    /// - Parameters:
-    ///   - minor: the amount in hundredths.
-    ///   - currency: ISO 4217.
-    func amount(_ minor: Int, _ currency: String) -> String
+    /// - Parameter minor: the amount in hundredths. Whole pesos have no decimals.
+    func amount(_ minor: Int, _ currency: Currency) -> String
     func time(_ time: WallTime) -> String
-    /// - Parameter city: the name of the time zone, if it has one.
-    func departure(_ time: WallTime, city: String?) -> String
+    /// - Parameter place: the place whose clocks show the time, if the zone has one.
+    func departure(_ time: WallTime, place: String?) -> String
     /// Days, hours and minutes, each in the singular and the plural.
     var units: [(one: String, many: String)] { get }
 }
@@ -69,20 +67,4 @@ extension Wording {
         let parts = zip(counts, units).filter { $0.0 > 0 }.map { "\($0) \($0 == 1 ? $1.one : $1.many)" }
         return parts.joined(separator: " ")
     }
-
-    /// The digits of an amount, in groups of three, with two decimals unless it is whole.
-    func number(_ minor: Int, group: String, decimal: String) -> String {
-        let (whole, cents) = minor.magnitude.quotientAndRemainder(dividingBy: 100)
-        var text = ""
-        let digits = String(whole)
-        for (index, digit) in digits.enumerated() {
-            if index > 0, (digits.count - index).isMultiple(of: 3) { text += group }
-            text.append(digit)
-        }
-        if cents > 0 { text += decimal + (cents < 10 ? "0" : "") + String(cents) }
-        return text
-    }
-
-    /// U+2212 for an amount below zero.
-    func sign(_ minor: Int) -> String { minor < 0 ? "−" : "" }
 }

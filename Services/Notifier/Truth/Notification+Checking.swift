@@ -25,9 +25,16 @@ extension Notification {
         if present.flightID == booking.flightID {
             checked.booking.departsAt = booking.departsAt ?? present.departsAt
             present.departsAt = present.departsAt ?? booking.departsAt
-            // These change without an event.
+            // booking-intake 0.5 replies without time zones.
+            if present.origin == booking.origin {
+                present.originTimeZone = present.originTimeZone ?? booking.originTimeZone
+            }
+            present.destinationTimeZone = present.destinationTimeZone ?? booking.destinationTimeZone
+            // These change without an event, and most events have no time zones.
             checked.booking.origin = present.origin
             checked.booking.arrivesAt = present.arrivesAt
+            checked.booking.originTimeZone = present.originTimeZone
+            checked.booking.destinationTimeZone = present.destinationTimeZone
         }
         return checked.booking.fingerprint == present.fingerprint ? checked : checked.renewed(present, isInDoubt)
     }

@@ -182,12 +182,12 @@ struct FormatTests {
             (123_456_789_05, "$ 123.456.789,05", "COP 123,456,789.05"), (-50, "−$ 0,50", "−COP 0.50"),
         ])
     func amounts(_ minor: Int, _ spanish: String, _ english: String) {
-        #expect(Spanish().amount(minor, "COP") == spanish)
-        #expect(English().amount(minor, "COP") == english)
+        #expect(Spanish().amount(minor, .cop) == spanish)
+        #expect(English().amount(minor, .cop) == english)
     }
 
     @Test("Another currency goes by its code")
-    func currency() { #expect(Spanish().amount(150, "EUR") == "EUR 1,50") }
+    func currency() { #expect(Spanish().amount(150, Currency(known: "EUR")) == "EUR 1,50") }
 
     @Test(
         "Hours and offsets",

@@ -18,14 +18,15 @@ func mailSettings(_ environment: [String: String]) throws -> MailSettings? {
 
 /// The notifications of a service that mails to a server, or does not.
 func notifications(
-    _ server: MailServer?, _ more: [String: String] = [:], intake: IntakeInMemory = IntakeInMemory()
+    _ server: MailServer?, _ more: [String: String] = [:], intake: IntakeInMemory = IntakeInMemory(),
+    logger: Logger = Logger(label: "test")
 ) throws -> Notifications {
     let mail = server.map {
         ["SMTP_URL": "smtp://127.0.0.1:\($0.port)", "MAIL_FROM": "Caramelo <bookings@example.com>"]
     }
     let settings = try mailSettings((mail ?? [:]).merging(more) { $1 })
     return Notifications(
-        mail: settings, intake: intake, retrySchedule: RetryLadder(fast: false), logger: Logger(label: "test"))
+        mail: settings, intake: intake, retrySchedule: RetryLadder(fast: false), currency: .cop, logger: logger)
 }
 
 /// The words of a mail.
