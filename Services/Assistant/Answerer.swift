@@ -11,13 +11,15 @@ import Metrics
 final class Answerer: Sendable {
     private let services: FactFinder
     private let clock: LocalClock
+    private let currencyMismatch: CurrencyMismatch
     /// Nil if no model is configured.
     private let model: Model?
     private let inFlight = Locked(0)
 
-    init(services: FactFinder, clock: LocalClock, model: Model?) {
+    init(services: FactFinder, clock: LocalClock, currencyMismatch: CurrencyMismatch, model: Model?) {
         self.services = services
         self.clock = clock
+        self.currencyMismatch = currencyMismatch
         self.model = model
     }
 
@@ -49,19 +51,25 @@ final class Answerer: Sendable {
         let questions = query.before + [query.question]
         let language = query.language.flatMap(Language.init) ?? Language.of(questions)
         let wording = Wording(words: Words(language: language), today: clock.day(of: .now))
-        let destinations = try await services.destinations()
-        let interpretation = Interpretation(questions, places: Places(destinations), today: wording.today)
+        let list = try await services.destinations()
+        let destinations = list?.destinations.map(\.destination) ?? []
+        let currency = list.map { Currency(known: $0.currency) } ?? currencyMismatch.own
+        currencyMismatch.check(currency.code)
+        let interpretation = Interpretation(
+            questions, places: Places(destinations), currency: currency, today: wording.today)
         let topic = await model?.choose(questions)
         let chosen = topic.flatMap(interpretation.request(as:))
         guard let request = interpretation.request ?? chosen else {
-            return .refusal(Refusal(interpretation, destinations: destinations, wording: wording, topic: topic))
+            return .refusal(
+                Refusal(interpretation, destinations: destinations, currency: currency, wording: wording, topic: topic))
         }
-        let bases = try await services.fareBases(of: request, today: wording.today)
-        var sentences = Sentences(wording: wording, facts: try await gather(request, bases, today: wording.today))
+        let bases = try await services.fareBases(of: request, today: today(atOriginOf: request, in: list))
+        let facts = try await gather(request, bases, today: wording.today)
+        var sentences = Sentences(wording: wording, facts: facts, currency: currency)
         guard var text = sentences.answer(request) else { throw .unreadable("a service has refused its query") }
         var by = "rules"
         // A model that has misread the question doesn't word its answer.
-        if request == chosen, let worded = await model?.word(text, questions, language),
+        if request == chosen, let worded = await model?.word(text, in: currency, questions, language),
             KnownNumbers(sentences.facts, questions: questions).cover(worded)
         {
             text = worded
@@ -71,6 +79,13 @@ final class Answerer: Sendable {
         text = ([text] + wording.fareNotes(request, bases)).joined(separator: " ")
         let answer = AskAnswer(answer: text, language: language.rawValue, by: by, understood: wording.question(request))
         return .answer(answer, sentences.facts)
+    }
+
+    /// The days of a search with an origin are days at that origin.
+    private func today(atOriginOf request: Request, in list: DestinationList?) -> Day {
+        guard case .price(let price) = request else { return clock.day(of: .now) }
+        let origin = list?.destinations.first { $0.destination == price.origin }
+        return clock.ofPlace(in: origin?.timeZone).day(of: .now)
     }
 
     private func gather(
@@ -85,7 +100,7 @@ final class Answerer: Sendable {
                 pages = more.compactMap(\.nextPage)
             }
         }
-        return facts.map { $0.localized(by: clock.offset(at:)) }
+        return facts.map { $0.localized(by: clock) }
     }
 }
 

@@ -14,7 +14,8 @@ struct Assistant: AsyncParsableCommand {
         discussion: Settings.help(
             port: 8087,
             more: [
-                "REPORT_TIME_ZONE": "time zone of days and departures; must match stats (\(LocalClock.defaultName))",
+                "REPORT_TIME_ZONE":
+                    "time zone of days and of origins without a zone; must match stats (\(LocalClock.defaultName))",
                 "LLM_URL":
                     "a server of the OpenAI-compatible Chat Completions API, such as http://127.0.0.1:8099/v1 (unset: no model)",
                 "LLM_MODEL": "name of the model on that server; needed with LLM_URL",
@@ -30,7 +31,7 @@ struct Assistant: AsyncParsableCommand {
             let clock = try service.settings.localClock()
             let queries = QueryClient("assistant", broker: service.settings.broker, timeout: .seconds(8))
             let answerer = Answerer(
-                services: FactFinder(queries), clock: clock,
+                services: FactFinder(queries), clock: clock, currencyMismatch: CurrencyMismatch(service),
                 model: try Model(service.settings, service.logger))
             // The handlers mostly wait for replies, so one thread is enough. The workers beyond the limit reject
             // further questions.

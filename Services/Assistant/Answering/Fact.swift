@@ -7,7 +7,7 @@ struct Fact: Sendable {
     let query: ServiceQuery
     /// The reply's body, a JSON object.
     let reply: [UInt8]
-    /// The departures of its flights in local time, in the reply's order.
+    /// The departures of its flights in the local time of their origins, in the reply's order.
     private(set) var localDepartures: [WallTime] = []
     /// Figures that were computed from the reply, such as an average. Amounts are in hundredths.
     var derived: [String: Int] = [:]
@@ -39,17 +39,20 @@ struct Fact: Sendable {
     }
 
     /// The same fact with ``localDepartures``.
-    /// - Parameter offset: how many seconds the clocks are ahead of UTC at a time.
-    func localized(by offset: (Timestamp) -> Int) -> Fact {
-        var times: [Timestamp?] = []
+    /// - Parameter clock: the time zone of origins that have none.
+    func localized(by clock: LocalClock) -> Fact {
+        var departures: [(time: Timestamp, zone: String?)] = []
         switch query {
-        case .flight: times = [value(Flight.self)?.departsAt]
-        case .flights: times = value(FlightList.self)?.flights.map(\.departsAt) ?? []
-        case .booking: if case .decided(let outcome) = value(BookingStatus.self) { times = [outcome.departsAt] }
+        case .flight: departures = value(Flight.self).map { [($0.departsAt, $0.originTimeZone)] } ?? []
+        case .flights: departures = value(FlightList.self)?.flights.map { ($0.departsAt, $0.originTimeZone) } ?? []
+        case .booking:
+            if case .decided(let outcome) = value(BookingStatus.self), let time = outcome.departsAt {
+                departures = [(time, outcome.originTimeZone)]
+            }
         default: break
         }
         var fact = self
-        fact.localDepartures = times.compactMap(\.self).map { WallTime($0, offset: offset($0)) }
+        fact.localDepartures = departures.map { clock.ofPlace(in: $0.zone).wallTime($0.time) }
         return fact
     }
 

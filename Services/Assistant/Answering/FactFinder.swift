@@ -45,6 +45,7 @@ final class FactFinder: Sendable {
     }
 
     /// The fare to quote for each destination of a question about a price; empty for other questions.
+    /// - Parameter today: the date at the question's origin, if it names one.
     func fareBases(of request: Request, today: Day) async throws(ClientError) -> [String: FareBasis] {
         guard case .price(let price) = request else { return [:] }
         var bases: [String: FareBasis] = [:]
@@ -61,8 +62,8 @@ final class FactFinder: Sendable {
         return bases
     }
 
-    func destinations() async throws(ClientError) -> [String] {
-        let fact = try await ask([.destinations])
-        return fact.first?.value(DestinationList.self)?.destinations.map(\.destination) ?? []
+    /// The registered destinations, with the installation's currency; nil if the query is refused.
+    func destinations() async throws(ClientError) -> DestinationList? {
+        try await ask([.destinations]).first?.value(DestinationList.self)
     }
 }

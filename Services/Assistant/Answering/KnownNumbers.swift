@@ -4,7 +4,7 @@ import CarameloLanguages
 
 /// The numbers that an answer may contain: those in its facts and in the question. Any other was made up by the model.
 struct KnownNumbers {
-    /// In hundredths, so that amounts in pesos are found as well.
+    /// In hundredths, so that amounts are found as well.
     private var values: Set<Int> = []
     /// The numbers as text, since an id may be too long for an `Int`.
     private var tokens: Set<String> = []

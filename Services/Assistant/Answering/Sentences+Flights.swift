@@ -109,7 +109,7 @@ extension Sentences {
     }
 
     private func ownPrice(of flight: Flight) -> String {
-        guard flight.hasOwnFare, let price = flight.totalPrice.map(pesos) else { return "" }
+        guard flight.hasOwnFare, let price = flight.totalPrice.map(money) else { return "" }
         return say(" A seat costs \(price) with taxes.", " Un asiento cuesta \(price) con impuestos.")
     }
 }

@@ -23,8 +23,8 @@ extension Sentences {
             "\(span) \(low) to \(high) bookings\(place) are expected",
             "\(span) se esperan de \(low) a \(high) reservas\(place)")
         guard outlook.isAboutTakings else { return text + "." }
-        let least = pesos(forecast.collected.low)
-        let most = pesos(forecast.collected.high)
+        let least = money(forecast.collected.low)
+        let most = money(forecast.collected.high)
         return text + say(", which bring \(least) to \(most).", ", que traen de \(least) a \(most).")
     }
 
@@ -32,8 +32,8 @@ extension Sentences {
         let buy = words.count(advice.candies.buy)
         let days = words.count(advice.candies.days)
         return say(
-            "Buy \(buy) candies for the coming \(days) days; they cost \(pesos(advice.candies.cost)).",
-            "Compre \(buy) dulces para los próximos \(days) días; cuestan \(pesos(advice.candies.cost)).")
+            "Buy \(buy) candies for the coming \(days) days; they cost \(money(advice.candies.cost)).",
+            "Compre \(buy) dulces para los próximos \(days) días; cuestan \(money(advice.candies.cost)).")
     }
 
     /// - Parameter places: empty for all.

@@ -23,19 +23,19 @@ extension Sentences {
         switch price.part {
         case .total: break
         case .tax:
-            let taxes = pesos(derive("taxes", sum { $0.tax + $0.petTax }, at: index))
+            let taxes = money(derive("taxes", sum { $0.tax + $0.petTax }, at: index))
             text = say("You would pay \(taxes) of taxes. ", "Pagaría \(taxes) de impuestos. ")
         case .fare:
-            let fare = pesos(last.baseFare)
+            let fare = money(last.baseFare)
             text = say("The base fare is \(fare) a person. ", "La tarifa base es de \(fare) por persona. ")
         }
         if price.travellers == 1 { return text + quote(first) }
         text += say("For each person: ", "Por persona: ") + quote(last)
         if price.pets > 0, others > 0 {
-            let total = pesos(first.totalPrice)
+            let total = money(first.totalPrice)
             text += say(" With a pet it is \(total).", " Con mascota son \(total).")
         }
-        let all = pesos(derive("total_price", sum(\.totalPrice), at: index))
+        let all = money(derive("total_price", sum(\.totalPrice), at: index))
         let count = derive("travellers", price.travellers, at: index)
         var pets = ""
         if price.pets == 1 { pets = say(" and a pet", " y una mascota") }
@@ -46,27 +46,27 @@ extension Sentences {
     }
 
     private func quote(_ quote: Quote) -> String {
-        var parts = [say("fare \(pesos(quote.baseFare))", "tarifa \(pesos(quote.baseFare))")]
+        var parts = [say("fare \(money(quote.baseFare))", "tarifa \(money(quote.baseFare))")]
         if quote.discount > 0 {
-            parts.append(say("less \(pesos(quote.discount)) discount", "menos \(pesos(quote.discount)) de descuento"))
+            parts.append(say("less \(money(quote.discount)) discount", "menos \(money(quote.discount)) de descuento"))
         }
-        parts.append(say("taxes \(pesos(quote.tax))", "impuestos \(pesos(quote.tax))"))
+        parts.append(say("taxes \(money(quote.tax))", "impuestos \(money(quote.tax))"))
         if quote.petTax > 0 {
             parts.append(
-                say("tax on the pet \(pesos(quote.petTax))", "impuesto por la mascota \(pesos(quote.petTax))"))
+                say("tax on the pet \(money(quote.petTax))", "impuesto por la mascota \(money(quote.petTax))"))
         }
         let price = say(
-            "A journey to \(quote.destination) costs \(pesos(quote.totalPrice)) in all: ",
-            "Viajar a \(quote.destination) cuesta \(pesos(quote.totalPrice)) en total: ")
+            "A journey to \(quote.destination) costs \(money(quote.totalPrice)) in all: ",
+            "Viajar a \(quote.destination) cuesta \(money(quote.totalPrice)) en total: ")
         return price + parts.joined(separator: ", ") + "."
     }
 
     func rates(_ destination: Destination) -> String {
         say(
-            "For \(destination.destination) the fare is \(pesos(destination.baseFare)), the tax "
-                + "\(pesos(destination.tax)), and the tax on a pet \(pesos(destination.petTax)).",
-            "Para \(destination.destination) la tarifa es de \(pesos(destination.baseFare)), el impuesto de "
-                + "\(pesos(destination.tax)) y el impuesto por mascota de \(pesos(destination.petTax)).")
+            "For \(destination.destination) the fare is \(money(destination.baseFare)), the tax "
+                + "\(money(destination.tax)), and the tax on a pet \(money(destination.petTax)).",
+            "Para \(destination.destination) la tarifa es de \(money(destination.baseFare)), el impuesto de "
+                + "\(money(destination.tax)) y el impuesto por mascota de \(money(destination.petTax)).")
     }
 
     mutating func list(_ result: Result<DestinationList>, _ listing: Request.Listing) -> String {
@@ -81,7 +81,7 @@ extension Sentences {
         case .names: return start + some(sorted.map(\.destination))
         case .fares: return start + some(sorted.map(rate))
         case .petTaxes:
-            let taxes = sorted.map { "\($0.destination) \(pesos($0.petTax))" }
+            let taxes = sorted.map { "\($0.destination) \(money($0.petTax))" }
             return say("The tax on a pet: ", "El impuesto por mascota: ") + some(taxes)
         case .count:
             let count = words.count(derive("destinations", sorted.count, at: result.index))
@@ -90,8 +90,8 @@ extension Sentences {
     }
 
     private func rate(_ destination: Destination) -> String {
-        let fare = pesos(destination.baseFare)
-        let tax = pesos(destination.tax)
+        let fare = money(destination.baseFare)
+        let tax = money(destination.tax)
         return destination.destination + say(" (fare \(fare), tax \(tax))", " (tarifa \(fare), impuesto \(tax))")
     }
 

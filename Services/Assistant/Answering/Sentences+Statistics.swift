@@ -1,3 +1,4 @@
+import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
@@ -48,17 +49,17 @@ extension Sentences {
         // A report by dates counts a cancellation on its own day.
         let cancellations = count(report.refunded?.count ?? report.bookingsCancelled, "cancellations", "cancelaciones")
         switch measure {
-        case .takings: return pesos(report.totalCollected) + say(" taken", " recaudados")
+        case .takings: return money(report.totalCollected) + say(" taken", " recaudados")
         case .bookings: return count(report.bookingsConfirmed, "bookings", "reservas")
-        case .tax: return pesos(report.taxCollected) + say(" of taxes", " de impuestos")
+        case .tax: return money(report.taxCollected) + say(" of taxes", " de impuestos")
         case .cancellations: return cancellations
-        case .refunds: return cancellations + (report.refunded.map { say(" for ", " por ") + pesos($0.amount) } ?? "")
+        case .refunds: return cancellations + (report.refunded.map { say(" for ", " por ") + money($0.amount) } ?? "")
         case .rejections: return count(report.bookingsRejected, "rejected", "rechazadas")
         case .children: return count(report.infants, "children", "niños")
-        case .candies: return count(report.candies.count, "candies for ", "dulces por ") + pesos(report.candies.cost)
+        case .candies: return count(report.candies.count, "candies for ", "dulces por ") + money(report.candies.cost)
         case .pets: return count(report.pets, "with a pet", "con mascota")
         case .promotions: return count(report.promotions, "with the promotion", "con promoción")
-        case .discounts: return pesos(report.discounts) + say(" of discounts", " de descuentos")
+        case .discounts: return money(report.discounts) + say(" of discounts", " de descuentos")
         case .points: return count(report.loyaltyPoints, "points", "puntos")
         case .customers: return report.customers.map { count($0, "customers", "clientes") } ?? ""
         }
@@ -99,10 +100,11 @@ extension Sentences {
             units = count / (unit == .day ? 1 : unit == .week ? 7 : 365.25 / 12)
             each = wording.name(unit)
         }
-        let amount = Int((Double(report.totalCollected) / units / 100).rounded()) * 100
+        let step = currency.hasNegligibleCents ? 100 : 1
+        let amount = Int((Double(report.totalCollected) / units / Double(step)).rounded()) * step
         let bookings = Int((Double(report.bookingsConfirmed) / units).rounded())
         let figure = derive(isMoney ? "amount" : "bookings", isMoney ? amount : bookings, at: result.index)
-        let text = isMoney ? pesos(figure) : words.count(figure) + say(" bookings", " reservas")
+        let text = isMoney ? money(figure) : words.count(figure) + say(" bookings", " reservas")
         return text + say(" a \(each) on average", " por \(each) en promedio")
     }
 
@@ -115,7 +117,7 @@ extension Sentences {
         func value(_ line: Report.Line) -> Int { (isMoney ? line.collected : line.bookings) * (isLeast ? -1 : 1) }
         let lines = report.destinations.sorted { value($0) > value($1) }.prefix(count ?? .max).map { line in
             let bookings = words.count(line.bookings) + say(" bookings", " reservas")
-            return "\(line.destination) (\(bookings), \(pesos(line.collected)))"
+            return "\(line.destination) (\(bookings), \(money(line.collected)))"
         }
         if lines.isEmpty { return noBookings }
         if count == nil { return some(lines) }

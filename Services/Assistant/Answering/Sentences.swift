@@ -1,3 +1,4 @@
+import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 
@@ -5,16 +6,18 @@ import CarameloLanguages
 struct Sentences {
     let wording: Wording
     var facts: [Fact]
+    /// The currency of all amounts, as booking-intake's database has it. Not every reply names a currency.
+    let currency: Currency
 
     var words: Words { wording.words }
 
     func say(_ english: String, _ spanish: String) -> String { wording.say(english, spanish) }
 
-    /// An amount to the hundredth, without decimals if it is whole: `395,600 pesos`.
-    func pesos(_ hundredths: Int) -> String {
-        let (whole, rest) = hundredths.quotientAndRemainder(dividingBy: 100)
-        let decimals = rest == 0 ? "" : say(".", ",") + (rest < 10 ? "0" : "") + "\(rest)"
-        return words.count(whole) + decimals + " pesos"
+    /// An amount to the hundredth: `EUR 89.90`. Pesos are named, and have no decimals if whole: `395,600 pesos`.
+    func money(_ hundredths: Int) -> String {
+        let notation: Currency.Notation = words.language == .spanish ? .spanish : .english
+        guard currency == .cop else { return currency.write(hundredths, notation) }
+        return currency.number(hundredths, notation, isShort: hundredths.isMultiple(of: 100)) + " pesos"
     }
 
     /// - Returns: nil if a reply can't be read.
@@ -81,7 +84,7 @@ struct Sentences {
             let place = outcome.destination ?? ""
             switch outcome.status {
             case .confirmed:
-                let price = pesos(outcome.totalPrice ?? 0)
+                let price = money(outcome.totalPrice ?? 0)
                 let text = say(
                     "Booking \(id) to \(place) is confirmed, for \(price).",
                     "La reserva \(id) a \(place) está confirmada, por \(price).")

@@ -52,12 +52,17 @@ final class Model: Sendable {
     }
 
     /// Lets the model word an answer.
-    /// - Parameter facts: everything that it may say.
+    /// - Parameters:
+    ///   - facts: everything that it may say.
+    ///   - currency: that of the amounts in the facts.
     /// - Returns: nil where it said nothing usable. Its numbers are not checked yet.
-    func word(_ facts: String, _ questions: [String], _ language: Language) async -> String? {
+    func word(_ facts: String, in currency: Currency, _ questions: [String], _ language: Language) async -> String? {
+        // The facts name pesos in a word, and any other currency only by its code.
+        let isCoded = currency != .cop
+        let unit = isCoded ? "Amounts are in \(currency); never convert them. " : ""
         let instructions = """
-            Answer the last question in \(language == .spanish ? "Spanish" : "English"), in one or two sentences. Use only these \
-            facts, and copy numbers exactly as they are written: \(facts)
+            Answer the last question in \(language == .spanish ? "Spanish" : "English"), in one or two sentences. \(unit)\
+            Use only these facts, and copy numbers exactly as they are written: \(facts)
             """
         let whole = await ask(Self.messages(instructions, questions), "", Self.secondsToWord)?["content"]?.string ?? ""
         // Some servers put the model's reasoning before its answer.
@@ -65,7 +70,8 @@ final class Model: Sendable {
         let words = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         // No fact contains a URL, so an answer with one is rejected.
         let isUsable = 1...Self.maxAnswerLength ~= words.count && !words.contains("://") && !words.contains("www.")
-        return isUsable ? words : nil
+        let isRelabelled = isCoded && Word.of(words).contains(where: CurrencyNames(currency).namesAnother)
+        return isUsable && !isRelabelled ? words : nil
     }
 
     /// All questions go into one message, since some chat templates reject consecutive user messages.

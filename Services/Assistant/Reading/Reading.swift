@@ -34,8 +34,8 @@ struct Reading: Sendable {
 }
 
 extension Reading {
-    init(_ question: String, places: Places, today: Day) {
-        var scanner = TermScanner(question, places: places, today: today)
+    init(_ question: String, places: Places, currency: Currency, today: Day) {
+        var scanner = TermScanner(question, places: places, currency: currency, today: today)
         scanner.scan()
         self.init(terms: scanner.terms, marks: scanner.marks, today: today)
         // `How many did we book` is no order.

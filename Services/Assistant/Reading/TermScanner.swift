@@ -8,6 +8,7 @@ struct TermScanner {
 
     private let words: [Word]
     private let places: Places
+    private let currencyNames: CurrencyNames
     private let today: Day
     private let isEnglish: Bool
     private let isComparison: Bool
@@ -19,9 +20,10 @@ struct TermScanner {
     private var ownWord = ""
     private var numberWord: String?
 
-    init(_ question: String, places: Places, today: Day) {
+    init(_ question: String, places: Places, currency: Currency, today: Day) {
         words = Word.of(question)
         self.places = places
+        currencyNames = CurrencyNames(currency)
         self.today = today
         isEnglish = Language.of([question]) == .english
         isComparison = words.contains { Vocabulary.entry(of: $0.folded)?.concepts == [.comparison] }
@@ -48,6 +50,7 @@ struct TermScanner {
             return add(.period(period), length: length)
         }
         if isID(word) { return add(.id(word.text), length: 1) }
+        if let length = currencyNames.lengthOfUnit(at: index, of: words) { return length }
         if let (concepts, length) = Vocabulary.phrase(at: words[index...]) {
             if !concepts.isEmpty { words[index..<index + length].forEach { note($0, concepts) } }
             return concepts.isEmpty ? length : add(concepts, length: length)

@@ -7,7 +7,7 @@ extension Vocabulary {
             good_morning good_afternoon good_evening good_day excuse_me thank_you very_much was_wondering with_us
             with_you from_you can_you could_you can_i_see can_i_get can_i_have can_i_know could_i_get could_i_see
             may_i_know may_i_see may_i_have can_we_see need_to_know need_to_see find_out look_up pull_up right_now
-            at_the_moment one_way in_pesos what_about how_about a_question i_have_a_question e_mail email address
+            at_the_moment one_way what_about how_about a_question i_have_a_question e_mail email address
             airline company happened offer* serve* operate* in_advance in_general
             """
         ),

@@ -7,7 +7,7 @@ extension Vocabulary {
             por_favor buenos_dias buen_dia buenas_tardes buenas_noches muchas_gracias con_ustedes con_nosotros no_se
             me_puede me_puedes me_pueden puedes podrias podria podrian puede_decirme puede_darme pueden_decirme
             puede_mostrarme puedo_ver puedo_saber necesito_saber necesito_ver tengo_una_pregunta en_este_momento
-            solo_ida solo_de_ida de_ida en_pesos mas_o_menos que_tal_si hay_que correo electronico aerolinea empresa
+            solo_ida solo_de_ida de_ida mas_o_menos que_tal_si hay_que correo electronico aerolinea empresa
             paso_con paso quedo ofrecer* operar* manejar* aereo~ aerea~ en_general
             """
         ),

@@ -18,13 +18,13 @@ struct Interpretation: Sendable {
     }
 
     /// - Parameter questions: oldest first.
-    init(_ questions: [String], places: Places, today: Day) {
+    init(_ questions: [String], places: Places, currency: Currency, today: Day) {
         var last = Interpretation(Reading(today: today))
         var earlier: Interpretation?
         for question in questions {
             // `Thank you` doesn't end a conversation's subject.
             if !last.reading.terms.isEmpty { earlier = last }
-            last = Interpretation(Reading(question, places: places, today: today))
+            last = Interpretation(Reading(question, places: places, currency: currency, today: today))
             if let earlier, 1...Self.longestFollowUp ~= last.reading.terms.count { last = last.following(earlier) }
         }
         self = last

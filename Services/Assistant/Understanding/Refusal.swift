@@ -11,7 +11,10 @@ struct Refusal: Sendable {
     /// - Parameters:
     ///   - destinations: the registered destinations.
     ///   - topic: the topic that a model has chosen. Its suggestion comes first.
-    init(_ interpretation: Interpretation, destinations: [String], wording: Wording, topic: Topic? = nil) {
+    init(
+        _ interpretation: Interpretation, destinations: [String], currency: Currency, wording: Wording,
+        topic: Topic? = nil
+    ) {
         let names = interpretation.obstacles.prefix(8).map { "“\($0.prefix(40))”" }.joined(separator: ", ")
         let reason =
             names.isEmpty
@@ -27,7 +30,8 @@ struct Refusal: Sendable {
         // A name may read as something else in a sentence. No such question is offered.
         let questions = ((chosen + related).compactMap(\.request) + usual).distinct.lazy.compactMap { request in
             let question = wording.question(request)
-            return Interpretation([question], places: places, today: wording.today).request == request ? question : nil
+            let again = Interpretation([question], places: places, currency: currency, today: wording.today)
+            return again.request == request ? question : nil
         }
         suggestions = Array(Array(questions).prefix(Self.mostSuggestions))
     }

@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 import Foundation
 import Testing
 
@@ -19,9 +20,14 @@ struct Sample {
     }
 
     let today: Day
-    private let places = Places(destinations)
+    private let destinations: [String]
+    private let currency: Currency
 
-    init(today: String = "2026-11-18") throws { self.today = try #require(Day(today)) }
+    init(today: String = "2026-11-18", destinations: [String] = Self.destinations, currency: String = "COP") throws {
+        self.today = try #require(Day(today))
+        self.destinations = destinations
+        self.currency = try #require(Currency(currency))
+    }
 
     static func lines() throws -> [Line] {
         let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "questions.txt")
@@ -39,10 +45,12 @@ struct Sample {
 
     func wording(_ language: Language) -> Wording { Wording(words: Words(language: language), today: today) }
 
-    func interpret(_ questions: [String]) -> Interpretation { Interpretation(questions, places: places, today: today) }
+    func interpret(_ questions: [String]) -> Interpretation {
+        Interpretation(questions, places: Places(destinations), currency: currency, today: today)
+    }
 
     func refusal(_ questions: [String], _ language: Language) -> Refusal {
-        Refusal(interpret(questions), destinations: Self.destinations, wording: wording(language))
+        Refusal(interpret(questions), destinations: destinations, currency: currency, wording: wording(language))
     }
 
     /// The answer to a question, from these replies to its queries. Each of its numbers must stand in the facts.
@@ -50,8 +58,9 @@ struct Sample {
         let request = try #require(interpret([question]).request)
         let queries = request.queries(today: today)
         try #require(queries.count == replies.count)
-        let facts = zip(queries, replies).map { Fact(query: $0, reply: Array($1.utf8)).localized { _ in offset } }
-        var sentences = Sentences(wording: wording(Language.of([question])), facts: facts)
+        let clock = LocalClock(name: "fixed") { _ in offset }
+        let facts = zip(queries, replies).map { Fact(query: $0, reply: Array($1.utf8)).localized(by: clock) }
+        var sentences = Sentences(wording: wording(Language.of([question])), facts: facts, currency: currency)
         let answer = sentences.answer(request)
         let text = try #require(answer)
         #expect(KnownNumbers(sentences.facts, questions: [question]).cover(text), "\(text)")
