@@ -20,7 +20,8 @@ struct FareTests {
     @Test("each full million gives a point")
     func points() {
         for (total, points) in [0: 0, 999_999: 0, 1_000_000: 1, 39_560_000: 39] {
-            #expect(Fare(base: total, tax: 0, petTax: 0).amounts(hasPet: false, hasPromotion: false).points == points)
+            let amounts = Fare(base: total, tax: 0, petTax: 0).amounts(hasPet: false, hasPromotion: false)
+            #expect(Rules().points(for: amounts) == points)
         }
     }
 

@@ -8,7 +8,8 @@ struct PrivateRun: Sendable {
 
     func run() async throws -> Results {
         log.line("Starting the services")
-        let stage = try await Stage(replicas: plan.replicas)
+        // Stored bookings are migrated from release 0.2, whose amounts are always pesos.
+        let stage = try await Stage(replicas: plan.replicas, settings: plan.stored > 0 ? ["CURRENCY": "COP"] : [:])
         var results = try await attempt {
             try await run(on: stage)
         } finally: {

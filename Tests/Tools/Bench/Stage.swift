@@ -7,10 +7,10 @@ final class Stage: Sendable {
     private let replicas: Int
 
     /// Creates the vhost and the database, and starts no service.
-    init(replicas: Int) async throws {
+    init(replicas: Int, settings: [String: String] = [:]) async throws {
         // Without the short retry delays and the long logs of tests.
-        system = try await TestSystem(
-            hasBrokerUsers: false, environment: ["FAST_RETRY": "0", "LOG_LEVEL": "warning"])
+        let environment = ["FAST_RETRY": "0", "LOG_LEVEL": "warning"].merging(settings) { $1 }
+        system = try await TestSystem(hasBrokerUsers: false, environment: environment)
         self.replicas = replicas
     }
 

@@ -47,6 +47,8 @@ struct StoredBookings {
     func makeOld() async throws {
         try await executeSQL(
             on: databaseURL,
+            "DROP TABLE installation", "DROP FUNCTION zones_of", "ALTER TABLE destinations DROP time_zone",
+            "ALTER TABLE bookings DROP replaces, DROP replaced_by, DROP exchange_id, DROP trip_start",
             "ALTER TABLE bookings DROP promised_total", "DROP FUNCTION commands_about",
             "ALTER TABLE bookings DROP held_departure_ms", "ALTER TABLE group_askers DROP ignored",
             "DROP TABLE holds, held_seats", "DROP FUNCTION schedule_of, seats_held_on, seats_held_by",

@@ -7,7 +7,7 @@ import CarameloModel
 struct Checker {
     private(set) var findings: [Verdict.Finding] = []
     private(set) var counts = Verdict.Counts()
-    private var oracle: Oracle
+    private(set) var oracle: Oracle
 
     /// The events that the probe listens to. The others are internal to the services.
     static let events: Set = [

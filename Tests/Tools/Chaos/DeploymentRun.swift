@@ -23,6 +23,7 @@ struct DeploymentRun {
         let session = try await Session(
             setup, amqpURL: amqpURL, prefix: prefix, zone: zone, timeout: timeout, scope: .answered)
         log.line("Booking under the name \(prefix)")
+        log.line("The installation uses \(session.translator.currency) and \(session.translator.zone.identifier)")
         let result: Result<Verdict, any Error>
         do { result = .success(try await judge(session)) } catch { result = .failure(error) }
         // In a task of its own, because this one may be cancelled.
@@ -51,6 +52,7 @@ struct DeploymentRun {
             let checker = try await compare(history, in: session)
             verdict.counts = checker.counts
             verdict.findings = checker.findings
+            verdict.noteInferred(checker.oracle.rules, insteadOf: history.rules)
         } catch let error as ClientError where !health.findings.isEmpty && !Task.isCancelled {
             verdict.skip("results", because: "a query failed: \(error)")
         }
@@ -63,7 +65,7 @@ struct DeploymentRun {
 
     private func compare(_ history: History, in session: Session) async throws -> Checker {
         let known = session.destinations
-        return try await session.judge(history, after: Oracle(destinations: [:], rules: history.rules), log) {
+        return try await session.judge(history, after: session.inferredOracle(history.rules), log) {
             var observed = try await session.observe()
             observed.destinations = observed.destinations.filter { known.contains($0.key) }
             observed.bookings = try await session.observer.bookings(requests(session))

@@ -86,7 +86,8 @@ struct PrivateRun {
         let finalHealth = try await FinalHealth.wait(at: stage.amqpURL, timeout: timeout, log)
         let lost = try await letters.judge()
         let deletions = session.timeline.timeline.faults.filter { $0.fault == Fault.queueDeleted.rawValue }
-        let oracle = Oracle(rules: history.rules)
+        let settings = ProcessInfo.processInfo.environment.merging(stage.environment) { $1 }
+        let oracle = session.configuredOracle(history.rules, settings)
         let checker = try await session.judge(history, after: oracle, deleted: Set(deletions.map(\.target)), log) {
             try await observe(stage, session, stored)
         }

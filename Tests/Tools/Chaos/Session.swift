@@ -35,16 +35,14 @@ final class Session: Sendable {
     /// Connects and starts to listen. The services must be ready.
     /// - Parameters:
     ///   - prefix: the prefix of all ids, destinations, flights, addresses and queues.
-    ///   - zone: the services' `REPORT_TIME_ZONE`.
+    ///   - zone: the services' `REPORT_TIME_ZONE`, unless they report it.
     ///   - scope: the chains that the services can take.
     init(
         _ setup: Verdict.Setup, amqpURL: String, prefix: String, zone: String,
         timeout: Duration = .seconds(120), scope: ChainMaker.Scope
     ) async throws {
-        guard let zone = TimeZone(identifier: zone) else { throw TestFailure("there is no time zone \(zone)") }
         self.setup = setup
         self.timeout = timeout
-        translator = Translator(zone: zone)
         generator = Generator(
             seed: setup.seed, count: setup.seconds * setup.rate, prefix: prefix,
             hasDeadLetters: setup.deployment == nil && setup.rollout == nil, scope: scope)
@@ -52,6 +50,7 @@ final class Session: Sendable {
         clients = Publishers.names.map { BookingClient(addresses: addresses, name: $0) }
         queries = BookingClient(addresses: addresses, name: "caramelo-chaos-questions")
         for client in clients { try await client.connect(timeout: .seconds(60)) }
+        translator = try await Translator.ofInstallation(queries, fallbackZone: zone)
         coverage = try await TripCoverage(setup, amqpURL: amqpURL, timeout: timeout)
         let queuePrefix = "\(Self.queues)-\(prefix)"
         let ownEvents = SeenEvents(translator) { $0.hasPrefix(prefix + "-") }
@@ -115,7 +114,7 @@ final class Session: Sendable {
         }
         let isPrivate = setup.deployment == nil
         generator.requiresFlight = isPrivate ? setup.requiresFlight : try await detectRequiredFlight()
-        history.rules = .init(requiresFlight: generator.requiresFlight)
+        history.rules = .init(requiresFlight: generator.requiresFlight, currency: translator.currency)
         let holdSeconds = isPrivate || shops == nil ? RushMaker.defaultHoldSeconds : try await detectHoldSeconds()
         async let sent: Void = load.run(generator, rate: setup.rate)
         async let served: Void? = shops?.run(rate: setup.rate, holdSeconds: holdSeconds)
@@ -154,9 +153,9 @@ final class Session: Sendable {
     }
 
     /// Judges the run. If there are findings it observes again for a while, because some effects may still be on their
-    /// way.
+    /// way. The oracle is evaluated after each observation.
     func judge(
-        _ history: History, after oracle: Oracle, deleted: Set<String> = [], _ log: ProgressLog,
+        _ history: History, after oracle: @autoclosure () -> Oracle, deleted: Set<String> = [], _ log: ProgressLog,
         observe: () async throws -> Observations
     ) async throws -> Checker {
         let end = ContinuousClock.now + timeout
@@ -164,7 +163,7 @@ final class Session: Sendable {
             let observed = try await observe()
             let seen = probe.seen
             let checker = Checker(
-                withChains(history), seen, observed, after: oracle, deleted: deleted, seesChanges: seesChanges,
+                withChains(history), seen, observed, after: oracle(), deleted: deleted, seesChanges: seesChanges,
                 misdelivered: shopListeners?.differences(from: seen) ?? [])
             if checker.findings.isEmpty || ContinuousClock.now > end { return checker }
             log.line("\(checker.findings.count) findings; checking again in case some effects are late")

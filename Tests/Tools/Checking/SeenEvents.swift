@@ -101,6 +101,9 @@ package struct SeenEvents: Sendable {
         if outcome.status == .confirmed, (outcome.departsAt == nil) != (outcome.flightID == nil) {
             fault(requestID, "\(id) has only one of flight_id and departs_at")
         }
+        if let currency = outcome.currency, currency != translator.currency {
+            fault(requestID, "\(id) is in \(currency), but the installation's currency is \(translator.currency)")
+        }
         note(translator.outcome(outcome), of: requestID)
         return requestID
     }

@@ -6,8 +6,13 @@ import Foundation
 package struct Translator: Sendable {
     /// `REPORT_TIME_ZONE`.
     package let zone: TimeZone
+    /// `CURRENCY`.
+    package let currency: String
 
-    package init(zone: TimeZone) { self.zone = zone }
+    package init(zone: TimeZone, currency: String = Contract.currency) {
+        self.zone = zone
+        self.currency = currency
+    }
 
     /// A time zone in which the date differs from UTC's right now, so that wrong days are noticed.
     package static var farZone: String {

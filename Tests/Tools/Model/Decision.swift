@@ -38,7 +38,8 @@ enum Decision: Hashable {
             wantsSeat && outcome.reason == "flight_full" && outcome.amounts == nil && outcome.points == nil
         case (.booked(let amounts, _), .confirmed):
             outcome.reason == nil && outcome.amounts == amounts && outcome.isFirst != nil
-                && outcome.points == amounts.points + (outcome.isFirst == true ? rules.firstBookingPoints : 0)
+                && outcome.points == rules.points(for: amounts)
+                    + (outcome.isFirst == true ? rules.firstBookingPoints : 0)
         case (_, .confirmed), (_, .cancelled): false
         }
     }

@@ -34,27 +34,6 @@ package struct Amounts: Sendable, Hashable {
         self.petTax = petTax
         self.total = total
     }
-
-    /// One loyalty point for each full 1000000 (contract, "Loyalty").
-    package var points: Int { total / 1_000_000 }
-}
-
-/// The settings that figures depend on, with their defaults, and constants of the contract.
-package struct Rules: Sendable {
-    /// `CANDY_MAX_AGE`: younger passengers get candies.
-    package var candyMaximumAge = 12
-    /// `CANDIES_PER_CHILD`
-    package var candiesPerChild = 3
-    /// `CANDY_COST`, in minor units.
-    package var candyCost = 50_000
-    /// Younger passengers count as infants.
-    package let infantsBelow = 12
-    /// The points for a customer's first confirmed booking. A cancellation doesn't take them back.
-    package let firstBookingPoints = 500
-    /// `REQUIRE_FLIGHT`: a request without `flight_id` is invalid.
-    package let requiresFlight: Bool
-
-    package init(requiresFlight: Bool = false) { self.requiresFlight = requiresFlight }
 }
 
 /// A flight as last scheduled.

@@ -45,7 +45,7 @@ package struct Oracle: Sendable {
         /// The booking is confirmed and not cancelled, so it has a seat and counts in every figure.
         package var isLive: Bool { settled.status == .confirmed && !isCancelled }
         /// The points that its price brings.
-        var earned: Int { isRecord ? 0 : settled.amounts?.points ?? 0 }
+        func earned(by rules: Rules) -> Int { isRecord ? 0 : settled.amounts.map(rules.points) ?? 0 }
     }
 
     package let rules: Rules
@@ -106,7 +106,7 @@ package struct Oracle: Sendable {
         }
         for booking in bookings.values where booking.isLive {
             guard let email = booking.contents.email else { continue }
-            customers[email, default: (0, 0)].points += booking.earned
+            customers[email, default: (0, 0)].points += booking.earned(by: rules)
             customers[email, default: (0, 0)].bookings += 1
         }
         return customers
@@ -178,7 +178,7 @@ package struct Oracle: Sendable {
             statistics["pets"] += contents.hasPet == true ? 1 : 0
             statistics["infants"] += (contents.age ?? .max) < rules.infantsBelow ? 1 : 0
             statistics["promotions"] += contents.hasPromotion == true ? 1 : 0
-            statistics["loyalty_points"] += booking.earned
+            statistics["loyalty_points"] += booking.earned(by: rules)
             statistics["candies"] += candies(of: booking)?.count ?? 0
             statistics["candy_cost"] += candies(of: booking)?.cost ?? 0
         }

@@ -1,3 +1,5 @@
+import CarameloModel
+
 extension Verdict {
     /// A part of the system about which the verdict says nothing.
     struct Unchecked: Codable, Sendable {
@@ -24,6 +26,15 @@ extension Verdict {
             skip("dead letters", because: "the run sends no command that should become a dead letter")
         }
         skip("mail delivery", because: "the run has no access to the mailboxes")
+    }
+
+    /// Names the settings whose values the run took from the events that it checks.
+    mutating func noteInferred(_ rules: Rules, insteadOf defaults: Rules) {
+        let settings: KeyValuePairs = ["LOYALTY_POINT_AMOUNT": \Rules.pointAmount, "CANDY_COST": \Rules.candyCost]
+        for (name, value) in settings where rules[keyPath: value] != defaults[keyPath: value] {
+            let reason = "no query returns it; the run used \(rules[keyPath: value]), which fits the events"
+            skip("the value of \(name)", because: reason)
+        }
     }
 
     mutating func skip(_ subject: String, because reason: String) {

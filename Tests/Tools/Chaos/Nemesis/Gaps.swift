@@ -9,6 +9,8 @@ import Foundation
 struct Gaps: Sendable {
     let stage: Stage
     let timeline: TimelineRecorder
+    /// A registered destination, for queries.
+    private let destination: String
     /// The gaps in the order in which they are tried. Quarantines come later, because they rarely have messages, and
     /// queries last, because they may be lost anyway.
     private let order: [Gap]
@@ -31,7 +33,8 @@ struct Gaps: Sendable {
     /// The number of gaps that may wait at the same time, each of another queue.
     private static let maxArmed = 3
 
-    init(stage: Stage, seed: UInt64, timeline: TimelineRecorder) {
+    init(stage: Stage, seed: UInt64, timeline: TimelineRecorder, destination: String) {
+        self.destination = destination
         self.stage = stage
         self.timeline = timeline
         var numbers = Seeded(seed)
@@ -91,17 +94,17 @@ struct Gaps: Sendable {
     private static let rebuild = #"{"generation": 1, "first": 0, "last": 0}"#
 
     /// Queries to publish when their gaps are tried, because the load has none.
-    private static let queries: KeyValuePairs = [
-        "query.booking": #"{"request_id": "nobody"}"#, "query.destination": #"{"destination": "Cali"}"#,
-        "query.destinations": "{}", "query.flight": #"{"flight_id": "nowhere"}"#,
-        "query.customer": #"{"email": "nobody@example.com"}"#, "query.report": "{}",
-        "query.forecast": "{}", "query.advice": "{}", "query.bookings": "{}", "query.flights": "{}",
-        "query.find": #"{"text": "nobody"}"#, "query.history": #"{"request_id": "nobody"}"#,
-        "query.trip": #"{"request_id": "nobody"}"#, "query.sales": "{}",
-        "query.quote": """
-        {"passenger_name": "Nobody", "passenger_age": 9, "email": "nobody@example.com", "destination": "Cali"}
-        """,
-    ]
+    private var queries: KeyValuePairs<String, String> {
+        [
+            "query.booking": #"{"request_id": "nobody"}"#, "query.destination": #"{"destination": "\#(destination)"}"#,
+            "query.destinations": "{}", "query.flight": #"{"flight_id": "nowhere"}"#,
+            "query.customer": #"{"email": "nobody@example.com"}"#, "query.report": "{}",
+            "query.forecast": "{}", "query.advice": "{}", "query.bookings": "{}", "query.flights": "{}",
+            "query.find": #"{"text": "nobody"}"#, "query.history": #"{"request_id": "nobody"}"#,
+            "query.trip": #"{"request_id": "nobody"}"#, "query.sales": "{}",
+            "query.quote": #"{"passenger_age": 9, "destination": "\#(destination)"}"#,
+        ]
+    }
 
     /// Tries one gap after the other until `end`.
     /// - Returns: all gaps, with their number of kills.
@@ -143,7 +146,7 @@ struct Gaps: Sendable {
             "quote.fared": "query.quote", "booking.replayed": "figures.replay", "candy.replayed": "figures.replay",
         ]
         let cause = causes[gap.key] ?? gap.key
-        let body = cause == "figures.replay" ? Self.rebuild : Self.queries.first { $0.key == cause }?.value
+        let body = cause == "figures.replay" ? Self.rebuild : queries.first { $0.key == cause }?.value
         guard let body else { return }
         Task { try? await stage.system.client.publish(ClientMessage(cause, Array(body.utf8)), timeout: .seconds(5)) }
     }

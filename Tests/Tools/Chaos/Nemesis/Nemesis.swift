@@ -22,7 +22,9 @@ struct Nemesis: Sendable {
             faults: faults, seed: seed, seconds: duration / .seconds(1), replicas: replicas,
             hasCluster: stage.cluster != nil, areRare: areRare)
         async let gaps: [Verdict.Gap] =
-            faults.contains(.gaps) ? Gaps(stage: stage, seed: seed, timeline: timeline).run(until: end) : []
+            faults.contains(.gaps)
+            ? Gaps(stage: stage, seed: seed, timeline: timeline, destination: session.generator.destinations[0]).run(
+                until: end) : []
         var tally = await withTaskGroup { group in
             for lane in schedule.lanes { group.addTask { await inject(lane, from: begin, until: end) } }
             return await group.reduce(into: NemesisTally()) { $0.add($1) }

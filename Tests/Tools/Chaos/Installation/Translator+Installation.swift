@@ -1,0 +1,22 @@
+import CarameloChecking
+import CarameloClient
+import CarameloContract
+import CarameloSupport
+import Foundation
+
+extension Translator {
+    /// Asks booking-intake for the installation's currency and time zone.
+    /// - Parameter fallbackZone: the zone of a release up to 0.5, whose reply has neither.
+    static func ofInstallation(_ client: BookingClient, fallbackZone: String) async throws -> Translator {
+        var list: DestinationList?
+        try await eventually("booking-intake lists its destinations", within: 120) {
+            let query = JSON.encode(DestinationsQuery(after: ""))
+            let reply = try await client.ask(RoutingKey.queryDestinations, query, timeout: .seconds(10))
+            list = try JSON.decode(DestinationList.self, from: reply)
+            return true
+        }
+        let name = list?.timeZone ?? fallbackZone
+        guard let zone = TimeZone(identifier: name) else { throw TestFailure("there is no time zone \(name)") }
+        return Translator(zone: zone, currency: list?.currency ?? Contract.currency)
+    }
+}
