@@ -17,19 +17,21 @@ from collections import Counter
 from datetime import datetime, timedelta, timezone
 
 from shop import Shop
-from workflow import Object, Workflow, pesos, run
+from workflow import Object, Workflow, departure, installation_currency, money, run
 
 
 def search(shop: Shop, origin: str, destination: str, date: str, seats: int) -> int:
     """Prints the flights that are on sale and have enough free seats."""
     query = {"origin": origin, "destination": destination, "from": date, "to": date, "seats": seats}
+    currency = installation_currency(shop)
     while True:
         page = shop.ask("query.flights", query)
         if "code" in page:
             print("refused:", page["code"], page.get("detail"))
             return 1
         for flight in page["flights"]:
-            print(flight["flight_id"], flight["departs_at"], pesos(flight["total_price"]), flight["seats_free"], "free")
+            total = money(flight["total_price"], currency)
+            print(flight["flight_id"], departure(flight), total, flight["seats_free"], "free")
         if "next" not in page:
             return 0
         query["after"] = page["next"]

@@ -15,7 +15,7 @@ import sys
 
 from checkout import Checkout, messages, settle
 from shop import Shop
-from workflow import Object, Workflow, pesos, run
+from workflow import Object, Workflow, departure, money, run
 
 # The fields that a new booking takes from the booking that it replaces.
 COPIED = ("passenger_name", "passenger_age", "email", "phone", "language", "destination", "has_pet", "has_promotion")
@@ -55,8 +55,8 @@ def show(shop: Shop, number: int, email: str) -> int:
     bookings = customers_trip(shop, number, email)
     for booking in bookings:
         if booking["status"] in ("confirmed", "cancelled") and booking.get("reason") != "exchanged":
-            print(booking["booking_number"], booking["status"], booking.get("flight_id", "-"),
-                  booking.get("departs_at", "-"), pesos(booking["total_price"]), booking.get("passenger_name", "-"))
+            print(booking["booking_number"], booking["status"], booking.get("flight_id", "-"), departure(booking),
+                  money(booking["total_price"], booking["currency"]), booking.get("passenger_name", "-"))
     if not bookings:
         print("not_found")
     return 0 if bookings else 1

@@ -2,7 +2,9 @@
 
 import os
 import sys
+from datetime import datetime
 from typing import Any, Callable
+from zoneinfo import ZoneInfo
 
 import psycopg2
 from pika.exceptions import AMQPError
@@ -17,8 +19,24 @@ TABLE = """CREATE TABLE IF NOT EXISTS {} (
     id text PRIMARY KEY, cart jsonb NOT NULL, state text NOT NULL DEFAULT 'new', sale jsonb NOT NULL)"""
 
 
-def pesos(amount: int) -> str:
-    return f"{amount // 100}.{amount % 100:02} COP"
+def installation_currency(shop: Shop) -> str:
+    """Flights and holds don't name their currency. Releases up to 0.5 have only COP, and omit the field."""
+    reply = shop.ask("query.destinations", {"after": ""})
+    if "code" in reply:
+        raise ConnectionError(f"query.destinations: {reply['code']}")
+    return str(reply.get("currency", "COP"))
+
+
+def money(amount: int, currency: str) -> str:
+    return f"{amount // 100}.{amount % 100:02} {currency}"
+
+
+def departure(flight: Object) -> str:
+    """The departure of a flight or a booking in the origin's local time, or in UTC if the origin has no time zone."""
+    if "origin_time_zone" not in flight:
+        return str(flight.get("departs_at", "-"))
+    time = datetime.fromisoformat(flight["departs_at"].replace("Z", "+00:00"))
+    return time.astimezone(ZoneInfo(flight["origin_time_zone"])).isoformat(timespec="minutes")
 
 
 class Workflow:
@@ -71,7 +89,9 @@ class Workflow:
             self.save(key, state, sale)
         self.rows.execute("SELECT pg_advisory_unlock_all()")
         reason = f" ({sale['reason']})" if sale["reason"] else ""
-        print(f"{state} {key}{reason}: charged {pesos(sale['charged'])}, refunded {pesos(sale['refund'])}")
+        currency = installation_currency(self.shop)
+        charged, refunded = money(sale["charged"], currency), money(sale["refund"], currency)
+        print(f"{state} {key}{reason}: charged {charged}, refunded {refunded}")
         return 1 if state == "failed" else 0
 
     def save(self, key: str, state: str, sale: Object) -> None:

@@ -10,6 +10,12 @@ HELD, PAID = "after save 1", "after save 2"
 
 
 class CheckoutTests(Stage):
+    def test_search_shows_local_time(self):
+        self.prepare()
+        origin = {"destination": self.order, "base_fare": 1, "tax": 0, "pet_tax": 0, "time_zone": "Asia/Tokyo"}
+        self.assertTrue(self.operator.ask("destination.set", origin)["ok"])
+        self.assertIn(" 2099-03-16T00:00+09:00 ", self.run_checkout("search", self.order, "Cali", "2099-03-16", "1")[1])
+
     def test_search_and_buy(self):
         self.prepare()
         search = ["search", self.order, "Cali", "2099-03-15"]

@@ -43,7 +43,8 @@ func book(_ client: BookingClient, _ arguments: [String]) async throws {
         print("rejected: \(outcome.rawReason ?? "") \(problems.joined(separator: ", "))")
         exit(1)
     case .answered(let outcome):
-        print("\(outcome.status): booking \(outcome.bookingNumber), \(amount(outcome.totalPrice ?? 0)) COP")
+        let total = "\(amount(outcome.totalPrice ?? 0)) \(outcome.currency ?? "")"
+        print("\(outcome.status): booking \(outcome.bookingNumber), \(total)")
     case .failed(let reply):
         print("refused: \(reply.rawCode ?? "") \(reply.detail ?? "")")
         exit(1)
