@@ -5,6 +5,15 @@ mapfile -t SERVICES < <("$root/.dev/list-services")
 readonly SERVICES
 readonly FIRST_HTTP_PORT=8081
 
+# The demo, the tests and the manual's examples book the sample destinations, whose fares are in pesos.
+use_sample_airline() {
+    local name
+    for name in CURRENCY SAMPLE_DESTINATIONS LOYALTY_POINT_AMOUNT; do
+        [[ -z ${!name:-} ]] || echo "dev: $name is ignored, because this command uses the sample airline" >&2
+        unset "$name"
+    done
+}
+
 # Exports the servers' addresses in folder $1; $2 is a prefix for the variables' names.
 export_servers() {
     local line
