@@ -22,6 +22,9 @@ x-service: &service
 
 x-environment: &environment
   AMQP_URL: amqp://guest:guest@rabbitmq:5672/
+  # Choose both before the first start. Empty: COP and America/Bogota.
+  CURRENCY: ${CURRENCY:-}
+  REPORT_TIME_ZONE: ${REPORT_TIME_ZONE:-}
   LOG_LEVEL: ${LOG_LEVEL:-info}
   FAST_RETRY: ${FAST_RETRY:-0}
   OTEL_EXPORTER_OTLP_ENDPOINT: ${OTEL_EXPORTER_OTLP_ENDPOINT:-}
@@ -92,6 +95,8 @@ services:
       <<: *environment
       DATABASE_URL: postgres://postgres@postgres:5432/bookings
       PUBLISH_BOOKING_CHANGED: ${PUBLISH_BOOKING_CHANGED:-1}
+      SAMPLE_DESTINATIONS: ${SAMPLE_DESTINATIONS:-}
+      LOYALTY_POINT_AMOUNT: ${LOYALTY_POINT_AMOUNT:-}
       REQUIRE_FLIGHT: ${REQUIRE_FLIGHT:-0}
       HOLD_MAX_SECONDS: ${HOLD_MAX_SECONDS:-1800}
       HOLD_MAX_SEATS: ${HOLD_MAX_SEATS:-2000}

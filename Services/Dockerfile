@@ -27,10 +27,12 @@ RUN --mount=type=cache,target=/source/.build,sharing=locked \
     sh Services/notices . .build/checkouts > /stage/copyright
 
 FROM ${DEBIAN_IMAGE}
+# Since Debian 13, older names of time zones are in a separate package.
 RUN apt-get update \
     && apt-get install -y --no-install-recommends \
         ca-certificates jq libcurl4 libexpat1 libhiredis0.14 libminizip1 libpq5 librabbitmq4 libssl3 tzdata \
         zlib1g \
+    && { [ -e /usr/share/zoneinfo/Asia/Calcutta ] || apt-get install -y --no-install-recommends tzdata-legacy; } \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt /var/cache/debconf /var/log/*
 COPY --from=build /stage/lib/ /usr/local/lib/
 COPY --from=build /stage/bin/ /usr/local/bin/

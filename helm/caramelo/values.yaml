@@ -3,7 +3,18 @@
 # Unknown names are refused, so that a typo can't silently leave a default in place.
 
 # Don't set this. It tells a later chart which defaults `helm upgrade --reuse-values` has kept.
-defaultsRevision: 4
+defaultsRevision: 5
+
+# The airline's currency and time zone, for all services and Jobs (docs/operating/currency.md). Choose both before the
+# first start: the database keeps its first currency.
+# An ISO 4217 code with two decimals, such as EUR. Empty: COP.
+currency: ""
+# An IANA name, such as Europe/Madrid. Empty: REPORT_TIME_ZONE under `env`, or else America/Bogota.
+timeZone: ""
+# false: a new database has no destinations. With a currency other than COP, it never has any.
+sampleDestinations: true
+# The amount that earns a loyalty point, in hundredths of the currency. Unset: 1000000 with COP, otherwise 100.
+# loyaltyPointAmount: 100
 
 image:
   # One image contains all services; Services/Dockerfile builds it.
@@ -270,7 +281,7 @@ figuresIngress:
   from: []
 
 # `helm test` books under this address, waits for the outcome, and cancels. The address gets mails if mail is on.
-# With REQUIRE_FLIGHT, the test only requests a quote.
+# With REQUIRE_FLIGHT, the test only requests a quote. Without any destination, it only requests the report.
 testEmail: helm-test@example.com
 
 # The load of the Job that verifies your own chaos experiments (docs/operating/chaos.md): its duration, and its commands

@@ -31,7 +31,8 @@ FALSY = {
 LATER = {"assistant": {"enabled": True, "model": {"url": "https://llm.example.com/v1", "name": "some"}}, "chaos": {"rate": 5},
          "figuresPage": {"tokenSecret": "page"}, "figuresIngress": {"enabled": True, "host": "figures.example.com"},
          "rabbitmq": {"bundled": False, "urlSecret": "broker"}, "brokerSetup": {"adminSecret": "admin"}, "doctor": {"enabled": True},
-         "defaults": {"podLabels": {"team": "bookings"}}}
+         "defaults": {"podLabels": {"team": "bookings"}}, "timeZone": "Europe/Madrid", "sampleDestinations": False}
+ZONE_IN_ENV = {"defaults": {"env": {"REPORT_TIME_ZONE": "Europe/Madrid"}}}
 NO_TOLERATIONS = {"defaults": {"tolerations": []}}
 
 
@@ -74,7 +75,7 @@ def _check_release(report, version: str, copy: pathlib.Path) -> None:
     def reuse(installed: dict, added: dict) -> list:
         return chart.render(values={**installed, **added}, folder=_reusing(copy, defaults, installed))
 
-    for name, given in {**cases, "falsy values": FALSY}.items():
+    for name, given in {**cases, "falsy values": FALSY, "a zone in env": ZONE_IN_ENV}.items():
         expect_same(f"--reuse-values after {name}", lambda: reuse(given, {}), given)
     for name, given in cases.items():
         expect_same(f"-f {name}, with the images", lambda: chart.render(values=_merged(images, given)), given)

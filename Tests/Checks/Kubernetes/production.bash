@@ -86,10 +86,10 @@ shop_books() {
     local operator password
     operator=$(in_production get secret caramelo-rabbitmq -o 'jsonpath={.data.operator}' | base64 -d)
     password=$(sed -n 's/^shop-7: //p' "$scratch/publisher")
-    AMQP_URL=$operator on_workstation bookings flight schedule "$1" --destination Cartagena --seats 9 \
+    AMQP_URL=$operator on_workstation bookings flight schedule "$1" --destination Tenerife --seats 9 \
         --departs "$(date -u -d '+30 days' +%FT%TZ)" --timeout "$hang"
     AMQP_URL=amqps://shop-7:$password@rabbitmq.example.com/ on_workstation bookings request --name 'Ana Gómez' --age 34 \
-        --email "$1@example.com" --destination Cartagena --flight "$1" --timeout "$hang"
+        --email "$1@example.com" --destination Tenerife --flight "$1" --timeout "$hang"
     eventually grep -x "$1@example.com" "$scratch/mails"
 }
 

@@ -247,7 +247,7 @@ containers:
     env:
       {{- if .user }}{{ include "caramelo.amqpEnv" . | nindent 6 }}{{ end }}
       {{- with .secretEnv }}{{ . | nindent 6 }}{{ end }}
-      {{- range $variable, $value := merge .env (include "caramelo.tlsEnv" .root | fromYaml) }}
+      {{- range $variable, $value := merge .env (include "caramelo.tlsEnv" .root | fromYaml) (include "caramelo.airlineEnv" .root | fromYaml) }}
       - {name: {{ $variable }}, value: {{ $value | quote }}}
       {{- end }}
     resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {memory: {{ .memory }}}}

@@ -93,7 +93,8 @@ spec:
           {{- end }}
           env:
             - {name: POD_IPS, valueFrom: {fieldRef: {fieldPath: status.podIPs}}}
-            {{- $env := merge (deepCopy $service.env) (dict "HTTP_HOST" "0.0.0.0" "HTTP_PORT" "8080") }}
+            {{- $env := include "caramelo.serviceEnv" (dict "root" $ "name" $name) | fromYaml }}
+            {{- $env = merge $env (dict "HTTP_HOST" "0.0.0.0" "HTTP_PORT" "8080") }}
             {{- $env = merge $env (include "caramelo.tlsEnv" $ | fromYaml) }}
             {{- if eq $.Values.rabbitmq.topology "check" }}{{ $env = merge $env (dict "AMQP_TOPOLOGY" "check") }}{{ end }}
             {{- if $.Values.tracing.endpoint }}

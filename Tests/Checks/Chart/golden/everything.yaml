@@ -2322,12 +2322,26 @@ spec:
         - sh
         - -ec
         - |-
+          retry() {
+              tries=0
+              until "$@"; do
+                  [ $((tries += 1)) -lt 20 ]
+                  sleep 3
+              done
+          }
+          list() { destinations=$(bookings destination list --json --timeout 10); }
+          retry list
+          case $destinations in
+              *'"Bogotá"'*) destination=Bogotá ;;
+              *) destination=$(printf %s "$destinations" | jq -rs 'first(.[].destinations[].destination)') ;;
+          esac
+          if [ -z "$destination" ]; then
+              retry bookings report --json --timeout 10
+              echo "booking-intake and stats answer. To test pricing too, register a destination and repeat the test."
+              exit
+          fi
           id=helm-test-$(cat /proc/sys/kernel/random/uuid)
-          tries=0
-          until bookings request --id "$id" --name "Helm test" --age 30 --email "$EMAIL" --destination Bogotá --timeout 10; do
-              [ $((tries += 1)) -lt 20 ]
-              sleep 3
-          done
+          retry bookings request --id "$id" --name "Helm test" --age 30 --email "$EMAIL" --destination="$destination" --timeout 10
           bookings cancel "$id" --timeout 60
       env:
         - name: RABBITMQ_PASSWORD

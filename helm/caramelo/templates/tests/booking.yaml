@@ -1,20 +1,32 @@
 {{- include "caramelo.values" . }}
-{{- /* Books, waits for the outcome, and cancels. Servers and services may still be starting. */}}
-{{- $script := `id=helm-test-$(cat /proc/sys/kernel/random/uuid)
-tries=0
-until bookings request --id "$id" --name "Helm test" --age 30 --email "$EMAIL" --destination Bogotá --timeout 10; do
-    [ $((tries += 1)) -lt 20 ]
-    sleep 3
-done
-bookings cancel "$id" --timeout 60` }}
+{{- /* Servers and services may still be starting. The login may not register a destination, and early images lack jq. */}}
+{{- $script := `retry() {
+    tries=0
+    until "$@"; do
+        [ $((tries += 1)) -lt 20 ]
+        sleep 3
+    done
+}
+list() { destinations=$(bookings destination list --json --timeout 10); }
+retry list
+case $destinations in
+    *'"Bogotá"'*) destination=Bogotá ;;
+    *) destination=$(printf %s "$destinations" | jq -rs 'first(.[].destinations[].destination)') ;;
+esac
+if [ -z "$destination" ]; then
+    retry bookings report --json --timeout 10
+    echo "booking-intake and stats answer. To test pricing too, register a destination and repeat the test."
+    exit
+fi
+` }}
 {{- /* With REQUIRE_FLIGHT, a booking would take a real seat. A quote also passes through booking-intake and pricing. */}}
 {{- $intake := include "caramelo.service" (dict "root" . "name" "booking-intake") | fromYaml }}
 {{- if eq (toString ($intake.env).REQUIRE_FLIGHT) "1" }}
-{{- $script = `tries=0
-until bookings quote --destination Bogotá --timeout 10; do
-    [ $((tries += 1)) -lt 20 ]
-    sleep 3
-done` }}
+{{- $script = print $script `retry bookings quote --destination="$destination" --timeout 10` }}
+{{- else }}
+{{- $script = print $script `id=helm-test-$(cat /proc/sys/kernel/random/uuid)
+retry bookings request --id "$id" --name "Helm test" --age 30 --email "$EMAIL" --destination="$destination" --timeout 10
+bookings cancel "$id" --timeout 60` }}
 {{- end }}
 apiVersion: v1
 kind: Pod
