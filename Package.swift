@@ -198,8 +198,8 @@ let package = Package(
             name: "CarameloBookings",
             dependencies: [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloContract",
-                "CarameloHealth", "CarameloHistory", "CarameloLanguages", "CarameloLedger", "CarameloManagement",
-                "CarameloTime", "CarameloWorkbook", arguments, signals,
+                "CarameloHealth", "CarameloHistory", "CarameloLanguages", "CarameloLedger", "CarameloLocking",
+                "CarameloManagement", "CarameloTime", "CarameloWorkbook", arguments, signals,
             ], path: "Services/Bookings", swiftSettings: strict),
 
         testing("Fakes/MailServer", ["CarameloSupport"], except: ["server.py"]),

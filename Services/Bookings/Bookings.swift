@@ -1,6 +1,5 @@
 import ArgumentParser
 import CarameloContract
-import CarameloTime
 
 /// The command-line client for people and scripts. It talks to the services over AMQP, as any other system does.
 @main
@@ -23,10 +22,12 @@ struct Bookings: AsyncParsableCommand {
               bookings forecast --days 7
               bookings watch --json | jq .request_id
 
-            Amounts are in pesos, such as 410000 or 410,000.50. With --json they are in hundredths, as in the messages.
+            Amounts are in the installation's currency, such as 410000 or 1,089.90. With --json they are in \
+            hundredths, as in the messages.
 
-            Times are read and shown in the zone that REPORT_TIME_ZONE names (default \(LocalClock.defaultName)). With \
-            --json they are in UTC.
+            A departure is read and shown in the time of its origin, and an arrival in the time of its destination. \
+            Other times, and places without a time zone, use the installation's zone, or REPORT_TIME_ZONE if it is \
+            set. With --json, times are in UTC.
 
             Exit status: 0 done (request and status: confirmed), 1 refused (rejected, cancelled), 2 timeout or \
             unknown, 64 wrong usage, 69 the broker or the services can't be reached, 78 invalid environment variable.
@@ -38,7 +39,4 @@ struct Bookings: AsyncParsableCommand {
             Comments.self, Forget.self, ReportCommand.self, ForecastCommand.self, AdviceCommand.self, Ask.self,
             Watch.self, SalesCommand.self, Import.self, Health.self, BrokerCommand.self, PublisherCommand.self,
         ])
-
-    /// Runs before each subcommand, so the zone is set before a connection's thread reads the environment.
-    func validate() { _ = LocalClock.configured }
 }

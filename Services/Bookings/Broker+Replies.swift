@@ -59,7 +59,9 @@ extension Broker {
         let answer = try Answer<Query.Reply>(body)
         if json { return answer }
         switch answer {
-        case .answered(let value): (value as? CommandReply)?.remarks.forEach { Output.error.line($0) }
+        case .answered(let value):
+            (value as? CommandReply)?.remarks.forEach { Output.error.line($0) }
+            if value is any ShownInLocalUnits { await lookups(on: client).learnInstallation() }
         case .failed(let reply):
             explain(reply)
             if let destination, reply.code == .unknownDestination || reply.code == .notFound {
@@ -72,9 +74,11 @@ extension Broker {
     /// Reads what a command builds on, and prints nothing.
     /// - Returns: nil if there is no such thing, or none can have that name.
     func stored<Query: Answerable>(_ query: Query) async throws -> Query.Reply? {
-        let answer = try await value { client throws(ClientError) in try await client.ask(query, timeout: timeout) }
-        if case .answered(let reply) = answer { return reply }
-        return nil
+        try await value { client throws(ClientError) -> Query.Reply? in
+            guard case .answered(let reply) = try await client.ask(query, timeout: timeout) else { return nil }
+            if !json, reply is any ShownInLocalUnits { await lookups(on: client).learnInstallation() }
+            return reply
+        }
     }
 
     /// Sends a command, and calls `done` when it has taken effect.

@@ -38,7 +38,7 @@ struct KnownNumbers {
         if let text = value.string { return addNumbers(of: text) }
         if isAmount, let number = value.integer {
             values.insert(Int(number))
-        } else if let number = Amount.hundredths(String(decoding: value.spelling, as: UTF8.self)) {
+        } else if let number = Currency.cop.read(String(decoding: value.spelling, as: UTF8.self)) {
             values.insert(number)
         }
     }
@@ -48,7 +48,7 @@ struct KnownNumbers {
         let digits = text.split { !$0.isASCII || !$0.isNumber }.map(String.init)
         for token in Self.tokens(text) + digits {
             tokens.insert(token)
-            if let number = Amount.hundredths(token) { values.insert(number) }
+            if let number = Currency.cop.read(token) { values.insert(number) }
         }
     }
 
@@ -60,7 +60,7 @@ struct KnownNumbers {
         let words = Set(Word.of(text).map(\.folded))
         if !words.intersection(Self.numberWords).isSubset(of: questionWords) { return false }
         return Self.tokens(text).allSatisfy { token in
-            tokens.contains(token) || Amount.hundredths(token).map(values.contains) ?? false
+            tokens.contains(token) || Currency.cop.read(token).map(values.contains) ?? false
         }
     }
 

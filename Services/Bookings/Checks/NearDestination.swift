@@ -25,14 +25,7 @@ enum NearDestination {
 extension QueryClient {
     /// See ``NearDestination``. Also nil if the destinations can't be looked up.
     func destination(near name: String) async -> String? {
-        var names: [String] = []
-        var after: String? = ""
-        while let cursor = after {
-            guard let page = await read(DestinationsQuery(after: cursor)) else { return nil }
-            names += page.destinations.map(\.destination)
-            after = page.next
-        }
-        return NearDestination.of(name, among: names)
+        await destinations().flatMap { NearDestination.of(name, among: $0.map(\.destination)) }
     }
 }
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloWorkbook
 
 /// `bookings advice`
 struct AdviceCommand: AsyncParsableCommand {
@@ -35,7 +36,7 @@ struct AdviceCommand: AsyncParsableCommand {
     private func show(_ advice: Advice) {
         Output.standard.noteRebuilding(advice.rebuilding)
         let candies = NumberFormat.count(advice.candies.buy)
-        let cost = NumberFormat.amount(advice.candies.cost)
+        let cost = Installation.amount(advice.candies.cost)
         Output.standard.line("Candies for the next \(advice.candies.days) days: \(candies), which cost \(cost).")
     }
 
@@ -46,14 +47,16 @@ struct AdviceCommand: AsyncParsableCommand {
         output.line("\(output.styled(fare.destination.printable, .bold)): \(what)")
         output.line("  \(fare.why.printable)")
         guard let present else { return }
-        func pesos(_ hundredths: Int) -> String { NumberFormat.amount(hundredths).filter { $0 != "," && $0 != "$" } }
-        let changed = present.baseFare / 100 * (fare.advice == .raise ? 110 : 90)
+        let percent = fare.advice == .raise ? 110 : 90
+        let isRounded = Currency(known: present.currency).hasNegligibleCents
+        let changed = isRounded ? present.baseFare / 100 * percent : (present.baseFare * percent + 50) / 100
+        let plain = Spreadsheet.Cell.decimal
         let name =
             "'"
             + fare.destination.printable.split(separator: "'", omittingEmptySubsequences: false)
             .joined(separator: "'\\''") + "'"
         output.line(
-            "  bookings destination set --base-fare \(pesos(changed)) --tax \(pesos(present.tax)) "
-                + "--pet-tax \(pesos(present.petTax)) -- \(name)")
+            "  bookings destination set --base-fare \(plain(changed)) --tax \(plain(present.tax)) "
+                + "--pet-tax \(plain(present.petTax)) -- \(name)")
     }
 }

@@ -41,7 +41,7 @@ struct BookingListCommand: AsyncParsableCommand {
     }
 
     private static func line(_ booking: BookingLine) -> String {
-        let price = (booking.totalPrice.map(NumberFormat.amount) ?? "").padded(to: 14, onLeft: true)
+        let price = (booking.totalPrice.map(Installation.amount) ?? "").padded(to: 14, onLeft: true)
         let time = booking.occurredAt.local.toTheSecond
         return "\(time)  \(booking.status.rawValue.padded(to: 9))  \(price)  \(booking.requestID.printable)"
     }

@@ -45,7 +45,7 @@ struct Change: AsyncParsableCommand {
             Output.standard.line("\(booking?.title ?? "The booking") is changed.")
             booking?.writeFacts()
             guard let before, let booking else { return }
-            let changes = HistoryWords.terminal.details(from: before.details, to: booking.details)
+            let changes = HistoryWords.terminal(for: booking).details(from: before.details, to: booking.details)
             for line in changes { Output.standard.line(line.printable) }
         }
     }

@@ -16,7 +16,7 @@ struct Changes: AsyncParsableCommand {
     @OptionGroup var broker: Broker
 
     func run() async throws {
-        var table = Table([.text("AT"), .text("BY"), .text("BEFORE"), .text("AFTER")])
+        var changes: [SaleChange] = []
         try await broker.askPages(
             { after in
                 Typed<ChangesQuery>(
@@ -25,26 +25,33 @@ struct Changes: AsyncParsableCommand {
                     })
             }, next: \.next
         ) { page in
-            for change in page.changes {
-                table.add([
-                    .init(change.at.local.toTheSecond), .init(change.by), .init(change.before?.sentence ?? "new"),
-                    .init(change.after.sentence),
-                ])
-            }
+            changes += page.changes
         }
-        if !broker.json { table.write(to: .standard) }
+        if broker.json { return }
+        let zones = PlaceZones(try await broker.lookUp { await $0.destinations() } ?? [])
+        var table = Table([.text("AT"), .text("BY"), .text("BEFORE"), .text("AFTER")])
+        for change in changes {
+            table.add([
+                .init(change.at.local.toTheSecond), .init(change.by), .init(change.before?.sentence(zones) ?? "new"),
+                .init(change.after.sentence(zones)),
+            ])
+        }
+        table.write(to: .standard)
     }
 }
 
 extension SaleTerms {
     /// The terms in a few words.
-    fileprivate var sentence: String {
+    fileprivate func sentence(_ zones: PlaceZones) -> String {
+        let places = zones.places(of: self)
         let parts: [String?] = [
-            baseFare.map { "fare \(NumberFormat.amount($0))" }, tax.map { "tax \(NumberFormat.amount($0))" },
-            petTax.map { "tax on a pet \(NumberFormat.amount($0))" }, destination == nil ? nil : route,
-            departsAt.map { "departs at \($0.local)" }, arrivesAt.map { "arrives at \($0.local)" },
-            seats.map { "\(NumberFormat.count($0)) seats" }, saleEndsAt.map { "sale ends at \($0.local)" },
-            cancelled == true ? "cancelled" : nil,
+            baseFare.map { "fare \(Installation.amount($0))" }, tax.map { "tax \(Installation.amount($0))" },
+            petTax.map { "tax on a pet \(Installation.amount($0))" }, destination == nil ? nil : route,
+            departsAt.map { "departs at \(places.origin.labeled($0))" },
+            arrivesAt.map { "arrives at \(places.destination.labeled($0))" },
+            seats.map { "\(NumberFormat.count($0)) seats" },
+            saleEndsAt.map { "sale ends at \(places.origin.labeled($0))" },
+            timeZone.map { "time zone \($0)" }, cancelled == true ? "cancelled" : nil,
         ]
         return parts.compactMap(\.self).joined(separator: ", ")
     }

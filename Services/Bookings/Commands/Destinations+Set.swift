@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloTime
 
 extension Destinations {
     /// `bookings destination set`
@@ -9,38 +10,52 @@ extension Destinations {
         static let ownFareNote =
             "Flights with their own fare or tax keep that amount: change it with `bookings flight schedule`."
         static let configuration = CommandConfiguration(
-            abstract: "Register a destination, or change some of its amounts.",
+            abstract: "Register a destination, or change its amounts or its time zone.",
             discussion: """
                 A new destination needs all three amounts. For an existing destination, omitted amounts don't change. \
                 The amounts apply to bookings that are accepted from then on. \(ownFareNote)
 
                 Examples:
-                  bookings destination set Leticia --base-fare 410,000 --tax 32,800 \\
-                      --pet-tax 60,000 --revision 7
-                  bookings destination set Leticia --base-fare 450,000
+                  bookings destination set Leticia --base-fare 410000 --tax 32800 \\
+                      --pet-tax 60000 --revision 7
+                  bookings destination set Leticia --base-fare 450000
+                  bookings destination set Tenerife --time-zone Atlantic/Canary
                 """)
         @Argument(help: "The destination's name.")
         var name: String
-        @Option(help: "The fare in pesos, such as 410000 or 410,000.50.")
-        var baseFare: Pesos?
-        @Option(help: "The tax in pesos.")
-        var tax: Pesos?
-        @Option(help: "The tax on a pet in pesos.")
-        var petTax: Pesos?
+        @Option(help: "The fare, such as 410000 or 1,089.90.")
+        var baseFare: TypedAmount?
+        @Option(help: "The tax.")
+        var tax: TypedAmount?
+        @Option(help: "The tax on a pet.")
+        var petTax: TypedAmount?
+        @Option(
+            help: ArgumentHelp(
+                "The IANA time zone of departures from and arrivals at this place, such as Europe/Madrid.",
+                valueName: "zone"))
+        var timeZone: String?
         @Option(help: "Apply the change only if this revision is greater than the stored revision.")
         var revision: Int?
         @OptionGroup var consent: Consent
         @OptionGroup var broker: Broker
 
         func validate() throws {
-            guard baseFare == nil, tax == nil, petTax == nil else { return }
-            throw ValidationError("Give --base-fare, --tax or --pet-tax.")
+            if let timeZone, LocalClock.named(timeZone) == nil {
+                throw ValidationError(
+                    "--time-zone must be a name from this system's time zone database (package tzdata), such as "
+                        + "Europe/Madrid, not \(timeZone.shown).")
+            }
+            guard baseFare == nil, tax == nil, petTax == nil, timeZone == nil else { return }
+            throw ValidationError("Give --base-fare, --tax or --pet-tax, or --time-zone.")
         }
 
         func run() async throws {
+            let typedFare = try await baseFare?.hundredths(of: "--base-fare", broker)
+            let typedTax = try await tax?.hundredths(of: "--tax", broker)
+            let typedPetTax = try await petTax?.hundredths(of: "--pet-tax", broker)
             let (before, near) = try await stored()
-            guard let baseFare = baseFare?.hundredths ?? before?.baseFare, let tax = tax?.hundredths ?? before?.tax,
-                let petTax = petTax?.hundredths ?? before?.petTax
+            guard let baseFare = typedFare ?? before?.baseFare, let tax = typedTax ?? before?.tax,
+                let petTax = typedPetTax ?? before?.petTax
             else {
                 let hint = near.map { "Did you mean \"\($0.printable)\"? " } ?? ""
                 throw ValidationError(
@@ -51,17 +66,26 @@ extension Destinations {
                 let warning = "\"\(name)\" is a new destination and looks like \"\(near)\", which keeps its fare."
                 try consent.require("Register it? It can't be removed.", despite: [warning], broker)
             }
-            let command = DestinationSet(
+            var command = DestinationSet(
                 destination: name, baseFare: baseFare, tax: tax, petTax: petTax, revision: revision)
-            try await broker.command(command) {
-                Output.standard.line("From now on:")
-                Destinations.show([Destination(destination: name, baseFare: baseFare, tax: tax, petTax: petTax)])
-                guard let before else { return }
-                Output.standard.line("Before:")
-                Destinations.show([before])
-                Output.standard.line("Existing bookings keep their prices, and nobody gets a mail.")
-                Output.standard.line(Self.ownFareNote)
+            command.timeZone = timeZone
+            try await broker.carryOut(command) { queries in
+                // The services may have ignored the zone, so the result is read again.
+                report(await queries.read(DestinationQuery(destination: name)), before: before)
             }
+        }
+
+        private func report(_ after: Destination?, before: Destination?) {
+            let output = Output.standard
+            output.line(after == nil ? "The destination is set." : "From now on:")
+            if let after { Destinations.show([after]) }
+            guard let before else { return }
+            output.line("Before:")
+            Destinations.show([before])
+            output.line("Existing bookings keep their prices, and nobody gets a mail.")
+            output.line(Self.ownFareNote)
+            guard let after, after.timeZone != before.timeZone else { return }
+            output.line("Existing flights don't move, so their local times may change: see `bookings flight list`.")
         }
 
         /// The destination as it is, or else one that looks like it. If all amounts are given, the command does without

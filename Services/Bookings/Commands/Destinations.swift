@@ -16,6 +16,7 @@ struct Destinations: AsyncParsableCommand {
         func run() async throws {
             var destinations: [Destination] = []
             try await broker.askPages({ DestinationsQuery(after: $0 ?? "") }, next: \.next) { page in
+                Installation.current.adopt(page)
                 destinations += page.destinations
             }
             if !broker.json { Destinations.show(destinations) }
@@ -34,26 +35,16 @@ struct Destinations: AsyncParsableCommand {
     }
 
     static func show(_ destinations: [Destination]) {
-        let currency = destinations.first?.currency ?? Contract.currency
-        var table = Table([
-            .text("DESTINATION"), .number("FARE (\(currency))"), .number("TAX"), .number("TAX ON A PET"),
-        ])
+        let currency = destinations.first.map { Currency(known: $0.currency) } ?? Installation.currency
+        let hasZones = destinations.contains { $0.timeZone != nil }
+        var table = Table(
+            [.text("DESTINATION"), .number("FARE (\(currency))"), .number("TAX"), .number("TAX ON A PET")]
+                + (hasZones ? [.text("TIME ZONE")] : []))
         for destination in destinations {
-            table.add([
-                .init(destination.destination, .bold), .init(NumberFormat.amount(destination.baseFare)),
-                .init(NumberFormat.amount(destination.tax)), .init(NumberFormat.amount(destination.petTax)),
-            ])
+            let amounts = [destination.baseFare, destination.tax, destination.petTax].map { currency.write($0) }
+            let zone = hasZones ? [destination.timeZone ?? ""] : []
+            table.add([Table.Cell(destination.destination, .bold)] + (amounts + zone).map { Table.Cell($0) })
         }
         table.write(to: .standard)
-    }
-}
-
-/// An amount as people type it.
-struct Pesos: ExpressibleByArgument {
-    let hundredths: Int
-
-    init?(argument: String) {
-        guard let hundredths = Amount.typed(argument) else { return nil }
-        self.hundredths = hundredths
     }
 }

@@ -49,13 +49,14 @@ struct ErasureReport: Decodable, Sendable {
         guard let upcoming = reply.upcoming, !upcoming.isEmpty else { return }
         Output.standard.line("Their flight is still to come:")
         var table = Table([.text("REQUEST"), .text("PASSENGER"), .text("FLIGHT"), .text("DEPARTS")])
+        await QueryClient(client, deadline: .now + .seconds(10), scope: nil).learnInstallation()
         var isAnswering = true
         for id in upcoming {
             let answer = isAnswering ? try? await client.ask(BookingQuery(requestID: id), timeout: .seconds(10)) : nil
             isAnswering = answer != nil
             var booking: BookingOutcome?
             if case .answered(.decided(let outcome)) = answer { booking = outcome }
-            let departure = booking?.departsAt.map { "\($0.local)" }
+            let departure = booking.flatMap { $0.departsAt.map($0.places.origin.labeled) }
             table.add([id, booking?.passengerName, booking?.flightID, departure].map { .init($0 ?? "") })
         }
         table.write(to: .standard, indent: 2)

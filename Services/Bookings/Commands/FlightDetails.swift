@@ -13,12 +13,14 @@ struct FlightDetails: ParsableArguments {
 
     @Option(help: "Where the flight departs.")
     var origin: String?
-    @Option(help: ArgumentHelp("The arrival. If omitted, it moves with the departure.", valueName: "time"))
+    @Option(
+        help: ArgumentHelp(
+            "The arrival in the destination's time. If omitted, it moves with the departure.", valueName: "time"))
     var arrives: String?
-    @Option(help: ArgumentHelp("The flight's own fare, instead of the destination's.", valueName: "pesos"))
-    var baseFare: Pesos?
-    @Option(help: ArgumentHelp("The flight's own tax, instead of the destination's.", valueName: "pesos"))
-    var tax: Pesos?
+    @Option(help: ArgumentHelp("The flight's own fare, instead of the destination's.", valueName: "amount"))
+    var baseFare: TypedAmount?
+    @Option(help: ArgumentHelp("The flight's own tax, instead of the destination's.", valueName: "amount"))
+    var tax: TypedAmount?
     @Option(
         help: ArgumentHelp(
             "When the sale ends; by default at the departure. An end within the last day moves with the departure.",
@@ -34,13 +36,22 @@ struct FlightDetails: ParsableArguments {
         throw ValidationError("Give either --\(name) or --remove \(name).")
     }
 
-    func apply(to command: inout FlightSchedule, _ broker: Broker) throws {
-        command.origin = update(.origin, origin)
-        let arrival = arrives.map { DayMark.removed(from: $0, departure: command.departsAt.local.day) }
-        command.arrivesAt = update(.arrives, try broker.validTime(arrival, for: "arrives_at"))
-        command.baseFare = update(.baseFare, baseFare?.hundredths)
-        command.tax = update(.tax, tax?.hundredths)
-        command.saleEndsAt = update(.saleEnds, try broker.validTime(saleEnds, for: "sale_ends_at"))
+    /// Whether a time depends on a zone. The day in `06:35 +1` depends on the day of the departure.
+    func hasLocalTimes(_ broker: Broker) throws -> Bool {
+        let isArrivalLocal = try broker.isLocalTime(arrives, for: "arrives_at") || arrives.flatMap(DayMark.init) != nil
+        return try broker.isLocalTime(saleEnds, for: "sale_ends_at") || isArrivalLocal
+    }
+
+    var originUpdate: FieldUpdate<String> { update(.origin, origin) }
+
+    func apply(to command: inout FlightSchedule, at places: FlightPlaces, _ broker: Broker) async throws {
+        command.origin = originUpdate
+        let day = (places.origin.clock ?? .shown).day(of: command.departsAt)
+        let arrival = arrives.map { DayMark.removed(from: $0, departure: day) }
+        command.arrivesAt = update(.arrives, try broker.validTime(arrival, at: places.destination, for: "arrives_at"))
+        command.baseFare = update(.baseFare, try await baseFare?.hundredths(of: "--base-fare", broker))
+        command.tax = update(.tax, try await tax?.hundredths(of: "--tax", broker))
+        command.saleEndsAt = update(.saleEnds, try broker.validTime(saleEnds, at: places.origin, for: "sale_ends_at"))
     }
 
     private func update<Value>(_ name: Name, _ value: Value?) -> FieldUpdate<Value> {

@@ -105,8 +105,10 @@ extension Flights {
             try await broker.connected { client throws(ClientError) in
                 let answer = try await client.ask(FlightQuery(flightID: id), timeout: broker.timeout)
                 if case .answered(let flight) = answer, flight.status == .departed {
+                    await broker.lookups(on: client).learnInstallation()
+                    let departure = flight.places.origin.labeled(flight.departsAt)
                     Output.error.line(
-                        "It departed at \(flight.departsAt.local). To cancel it all the same, add --force.")
+                        "It departed at \(departure). To cancel it all the same, add --force.")
                 }
                 return .success
             }

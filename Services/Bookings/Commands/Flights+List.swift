@@ -11,10 +11,11 @@ extension Flights {
         static let configuration = CommandConfiguration(
             abstract: "List or search flights by departure, with their prices, free seats and status.",
             discussion: """
-                The price is for one passenger, including tax, without a pet or promotion.
+                The price is for one passenger, including tax, without a pet or promotion. A departure is in the time \
+                of its origin, and an arrival in the time of its destination.
 
                 Examples:
-                  bookings flight list --origin Bogotá --destination Leticia \\
+                  bookings flight list --origin Cali --destination Leticia \\
                       --from 2040-12-01 --to 2040-12-07 --seats 4
                   bookings flight list --output timetable.xlsx
                 """)
@@ -75,7 +76,7 @@ extension Flights {
             func addNumber(_ heading: String, _ format: (Int) -> String, _ value: (Flight) -> Int?) {
                 add(.number(heading)) { $0.status == .cancelled ? nil : value($0).map(format) }
             }
-            add(.text("DEPARTURE")) { $0.departsAt.local.description }
+            add(.text("DEPARTURE")) { $0.places.origin.wallTime($0.departsAt).description }
             add(.text("ARRIVAL"), nil, arrival)
             add(.text("FLIGHT"), .bold) { $0.flightID }
             add(.text("ORIGIN")) { $0.origin }
@@ -84,17 +85,19 @@ extension Flights {
             addNumber("TAKEN", NumberFormat.count) { $0.seatsTaken }
             addNumber("HELD", NumberFormat.count) { $0.seatsHeld == 0 ? nil : $0.seatsHeld }
             addNumber("FREE", NumberFormat.count) { $0.seatsFree }
-            addNumber("PRICE", NumberFormat.amount) { $0.totalPrice }
+            addNumber("PRICE", Installation.amount) { $0.totalPrice }
             add(.text("STATUS")) { $0.isSaleClosed ? "sale closed" : $0.rawStatus }
             var table = Table(columns)
             for row in rows { table.add(row) }
             return table
         }
 
-        /// `16:35`, or `00:35 +1` on the day after the departure.
+        /// `16:35`, or `00:35 +1` on the day after the departure. An arrival in another zone has its date and offset.
         private static func arrival(of flight: Flight) -> String? {
-            guard let arrival = flight.arrivesAt?.local else { return nil }
-            let days = arrival.day.daysSince1970 - flight.departsAt.local.day.daysSince1970
+            guard let arrival = flight.arrivesAt.map(flight.places.destination.wallTime) else { return nil }
+            let departure = flight.places.origin.wallTime(flight.departsAt)
+            guard arrival.zone == departure.zone else { return arrival.description }
+            let days = arrival.day.daysSince1970 - departure.day.daysSince1970
             return arrival.minute + (days > 0 ? " +\(days)" : "")
         }
     }

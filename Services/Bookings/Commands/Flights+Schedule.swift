@@ -18,21 +18,22 @@ extension Flights {
                 With --file, the command shows the new and changed flights, and --yes applies them. Nothing is sent if \
                 a row has a problem. An implausible row causes a warning, and on a terminal a question even with \
                 --yes, unless --force is given. Headings can be in English or Spanish. The columns are \
-                \(TimetableColumn.allCases.map(\.rawValue).joined(separator: ", ")). Amounts are in pesos. A missing \
+                \(TimetableColumn.allCases.map(\.rawValue).joined(separator: ", ")). A missing \
                 column keeps the stored value, and an empty cell removes it.
 
                 Examples:
                   bookings flight schedule AV9301-2040-12-01 --destination Cali \\
                       --departs "2040-12-01 14:30" --seats 180
                   bookings flight schedule AV9301-2040-12-01 --departs "2040-12-01 16:00"
-                  bookings flight schedule AV9301-2040-12-01 --origin Bogotá --base-fare 250,000
+                  bookings flight schedule AV9301-2040-12-01 --origin Leticia --base-fare 250000
                   bookings flight schedule --file season.xlsx --yes
                 """)
         @Argument(help: "The flight's id.")
         var id: String?
         @Option(help: "The destination.")
         var destination: String?
-        @Option(help: ArgumentHelp("The departure in local time, such as \"2040-12-01 14:30\".", valueName: "time"))
+        @Option(
+            help: ArgumentHelp("The departure in the origin's time, such as \"2040-12-01 14:30\".", valueName: "time"))
         var departs: String?
         @Option(help: "The number of seats.")
         var seats: Int?
@@ -65,8 +66,15 @@ extension Flights {
         }
 
         private func schedule(_ id: String) async throws {
-            let typedDeparture = try broker.validTime(departs, for: "departs_at")
-            let before = try await stored(id)
+            let isDepartureLocal = try broker.isLocalTime(departs, for: "departs_at")
+            // A text that is no time is refused before the command connects.
+            if !isDepartureLocal { _ = try broker.validTime(departs, at: Place(), for: "departs_at") }
+            let needsZones = try details.hasLocalTimes(broker) || isDepartureLocal
+            let registered = try await destinations(areRequired: needsZones)
+            let before = try await stored(id, isRequired: needsZones)
+            let places = PlaceZones(registered).places(
+                from: details.originUpdate.applied(to: before?.origin), to: destination ?? before?.destination)
+            let typedDeparture = try broker.validTime(departs, at: places.origin, for: "departs_at")
             guard let destination = destination ?? before?.destination,
                 let departure = typedDeparture ?? before?.departsAt, let seats = seats ?? before?.seats
             else {
@@ -76,11 +84,11 @@ extension Flights {
             var command = FlightSchedule(
                 flightID: id, destination: destination, departsAt: departure, seats: seats, revision: revision)
             if force { command.force = true }
-            try details.apply(to: &command, broker)
+            try await details.apply(to: &command, at: places, broker)
             var warnings: [String] = []
-            if let warning = try await originWarning(before) { warnings.append(warning) }
+            if let warning = originWarning(before, among: registered) { warnings.append(warning) }
             if departure < .now, departure != before?.departsAt {
-                warnings.append("The departure is in the past: \(departure.local.inWords).")
+                warnings.append("The departure is in the past: \(places.origin.inWords(departure)).")
             }
             if !force, let before, before.seatsTaken > 0, command.needsForce(from: before.departsAt, now: .now) {
                 // The answer to the question replaces --force. --yes does not, because scripts pass it routinely.
@@ -89,43 +97,57 @@ extension Flights {
                 warnings.append(Self.warning(ofMoving: before) + (isAsked ? "" : " That needs --force."))
             }
             try consent.require("Set it all the same?", despite: warnings, broker)
-            try await broker.carryOut(command, to: destination) { queries in await report(command, before, queries) }
+            try await broker.carryOut(command, to: destination) { queries in
+                await report(command, before, places, queries)
+            }
+        }
+
+        /// If no time depends on a zone, the destinations only improve the output.
+        private func destinations(areRequired: Bool) async throws -> [Destination] {
+            if areRequired { return try await broker.requireZones() }
+            return broker.json ? [] : try await broker.lookUp { await $0.destinations() } ?? []
         }
 
         /// An origin need not be registered, so a misspelled origin would hide the flight from searches.
-        private func originWarning(_ before: Flight?) async throws -> String? {
+        private func originWarning(_ before: Flight?, among registered: [Destination]) -> String? {
             guard let origin = details.origin, origin != before?.origin, !broker.json else { return nil }
-            let near = try await broker.lookUp { await $0.destination(near: origin) }
+            let near = NearDestination.of(origin, among: registered.map(\.destination))
             return near.map { "A search from \"\($0)\" won't find the origin \"\(origin)\"." }
         }
 
         /// The flight as it is; nil for a new one. If all values are given, the command does without an answer.
-        private func stored(_ id: String) async throws -> Flight? {
+        /// - Parameter isRequired: whether the stored origin decides how a time is read.
+        private func stored(_ id: String, isRequired: Bool) async throws -> Flight? {
             let query = FlightQuery(flightID: id)
-            if destination == nil || departs == nil || seats == nil { return try await broker.stored(query) }
-            if broker.json { return nil }
+            if isRequired || destination == nil || departs == nil || seats == nil {
+                return try await broker.stored(query)
+            }
+            if broker.json || Installation.current.isUnanswered { return nil }
             return try await broker.lookUp { await $0.read(query) }
         }
 
         private static func warning(ofMoving flight: Flight) -> String {
             let passengers = NumberFormat.passengers(flight.seatsTaken)
             if flight.departsAt > .now { return "\(passengers) would count as flown." }
-            return "The flight left at \(flight.departsAt.local). Its \(passengers) would be booked on the new date."
+            let departure = flight.places.origin.labeled(flight.departsAt)
+            return "The flight left at \(departure). Its \(passengers) would be booked on the new date."
         }
 
-        private func report(_ set: FlightSchedule, _ before: Flight?, _ queries: QueryClient) async {
+        private func report(_ set: FlightSchedule, _ before: Flight?, _ places: FlightPlaces, _ queries: QueryClient)
+            async
+        {
             let output = Output.standard
             let id = set.flightID
             let terms = set.terms(after: before)
             output.line("Flight \(id.printable) \(terms.route.printable) has \(NumberFormat.count(set.seats)) seats.")
             var facts = Table([.text(""), .text("")])
-            facts.add(["Departure", .init(set.departsAt.local.inWords, .bold)])
+            facts.add(["Departure", .init(places.origin.inWords(set.departsAt), .bold)])
             var former = before?.terms ?? terms
             let isMoved = former.departsAt != terms.departsAt
-            if isMoved, let before { facts.add(["Before", .init(before.departsAt.local.inWords)]) }
+            if isMoved, let before { facts.add(["Before", .init(before.places.origin.inWords(before.departsAt))]) }
             former.departsAt = terms.departsAt
-            terms.addDetails(to: &facts)
-            for change in terms.differences(from: former) { facts.add(["Changed", .init(change)]) }
+            terms.addDetails(at: places, to: &facts)
+            for change in terms.differences(from: former, at: places) { facts.add(["Changed", .init(change)]) }
             facts.write(to: output, indent: 4)
             guard let before else { return }
             guard isMoved, before.seatsTaken > 0, set.departsAt > .now else {

@@ -26,8 +26,8 @@ struct Flights: AsyncParsableCommand {
                     return output.line("Whom to phone: bookings flight passengers \(flight.flightID.printable)")
                 }
                 var facts = Table([.text(""), .text("")])
-                flight.terms.addDetails(to: &facts)
-                if let price = flight.totalPrice { facts.add(["Price", .init(NumberFormat.amount(price), .bold)]) }
+                flight.terms.addDetails(at: flight.places, to: &facts)
+                if let price = flight.totalPrice { facts.add(["Price", .init(Installation.amount(price), .bold)]) }
                 facts.write(to: output, indent: 4)
                 let taken = NumberFormat.bar(flight.seatsTaken, of: flight.seats, width: 30)
                 var seats =
@@ -48,7 +48,7 @@ extension Flight {
 
     /// Its route, and when it departs, or that it is gone or cancelled.
     func headline(on output: Output) -> String {
-        let time = departsAt.local
+        let time = places.origin.labeled(departsAt)
         let state =
             switch status {
             case .cancelled: output.styled("is cancelled", .yellow) + "; it was to depart at \(time)"
@@ -65,10 +65,10 @@ extension SaleTerms {
     var route: String { (origin.map { "from \($0) " } ?? "") + "to \(destination ?? "")" }
 
     /// Adds a row for each optional time and amount that a flight has.
-    func addDetails(to facts: inout Table) {
-        if let arrivesAt { facts.add(["Arrival", .init(arrivesAt.local.inWords)]) }
-        if let saleEndsAt { facts.add(["Sale ends", .init(saleEndsAt.local.inWords)]) }
-        if let baseFare { facts.add(["Own fare", .init(NumberFormat.amount(baseFare))]) }
-        if let tax { facts.add(["Own tax", .init(NumberFormat.amount(tax))]) }
+    func addDetails(at places: FlightPlaces, to facts: inout Table) {
+        if let arrivesAt { facts.add(["Arrival", .init(places.destination.inWords(arrivesAt))]) }
+        if let saleEndsAt { facts.add(["Sale ends", .init(places.origin.inWords(saleEndsAt))]) }
+        if let baseFare { facts.add(["Own fare", .init(Installation.amount(baseFare))]) }
+        if let tax { facts.add(["Own tax", .init(Installation.amount(tax))]) }
     }
 }

@@ -51,6 +51,7 @@ extension Broker {
     }
 
     private func show(_ group: GroupAnswer, on trip: Trip, by client: BookingClient) async {
+        await lookups(on: client).learnInstallation()
         group.show()
         if group.bookings.contains(where: { $0.rawReason == BookingOutcome.Reason.unknownDestination.rawValue }) {
             await suggestDestination(for: trip.destination, by: client)
@@ -81,13 +82,13 @@ extension GroupAnswer {
         for line in bookings {
             table.add([
                 .init(line.requestID), .init(line.status.rawValue),
-                .init((line.totalPrice ?? line.currentTotal).map(NumberFormat.amount) ?? ""),
+                .init((line.totalPrice ?? line.currentTotal).map(Installation.amount) ?? ""),
                 .init(line.rawReason.map(BookingOutcome.Reason.sentence) ?? ""),
             ])
         }
         if bookings.allSatisfy({ $0.status == .confirmed }) {
             let total = bookings.compactMap(\.totalPrice).reduce(0, +)
-            table.add(["Total", "", .init(NumberFormat.amount(total), .bold), ""])
+            table.add(["Total", "", .init(Installation.amount(total), .bold), ""])
         }
         table.write(to: .standard, indent: 2)
     }

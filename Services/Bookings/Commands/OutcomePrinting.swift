@@ -48,7 +48,7 @@ extension BookingOutcome {
         summary.addContact(to: &facts)
         if let destination { facts.add(["Destination", .init(destination)]) }
         summary.addFlight(to: &facts)
-        if let currentTotal { facts.add(["Current price", .init(NumberFormat.amount(currentTotal), .bold)]) }
+        if let currentTotal { facts.add(["Current price", .init(Installation.amount(currentTotal), .bold)]) }
         summary.addIDs(to: &facts)
         facts.add(["Decided at", .init(occurredAt.local.toTheSecond)])
         facts.write(to: output, indent: 4)
@@ -77,13 +77,14 @@ extension BookingOutcome.Reason {
 
 extension Price {
     /// The parts of a price and their sum, one a line.
-    static func table(fare: Int, discount: Int, tax: Int, petTax: Int, total: Int, currency: String) -> Table {
+    static func table(fare: Int, discount: Int, tax: Int, petTax: Int, total: Int, currency code: String) -> Table {
+        let currency = Currency(known: code)
         var table = Table([.text(""), .number("")])
-        table.add(["Fare", .init(NumberFormat.amount(fare))])
-        if discount > 0 { table.add(["Promotion", .init(NumberFormat.amount(-discount))]) }
-        table.add(["Tax", .init(NumberFormat.amount(tax))])
-        if petTax > 0 { table.add(["Tax on the pet", .init(NumberFormat.amount(petTax))]) }
-        table.add([.init("Total in \(currency)"), .init(NumberFormat.amount(total), .bold)])
+        table.add(["Fare", .init(currency.write(fare))])
+        if discount > 0 { table.add(["Promotion", .init(currency.write(-discount))]) }
+        table.add(["Tax", .init(currency.write(tax))])
+        if petTax > 0 { table.add(["Tax on the pet", .init(currency.write(petTax))]) }
+        table.add([.init("Total in \(currency)"), .init(currency.write(total), .bold)])
         return table
     }
 }

@@ -43,6 +43,10 @@ struct ReportCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        if by != nil, from == nil, to == nil, LocalClock.nameInEnvironment == nil {
+            try broker.checkScope(of: ReportQuery.routingKey)
+            try await broker.lookUp { await $0.learnInstallation() }
+        }
         let days = self.days
         let query = Typed<ReportQuery>(
             [

@@ -3,6 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloHistory
+import CarameloTime
 import FoundationEssentials
 
 /// The options that `request` and `quote` share.
@@ -45,8 +46,8 @@ struct Request: AsyncParsableCommand {
     var email: String
     @OptionGroup var contact: Contact
     @OptionGroup var trip: Trip
-    @Option(help: ArgumentHelp("Book only if each passenger's total price is this amount.", valueName: "pesos"))
-    var expectedTotal: Pesos?
+    @Option(help: ArgumentHelp("Book only if each passenger's total price is this amount.", valueName: "amount"))
+    var expectedTotal: TypedAmount?
     @Option(help: ArgumentHelp("Take the seats and the fare from this hold of the same publisher.", valueName: "id"))
     var hold: String?
     @Option(
@@ -71,13 +72,17 @@ struct Request: AsyncParsableCommand {
 
     func run() async throws {
         let requestID = id ?? UUID().uuidString.lowercased()
+        if try broker.isLocalTime(expires, for: "expires_at"), LocalClock.nameInEnvironment == nil {
+            _ = try await broker.requireZones()
+        }
+        let total = try await expectedTotal?.hundredths(of: "--expected-total", broker)
         let expiry = try expires.map { try broker.time($0, for: "expires_at")?.description ?? $0 }
         let fields: [String: FieldValue?] = [
             "request_id": .text(requestID), "passenger_name": .text(name),
             "passenger_age": Int(age).map(FieldValue.number) ?? .text(age), "email": .text(email),
             "destination": .text(trip.destination), "has_pet": .flag(trip.pet), "has_promotion": .flag(trip.promotion),
             "flight_id": trip.flight.map(FieldValue.text), "expires_at": expiry.map(FieldValue.text),
-            "expected_total": expectedTotal.map { FieldValue.number($0.hundredths) },
+            "expected_total": total.map(FieldValue.number),
             "hold_id": hold.map(FieldValue.text),
             "phone": contact.phone.map(FieldValue.text), "language": contact.language.map(FieldValue.text),
         ]

@@ -31,11 +31,13 @@ extension Spreadsheet {
 
 extension Spreadsheet.Cell {
     /// The cell as a table on the terminal shows it.
-    var text: String {
+    var text: String { text(in: Installation.currency) }
+
+    func text(in currency: Currency) -> String {
         switch self {
         case .text(let text): text
         case .number(let number): "\(number)"
-        case .amount(let hundredths): NumberFormat.amount(hundredths)
+        case .amount(let hundredths): currency.write(hundredths)
         case .day(let day): day.description
         }
     }

@@ -46,9 +46,10 @@ struct Status: AsyncParsableCommand {
 
     private func show(_ booking: BookingStatus, _ queries: QueryClient) async {
         async let found = fetchHistory(of: booking, queries)
-        await queries.summary(of: booking).show()
+        let summary = await queries.summary(of: booking)
+        summary.show()
         let story = await found
-        story.write(relatives: await queries.summaries(of: story.otherMembers))
+        story.write(of: summary, relatives: await queries.summaries(of: story.otherMembers))
     }
 
     private func hint(_ queries: QueryClient) async -> String {

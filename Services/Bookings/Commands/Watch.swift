@@ -27,7 +27,10 @@ struct Watch: AsyncParsableCommand {
                     error.map { "bookings: \("\($0)".printable)" }
                         ?? "Connected again; events published in between are not shown.")
             }
-            if !json { Output.error.line(Output.error.styled("Waiting for outcomes; Ctrl-C ends it.", .dim)) }
+            if !json {
+                await QueryClient(client, deadline: .now + .seconds(3), scope: nil).learnInstallation()
+                Output.error.line(Output.error.styled("Waiting for outcomes; Ctrl-C ends it.", .dim))
+            }
             await withTaskGroup { group in
                 group.addTask { for await event in events { show(event) } }
                 group.addTask { for await _ in await UnixSignalsSequence(trapping: .sigint, .sigterm) { return } }
@@ -58,7 +61,8 @@ struct Watch: AsyncParsableCommand {
         let status = outcome.event == RoutingKey.bookingChanged ? "changed" : outcome.status.rawValue
         let time = outcome.occurredAt.local
         let what =
-            outcome.totalPrice.map(NumberFormat.amount) ?? outcome.rawReason.map(BookingOutcome.Reason.sentence) ?? ""
+            outcome.totalPrice.map { Currency(known: outcome.currency).write($0) } ?? outcome.rawReason.map(
+                BookingOutcome.Reason.sentence) ?? ""
         let columns = [
             output.styled("\(time.second) \(time.zone)", .dim), output.styled(status.padded(to: 9), style),
             "\(outcome.bookingNumber)".padded(to: 7, onLeft: true),

@@ -13,7 +13,7 @@ struct BookingSummary: Sendable {
     private(set) var outcome: BookingOutcome?
     private(set) var details = HistoryStep.Details()
     private(set) var isFlightCancelled = false
-    private(set) var origin: String?
+    private(set) var places = FlightPlaces()
     private var arrivesAt: Timestamp?
 
     /// - Parameter request: the values of the request, which the status of a pending booking lacks.
@@ -31,7 +31,7 @@ struct BookingSummary: Sendable {
         details.language = outcome.language
         details.flightID = outcome.flightID
         details.departsAt = outcome.departsAt
-        origin = outcome.origin
+        places = outcome.places
         arrivesAt = outcome.arrivesAt
         isFlightCancelled = outcome.reason == .flightCancelled
     }
@@ -40,10 +40,15 @@ struct BookingSummary: Sendable {
     mutating func complete(from flights: [String: Flight]) {
         guard let flight = details.flightID.flatMap({ flights[$0] }) else { return }
         details.departsAt = flight.departsAt
-        origin = flight.origin
+        places = flight.places
         arrivesAt = flight.arrivesAt
         if flight.status == .cancelled { isFlightCancelled = true }
     }
+
+    var origin: String? { places.origin.name }
+
+    /// The departure in the origin's time.
+    var departure: WallTime? { details.departsAt.map(places.origin.wallTime) }
 
     /// Nil if it is unknown or erased.
     var name: String? { details.passengerName.flatMap { $0.isEmpty ? nil : $0 } }
@@ -65,9 +70,9 @@ struct BookingSummary: Sendable {
         facts.add(["Flight", .init(flight, isFlightCancelled ? .yellow : nil)])
         if let former = outcome?.movedFrom?.flightID { facts.add(["Moved from", .init(former)]) }
         if let origin { facts.add(["Origin", .init(origin)]) }
-        guard let departure = details.departsAt?.local.inWords else { return }
+        guard let departure = details.departsAt.map(places.origin.inWords) else { return }
         facts.add([.init(isFlightCancelled ? "Was to depart" : "Departure"), .init(departure)])
-        if let arrivesAt, !isFlightCancelled { facts.add(["Arrival", .init(arrivesAt.local.inWords)]) }
+        if let arrivesAt, !isFlightCancelled { facts.add(["Arrival", .init(places.destination.inWords(arrivesAt))]) }
     }
 
     /// Whether a flight goes to the booking's destination, and from the same origin if both origins are known.
@@ -112,7 +117,7 @@ struct BookingSummary: Sendable {
         for booking in bookings {
             let cells: [String?] = [
                 "\(booking.number)", booking.name, booking.outcome?.destination, booking.flight,
-                booking.details.departsAt?.local.description, booking.status, booking.id,
+                booking.departure?.description, booking.status, booking.id,
             ]
             table.add(cells.map { Table.Cell($0 ?? "") })
         }
@@ -132,6 +137,7 @@ extension BookingHistory {
 extension QueryClient {
     /// The bookings with their flights, and pending ones with their requests, as far as these can be looked up.
     func summaries(of bookings: [BookingStatus]) async -> [BookingSummary] {
+        await learnInstallation()
         var summaries: [BookingSummary] = []
         for booking in bookings {
             var request: HistoryStep.Details?

@@ -6,23 +6,29 @@ import CarameloTime
 
 extension HistoryWords {
     static var terminal: HistoryWords { HistoryWords(language: .english, clock: .shown) }
+
+    /// The words for a booking's details, whose departures are in the time of its origin.
+    static func terminal(for booking: BookingSummary) -> HistoryWords {
+        HistoryWords(language: .english, clock: booking.places.origin.shownClock)
+    }
 }
 
 extension BookingWithHistory {
     /// Writes what follows the booking's own facts.
     /// - Parameter relatives: ``otherMembers`` with names and flights.
-    func write(relatives: [BookingSummary]) {
+    func write(of summary: BookingSummary, relatives: [BookingSummary]) {
         let output = Output.standard
         let words = HistoryWords.terminal
         func heading(_ text: String) { output.line("\n" + output.styled(text, .bold)) }
         for line in waitingLines(words) { output.line("    " + line.printable) }
         if let steps = history?.steps, !steps.isEmpty {
             heading("History")
+            let details = HistoryWords.terminal(for: summary).details
             var table = Table([.text(""), .text("")])
             for step in steps {
                 let style: Style? = step.step == .mailFailed ? .red : nil
                 table.add([.init(step.at.local.toTheSecond, .dim), .init(words.headline(step), style)])
-                for line in words.details(from: step.before, to: step.after) { table.add(["", .init("  " + line)]) }
+                for line in details(step.before, step.after) { table.add(["", .init("  " + line)]) }
             }
             table.write(to: output, indent: 4)
         }

@@ -48,8 +48,9 @@ struct Import: AsyncParsableCommand {
             --history backfills bookings that another system has confirmed, so that reports and forecasts include \
             them. They are stored as they were: nobody is notified, and they take no seat. Each row also needs \
             confirmed_at, a date with or without a time, and total_price or base_fare; discount, tax and pet_tax are \
-            optional. Amounts are in pesos in tables, and in hundredths in JSON. Times without a zone are Colombia's, \
-            or those of --time-zone. Repeating the import creates no duplicates.
+            optional. Amounts are in the installation's currency, and in hundredths in JSON. Times without a zone are \
+            those of --time-zone, or else the installation's (UTC-5 in a Colombian installation). Repeating the \
+            import creates no duplicates.
 
             Limits: a text file of 2 GiB, a workbook of 512 MiB and 1,048,576 rows, a row of 64 KiB. A million rows \
             take less than 100 MB of memory.

@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloTime
 
 /// One import, from the first byte to the last outcome.
 struct ImportRun: Sendable {
@@ -20,6 +21,11 @@ struct ImportRun: Sendable {
         client = rules.options.dryRun ? nil : try await Self.connect(command.broker)
         check = await ImportCheck(command, file, client)
         do throws(ImportFailure) {
+            if command.history { try await Self.learnUnits(for: command, file, by: client) }
+            // The summary in JSON names the currency.
+            if client == nil, !command.history, command.broker.json {
+                _ = await command.broker.learnInstallationIfReachable()
+            }
             list = try await check.review(rules)
             await state.begin(list)
             if let path = rules.options.report { try await state.openReport(path, of: list) }
@@ -42,6 +48,29 @@ struct ImportRun: Sendable {
         guard let otherLogin else { return client }
         await client.close()
         throw ImportFailure("this login is the publisher \(otherLogin), not \(broker.name)", status: 64)
+    }
+
+    /// Past sales are read in the installation's currency and zone. Only a dry run does without the answer.
+    private static func learnUnits(for command: Import, _ file: ImportFile, by client: BookingClient?)
+        async throws(ImportFailure)
+    {
+        let installation = Installation.current
+        if let client {
+            if !installation.isKnown { _ = try? await command.broker.requiredDestinations(by: client) }
+            guard installation.isKnown else {
+                throw ImportFailure(
+                    "booking-intake has not answered, so the currency is unknown. Nothing was sent", status: 2)
+            }
+        } else if await !command.broker.learnInstallationIfReachable() {
+            let currency = Installation.currency
+            file.say(["the services have not answered, so amounts are checked as \(currency): CURRENCY sets another"])
+        }
+        if Installation.currency != .cop, LocalClock.configured == nil {
+            throw ImportFailure(LocalClock.unknownZone, status: 78)
+        }
+        if command.amounts == .pesos, !Installation.currency.isNamed(by: "peso") {
+            throw ImportFailure("amounts must be in \(Installation.currency): use --amounts units", status: 64)
+        }
     }
 
     /// Imports the file. The results are in ``state``.

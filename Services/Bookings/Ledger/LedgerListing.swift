@@ -9,11 +9,13 @@ import CarameloTime
 struct LedgerListing {
     private let output = Output.standard
     private var sums = LedgerSums()
+    private var currency = Currency.cop
 
     private var isEmpty: Bool { sums.sales + sums.refunds == 0 }
 
-    mutating func write(_ entries: [LedgerEntry]) throws(ExitCode) {
-        for entry in entries {
+    mutating func write(_ page: SalesList) throws(ExitCode) {
+        currency = Currency(known: page.currency)
+        for entry in page.sales {
             if isEmpty { output.line(output.styled(Self.headings, .dim)) }
             try sums.add(entry)
             let route = [entry.origin, entry.destination].compactMap(\.self).joined(separator: " → ")
@@ -21,7 +23,7 @@ struct LedgerListing {
             output.line(
                 Self.line(
                     entry.at.local.toTheSecond, entry.kind.rawValue, "\(entry.bookingNumber)",
-                    NumberFormat.amount(entry.totalPrice), entry.publisher ?? "", trip))
+                    currency.write(entry.totalPrice), entry.publisher ?? "", trip))
         }
     }
 
@@ -31,7 +33,7 @@ struct LedgerListing {
         table.add(["Sales", Table.Cell(NumberFormat.count(sums.sales))])
         table.add(["Refunds", Table.Cell(NumberFormat.count(sums.refunds))])
         for amount in LedgerAmount.allCases {
-            let texts = [amount.name(in: .english), NumberFormat.amount(sums[amount])]
+            let texts = [amount.name(in: .english), currency.write(sums[amount])]
             table.add(texts.map { Table.Cell($0, amount == .total ? .bold : nil) })
         }
         output.line()

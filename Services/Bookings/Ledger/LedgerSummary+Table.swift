@@ -17,7 +17,8 @@ extension LedgerSummary {
         var table = Table(subjectHeadings.map { .text($0.uppercased()) } + numbers.map { .number($0.uppercased()) })
         let rows = rows(clock)
         for (index, row) in rows.enumerated() {
-            table.add(row.map { Table.Cell($0.text, index == rows.count - 1 ? .bold : nil) })
+            table.add(
+                row.map { Table.Cell($0.text(in: Currency(known: currency)), index == rows.count - 1 ? .bold : nil) })
         }
         table.write(to: output)
     }
@@ -44,9 +45,10 @@ extension LedgerSummary {
     private func subjectTexts(of line: Line, _ clock: LocalClock) -> [String] {
         let subject = line.subject
         let route = [subject.origin ?? "(none)", subject.destination ?? ""]
+        let departure = line.departsAt.map { LedgerDeparture($0, in: line.originTimeZone, besides: clock) }
         return switch grouping {
         case .route: route
-        case .flight: [subject.flightID ?? "(none)", line.departsAt.map(clock.wallTime)?.withoutZone ?? ""] + route
+        case .flight: [subject.flightID ?? "(none)", departure?.dayAndTime ?? ""] + route
         case .publisher: [subject.publisher ?? "(none)"]
         }
     }

@@ -17,6 +17,7 @@ struct LedgerSummary: Encodable {
     struct Line: Encodable {
         var subject: Subject
         var departsAt: Timestamp?
+        var originTimeZone: String?
         var sums = LedgerSums()
 
         private enum CodingKeys: String, CodingKey {
@@ -49,7 +50,8 @@ struct LedgerSummary: Encodable {
         for entry in page.sales {
             let subject = subject(of: entry)
             let departsAt = grouping == .flight ? entry.departsAt : nil
-            try linesBySubject[subject, default: Line(subject: subject, departsAt: departsAt)].sums.add(entry)
+            let line = Line(subject: subject, departsAt: departsAt, originTimeZone: entry.originTimeZone)
+            try linesBySubject[subject, default: line].sums.add(entry)
             try total.add(entry)
         }
     }

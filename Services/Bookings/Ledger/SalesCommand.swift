@@ -51,15 +51,15 @@ struct SalesCommand: AsyncParsableCommand {
         if let by {
             try await sum(by: by, into: export)
         } else if let export {
-            let columns = LedgerColumns(language: .english, clock: .shown)
             try await readPages { page, _ throws(ExitCode) in
+                let columns = LedgerColumns(language: .english, clock: .shown)
                 try export.add(page.sales.map(columns.row), headings: columns.headings(currency: page.currency))
             }
         } else if broker.json {
             try await readPages { _, body in Output.standard.line(body) }
         } else {
             var listing = LedgerListing()
-            try await readPages { page, _ throws(ExitCode) in try listing.write(page.sales) }
+            try await readPages { page, _ throws(ExitCode) in try listing.write(page) }
             listing.writeTotal()
         }
         try export?.finish()
@@ -91,6 +91,7 @@ struct SalesCommand: AsyncParsableCommand {
                     if broker.json { Output.standard.line(body) } else { broker.explain(reply) }
                     return .failure
                 case .answered(let page):
+                    if !broker.json { await broker.lookups(on: client).learnInstallation() }
                     do throws(ExitCode) { try use(page, body) } catch { return error }
                     after = page.next
                 }

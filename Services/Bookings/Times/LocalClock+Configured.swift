@@ -4,23 +4,37 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// The time zone in which the command reads and shows times.
+/// The time zone in which the command reads and shows times, unless a place has its own zone.
 extension LocalClock {
-    static let nameInEnvironment = configuredName(in: BrokerAddresses.variable)
+    static let nameInEnvironment = BrokerAddresses.variable(variable)
 
-    /// The zone of `REPORT_TIME_ZONE`; nil if the system doesn't know it.
-    ///
-    /// Its first use sets `TZ`, so that must come before other threads read the environment.
-    static let configured = try? LocalClock(timeZone: nameInEnvironment)
+    /// `REPORT_TIME_ZONE` overrides the installation's zone.
+    static var nameInUse: String { nameInEnvironment ?? Installation.current.timeZone }
+
+    /// The zone for input; nil if the system doesn't know it.
+    static var configured: LocalClock? { named(nameInUse) ?? (try? LocalClock(timeZone: nameInUse)) }
 
     /// The zone for output. If the configured zone is unknown, times are shown in UTC.
-    static let shown: LocalClock = {
-        if let configured { return configured }
-        Output.error.line("bookings: \(unknownZone), so times are in UTC.")
-        return LocalClock(name: "UTC") { _ in 0 }
-    }()
+    static var shown: LocalClock {
+        let installation = Installation.current
+        guard let configured else {
+            installation.note("\(unknownZone), so times are in UTC.")
+            return LocalClock(name: "UTC") { _ in 0 }
+        }
+        if nameInEnvironment == nil, installation.isUnanswered {
+            installation.note("booking-intake has not answered, so days and times are in the default zone, UTC−5.")
+        }
+        return configured
+    }
 
-    static var unknownZone: String { "\(variable): \(UnknownZone(name: nameInEnvironment))".printable }
+    static var unknownZone: String {
+        let source = nameInEnvironment == nil ? "the installation's \(variable)" : variable
+        return "\(source): \(UnknownZone(name: nameInUse))".printable
+    }
+
+    /// The zone of imported times that name no zone; nil for Colombia's. An installation in Colombian pesos keeps that
+    /// zone, because the id of an imported sale depends on its time.
+    static var ofImports: LocalClock? { Installation.currency == .cop ? nil : configured }
 }
 
 extension Timestamp {

@@ -50,7 +50,13 @@ enum TypedTime: Equatable {
 
     private static func local(_ reading: Timestamp, in zone: LocalClock) -> TypedTime {
         let times = zone.times(showing: reading)
-        if times.isEmpty { return .unclear("does not exist in \(zone.name): the clocks go forward then") }
+        if times.isEmpty {
+            let before = WallTime(reading, offset: zone.offset(at: reading.advanced(bySeconds: -86_400))).zone
+            let example = "\"\(WallTime(reading, offset: 0).withoutZone) \(before)\""
+            return .unclear(
+                "does not exist in \(zone.name): the clocks go forward then. "
+                    + "Write another time, or add an offset, as in \(example)")
+        }
         if times.count == 1 { return .time(times[0]) }
         let choices = times.map { "\"\(zone.wallTime($0))\"" }.joined(separator: " or ")
         return .unclear("comes twice in \(zone.name), because the clocks go back: write \(choices)")
@@ -58,26 +64,49 @@ enum TypedTime: Equatable {
 }
 
 extension Broker {
-    /// Reads the value of an option.
+    /// Checks the value of an option as far as that is possible without a time zone.
     /// - Parameter field: its name in the message.
-    /// - Returns: nil if it is nothing like a time.
-    /// - Throws: status 1 for an unclear time, and 78 for a local one without a known zone.
-    func time(_ typed: String, for field: String) throws(ExitCode) -> Timestamp? {
-        switch TypedTime(typed, in: .configured) {
-        case .time(let time): return time
-        case .unreadable: return nil
+    /// - Returns: whether the value is a local time.
+    /// - Throws: status 1 for an unclear time, and 78 for a local time if `REPORT_TIME_ZONE` is invalid.
+    func isLocalTime(_ typed: String?, for field: String) throws(ExitCode) -> Bool {
+        switch typed.map({ TypedTime($0, in: nil) }) {
         case .unclear(let problem): throw refusal(of: field, problem)
-        case .needsZone:
-            Output.error.line("bookings: \(LocalClock.unknownZone)")
-            throw ExitCode(78)
+        case .needsZone where LocalClock.nameInEnvironment != nil && LocalClock.configured == nil:
+            throw Self.missingZone(of: Place())
+        case .needsZone: return true
+        case .time, .unreadable, nil: return false
         }
     }
 
-    /// Like ``time(_:for:)``, but refuses a value that is not a time. Returns nil for an omitted option.
-    func validTime(_ typed: String?, for field: String) throws(ExitCode) -> Timestamp? {
+    /// Asks for the zones in which local times are read.
+    func requireZones() async throws -> [Destination] {
+        try await requireDestinations(
+            for: "the time zone", advice: "Add an offset to each time, as in \"2040-12-01 14:30 UTC+1\".")
+    }
+
+    /// Reads the value of an option. A local time needs ``requireZones()`` first.
+    /// - Parameter field: its name in the message.
+    /// - Returns: nil if it is nothing like a time.
+    /// - Throws: status 1 for an unclear time, and 78 for a local one without a known zone.
+    func time(_ typed: String, at place: Place = Place(), for field: String) throws(ExitCode) -> Timestamp? {
+        switch TypedTime(typed, in: place.clock) {
+        case .time(let time): return time
+        case .unreadable: return nil
+        case .unclear(let problem): throw refusal(of: field, problem)
+        case .needsZone: throw Self.missingZone(of: place)
+        }
+    }
+
+    /// Like ``time(_:at:for:)``, but refuses a value that is not a time. Returns nil for an omitted option.
+    func validTime(_ typed: String?, at place: Place, for field: String) throws(ExitCode) -> Timestamp? {
         guard let typed else { return nil }
-        if let time = try time(typed, for: field) { return time }
+        if let time = try time(typed, at: place, for: field) { return time }
         throw refusal(of: field, "must be a date with a time of day, such as \"2040-12-01 14:30\"")
+    }
+
+    private static func missingZone(of place: Place) -> ExitCode {
+        Output.error.line("bookings: \(place.unknownZone)")
+        return ExitCode(78)
     }
 
     /// Prints a refusal in the form that the services give it, and returns its exit status.

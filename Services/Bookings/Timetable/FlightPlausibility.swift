@@ -34,7 +34,7 @@ struct FlightPlausibility {
         var warnings: [TimetableRemark] = []
         func compare(_ column: TimetableColumn, _ amount: Int, with usual: Int) {
             guard usual > 0, max(amount, usual) > min(amount, usual) * Self.maxFactor else { return }
-            let text = "\(NumberFormat.amount(amount)) is far from the destination's \(NumberFormat.amount(usual))"
+            let text = "\(Installation.amount(amount)) is far from the destination's \(Installation.amount(usual))"
             warnings.append(TimetableRemark("\(column.rawValue) \(text)", kind: column.rawValue))
         }
         if let fare = changed(\.baseFare) { compare(.baseFare, fare, with: destination.baseFare) }

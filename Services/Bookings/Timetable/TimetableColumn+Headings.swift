@@ -66,7 +66,8 @@ extension TimetableColumn {
         // On its own, `Sale` is the Spanish opposite of `Llega`.
         if heading.folded == "sale" { return [.departure] }
         let hasZone = ColumnUnit(heading).zone != nil
-        let subjects = heading.words.flatMap { word -> [Subject] in
+        let code = ColumnUnit.currencyCode(in: heading)?.lowercased()
+        let subjects = heading.words.filter { $0 != code }.flatMap { word -> [Subject] in
             if let subject = byStem[word.hasSuffix("s") ? String(word.dropLast()) : word] { return [subject] }
             if ColumnUnit.isUnit(word) || hasZone && Int(word) != nil { return [] }
             return Term.terms(of: word).map(Subject.term)

@@ -31,23 +31,28 @@ enum TimetableColumn: String, CaseIterable {
     }
 
     /// The exported value; nil if the terms have no value for this column.
-    func cell(of terms: SaleTerms) -> Spreadsheet.Cell? {
+    func cell(of terms: SaleTerms, at places: FlightPlaces) -> Spreadsheet.Cell? {
         switch self {
         case .flightID, .status, .date, .arrivalDate: nil
         case .origin: terms.origin.map { .text($0) }
         case .destination: terms.destination.map { .text($0) }
-        case .departsAt: terms.departsAt.map(Self.timeCell)
-        case .arrivesAt: terms.arrivesAt.map(Self.timeCell)
+        case .departsAt: terms.departsAt.map { timeCell($0, places) }
+        case .arrivesAt: terms.arrivesAt.map { timeCell($0, places) }
         case .seats: terms.seats.map { .number($0) }
         case .baseFare: terms.baseFare.map { .amount($0) }
         case .tax: terms.tax.map { .amount($0) }
-        case .saleEndsAt: terms.saleEndsAt.map(Self.timeCell)
+        case .saleEndsAt: terms.saleEndsAt.map { timeCell($0, places) }
         }
     }
 
+    /// The place in whose time the column is read and written.
+    func place(among places: FlightPlaces) -> Place {
+        self == .arrivesAt || self == .arrivalDate ? places.destination : places.origin
+    }
+
     /// The offset makes the file independent of the reader's zone, and stops spreadsheets from reformatting the time.
-    private static func timeCell(_ time: Timestamp) -> Spreadsheet.Cell {
-        let local = String(time.local.description.map { $0 == "−" ? "-" : $0 })
+    private func timeCell(_ time: Timestamp, _ places: FlightPlaces) -> Spreadsheet.Cell {
+        let local = String(place(among: places).wallTime(time).description.map { $0 == "−" ? "-" : $0 })
         let isExact = TypedTime(local, in: nil) == .time(time)
         return .text(isExact ? local : time.description)
     }
@@ -63,7 +68,7 @@ extension Spreadsheet {
                 switch column {
                 case .flightID: .text(flight.flightID)
                 case .status: .text(flight.rawStatus ?? "")
-                default: column.cell(of: terms) ?? .text("")
+                default: column.cell(of: terms, at: flight.places) ?? .text("")
                 }
             }
         }
@@ -72,9 +77,9 @@ extension Spreadsheet {
 
 extension SaleTerms {
     /// A text such as `seats 48 → 70` for each value of a flight that differs.
-    func differences(from before: SaleTerms) -> [String] {
+    func differences(from before: SaleTerms, at places: FlightPlaces) -> [String] {
         TimetableColumn.exported.compactMap { column in
-            let (old, new) = (column.cell(of: before), column.cell(of: self))
+            let (old, new) = (column.cell(of: before, at: places), column.cell(of: self, at: places))
             return old == new ? nil : "\(column.rawValue) \(old?.text ?? "none") → \(new?.text ?? "none")"
         }
     }

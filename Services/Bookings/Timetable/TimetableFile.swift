@@ -29,6 +29,7 @@ struct TimetableFile {
     private let options: TimetableOptions
     private let rules: ListRules
     private var hasExportedNames = false
+    private var amountHeadings: [String] = []
     /// The columns of dates and times in the current sheet, by index.
     private var profiles: [Int: ColumnProfile] = [:]
 
@@ -46,6 +47,14 @@ struct TimetableFile {
         }
         notes += otherSheets.map(\.sentence)
         if rows.isEmpty { throw ImportFailure("the file contains no flights") }
+    }
+
+    /// Refuses a column in a foreign currency. The file is read before the installation's currency is known.
+    func checkCurrency() throws(ImportFailure) {
+        for heading in amountHeadings {
+            guard let currency = ColumnUnit.foreignCurrency(in: heading) else { continue }
+            throw ImportFailure("\(heading.shown) is in \(currency): convert it to \(ColumnUnit.ownCurrency)")
+        }
     }
 
     private mutating func add(_ table: TableRows) throws(ImportFailure) {
@@ -71,6 +80,7 @@ struct TimetableFile {
         }
         if rows.count > Self.maxRows { throw ImportFailure("a timetable has at most \(Self.maxRows.counted("row"))") }
         guard table.isLast else { return }
+        amountHeadings += layout.columns.filter(\.key.isAmount).values.sorted().map { header.names[$0] }
         notes += header.titles.map { "line \($0.line), \($0.text.shown), is skipped as a title" }
         if !layout.computed.isEmpty { notes.append("skipped as computed values: \(layout.computed.listed)") }
         warnings += header.names.indices.compactMap { profiles[$0]?.swapRemark(heading: header.names[$0].shown) }

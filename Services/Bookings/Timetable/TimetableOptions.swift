@@ -10,7 +10,8 @@ struct TimetableOptions: ParsableArguments {
     var ignoreColumn: [String] = []
     @Option(help: "Which comes first in dates like 03/04/2040: dmy the day, mdy the month.")
     var dates: ImportDate.Order?
-    @Option(help: ArgumentHelp("The zone of the file's times, such as UTC; by default local time.", valueName: "zone"))
+    @Option(
+        help: ArgumentHelp("The zone of the file's times, such as UTC; by default each place's.", valueName: "zone"))
     var timeZone: String?
     @Option(help: ArgumentHelp("A workbook's sheet; can be repeated. By default the first.", valueName: "name"))
     var sheet: [String] = []

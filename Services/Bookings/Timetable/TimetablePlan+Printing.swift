@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloWorkbook
 
 extension TimetablePlan {
     /// Changes are always listed in full.
@@ -68,13 +69,13 @@ extension TimetablePlan {
         if new.isEmpty { return }
         let shown = new.prefix(Self.maxNewFlightsShown)
         let columns = TimetableColumn.exported.filter { column in
-            shown.contains { $0.terms.flatMap(column.cell) != nil }
+            shown.contains { $0.cell(column) != nil }
         }
         let headings = columns.map { Table.Column.text($0.rawValue.uppercased()) }
         var table = Table([.text("NEW")] + headings + [.number("PRICE")])
         for entry in shown {
-            let values = columns.map { Table.Cell(entry.terms.flatMap($0.cell)?.text ?? "") }
-            let total = Table.Cell(price(entry.terms).map(NumberFormat.amount) ?? "")
+            let values = columns.map { Table.Cell(entry.cell($0)?.text ?? "") }
+            let total = Table.Cell(price(entry.terms).map(Installation.amount) ?? "")
             table.add([Table.Cell(entry.flightID, .bold)] + values + [total])
         }
         table.write(to: .standard)
@@ -86,9 +87,10 @@ extension TimetablePlan {
     private func writeChanges() {
         var table = Table([.text("CHANGED"), .text("")])
         for entry in entries where entry.action == .changed {
-            guard let before = entry.stored?.terms, var lines = entry.terms?.differences(from: before) else { continue }
+            guard let before = entry.stored?.terms, var lines = entry.terms?.differences(from: before, at: entry.places)
+            else { continue }
             if let old = price(before), let new = price(entry.terms), old != new {
-                lines.append("price \(NumberFormat.amount(old)) → \(NumberFormat.amount(new))")
+                lines.append("price \(Installation.amount(old)) → \(Installation.amount(new))")
             }
             if entry.movedSeats > 0 { lines.append("moves \(entry.movedSeats.counted("passenger"))") }
             for (index, line) in lines.enumerated() {
@@ -96,5 +98,11 @@ extension TimetablePlan {
             }
         }
         if !table.isEmpty { table.write(to: .standard) }
+    }
+}
+
+extension TimetablePlan.Entry {
+    fileprivate func cell(_ column: TimetableColumn) -> Spreadsheet.Cell? {
+        terms.flatMap { column.cell(of: $0, at: places) }
     }
 }

@@ -1,3 +1,4 @@
+import CarameloCommandLine
 import CarameloContract
 
 /// Compares a timetable with the stored flights. It finds the rows that booking-intake would refuse, so that a file
@@ -10,6 +11,7 @@ struct TimetablePlan {
         let flightID: String
         let stored: Flight?
         var command: FlightSchedule?
+        var places = FlightPlaces()
         var action = Action.unchanged
         /// The problems of the row, the reason for skipping it, or warnings.
         var remarks: [TimetableRemark] = []
@@ -31,11 +33,16 @@ struct TimetablePlan {
     var entries: [Entry] = []
     let fileWarnings: [String]
     private let destinations: [String: Destination]
+    private let zones: PlaceZones
     private var origins: TimetableOrigins
+    /// The hints in the titles of each sheet.
+    private var amountHints: [[String]: [AmountHint]] = [:]
 
     init(_ file: TimetableFile, flights: [String: Flight], destinations: [Destination], force: Bool) {
         fileWarnings = file.warnings
         self.destinations = Dictionary(destinations.map { ($0.destination, $0) }) { first, _ in first }
+        zones = PlaceZones(destinations)
+        for titles in Set(file.rows.map(\.units.titles)) { amountHints[titles] = titles.compactMap(AmountHint.init) }
         origins = TimetableOrigins(registered: destinations.map(\.destination))
         var firstPlaces: [String: RowPlace] = [:]
         for row in file.rows {
@@ -72,7 +79,8 @@ struct TimetablePlan {
 
     private mutating func compare(_ row: TimetableFile.Row, with stored: Flight?, force: Bool) -> Entry {
         var entry = Entry(place: row.place, flightID: stored?.flightID ?? row[.flightID] ?? "", stored: stored)
-        var reader = TimetableRowReader(row)
+        entry.places = places(of: row, stored)
+        var reader = TimetableRowReader(row, at: entry.places)
         guard var command = reader.command(after: stored) else {
             entry.reject(reader.problems)
             return entry
@@ -93,13 +101,23 @@ struct TimetablePlan {
             terms: command.terms(after: stored), before: stored?.terms, destination: destination, now: .now)
         entry.remarks = warnings + check.warnings
         if check.setsAmount,
-            let hint = row.units.amountHints.first(where: { $0.isCertain || !check.amountWarnings.isEmpty })
+            let hint = amountHints[row.units.titles]?.first(where: { $0.isCertain || !check.amountWarnings.isEmpty })
         {
-            let text =
-                "\(hint.title.shown) names \(hint.unit): write the amounts in Colombian pesos, and correct that title"
+            let advice = "write the amounts in \(Installation.currency.fullName), and correct that title"
+            let text = "\(hint.title.shown) names \(hint.unit): \(advice)"
             entry.reject([TimetableRemark(text)])
         }
         return entry
+    }
+
+    /// The places that the flight has once the row is applied.
+    private mutating func places(of row: TimetableFile.Row, _ stored: Flight?) -> FlightPlaces {
+        var origin = stored?.origin
+        if let typed = row[.origin], typed != origin, row.cells[.origin] != origin {
+            origin = typed.isEmpty || typed.isNothing ? nil : origins.check(typed).name
+        }
+        let keepsDestination = row.cells[.destination] == stored?.destination
+        return zones.places(from: origin, to: (keepsDestination ? nil : row[.destination]) ?? stored?.destination)
     }
 
     private func decide(_ command: FlightSchedule, _ stored: Flight?, status text: String) -> (Action, [String]) {

@@ -7,10 +7,14 @@ struct TimetableRowReader {
     private typealias Parser<Value> = (TimetableColumn, String) throws -> Value
 
     private let row: TimetableFile.Row
+    private let places: FlightPlaces
     private(set) var problems: [TimetableRemark] = []
     private(set) var warnings: [TimetableRemark] = []
 
-    init(_ row: TimetableFile.Row) { self.row = row }
+    init(_ row: TimetableFile.Row, at places: FlightPlaces) {
+        self.row = row
+        self.places = places
+    }
 
     /// - Returns: nil if the row has ``problems``.
     mutating func command(after stored: Flight?) -> FlightSchedule? {
@@ -18,7 +22,7 @@ struct TimetableRowReader {
             problems = [problem]
             return nil
         }
-        var times = TimetableTimeReader(row)
+        var times = TimetableTimeReader(row, at: places)
         var command = FlightSchedule()
         command.flightID = stored?.flightID ?? required(.flightID, nil, Self.name) ?? ""
         command.destination = required(.destination, stored?.destination, Self.name) ?? ""
@@ -74,26 +78,33 @@ struct TimetableRowReader {
     }
 
     private static func count(_ column: TimetableColumn, _ text: String) throws -> Int {
-        guard let hundredths = Amount.typed(text), hundredths.isMultiple(of: 100) else {
+        // Pesos are written as counts are: `1,200` has no decimals.
+        guard let hundredths = Currency.cop.read(typed: text), hundredths.isMultiple(of: 100) else {
             throw TimetableRemark(column, text, "must be a whole number")
         }
         return hundredths / 100
     }
 
     private func amount(_ column: TimetableColumn, _ text: String) throws -> Int {
+        let currency = Installation.currency
         if let symbol = row.formats[column]?.unit, !symbol.isEmpty, case let unit = ColumnUnit(symbol),
             unit.isPercent || unit.foreignCurrency != nil
         {
-            throw TimetableRemark(column, text, "is formatted as \(symbol.shown), but must be in Colombian pesos")
+            throw TimetableRemark(column, text, "is formatted as \(symbol.shown), but must be in \(currency.fullName)")
         }
-        let scale = row.units.scales[column] ?? .pesos
+        let scale = row.units.scales[column] ?? .units
         if scale.isAmbiguous(text) {
-            throw TimetableRemark(column, text, "has two readings in \(scale.rawValue): write the amounts in pesos")
+            throw TimetableRemark(
+                column, text, "has two readings in \(scale.rawValue): write the amounts in \(currency.name)")
         }
         // A spreadsheet drops digits when it saves a number as 4.1E+05.
-        guard !text.contains(where: { "eE".contains($0) }), let amount = Amount.hundredths(text),
+        guard !text.contains(where: { "eE".contains($0) }), let amount = currency.read(text),
             case (let product, false) = amount.multipliedReportingOverflow(by: scale.factor)
-        else { throw TimetableRemark(column, text, "must be an amount in pesos, such as 410000 or 410,000.50") }
+        else {
+            let examples = currency.hasNegligibleCents ? "410000 or 410,000.50" : "89.90 or 1,089.90"
+            let expectation = "must be an amount in \(currency.name), such as \(examples)"
+            throw TimetableRemark(column, text, currency.problem(ofAmount: text) ?? expectation)
+        }
         return product / 100
     }
 }

@@ -14,6 +14,12 @@ struct TimetableRun {
         try broker.checkScope(of: FlightSchedule.routingKey)
         let file = try await read(path)
         var plan = try await broker.value { client throws(ClientError) in try await compare(file, client) }
+        do throws(ImportFailure) {
+            try file.checkCurrency()
+        } catch {
+            error.show(file: path)
+            throw ExitCode(error.status)
+        }
         // Only --yes applies a file, so it can't also mean that the warnings have been read.
         let asks = isConfirmed && !force && broker.canAsk && plan.isDoubtful && plan.count(.problem) == 0
         if asks {
@@ -56,6 +62,7 @@ struct TimetableRun {
         guard case .answered(let list) = try await client.ask(DestinationsQuery(), timeout: broker.timeout) else {
             throw .unreadable("the query for the destinations was refused")
         }
+        Installation.current.adopt(list)
         let queries = Set(file.rows.flatMap(\.possibleIDs)).map { FlightQuery(flightID: $0) }
         var flights: [String: Flight] = [:]
         for answer in try await client.askAll(queries, timeout: broker.timeout) {

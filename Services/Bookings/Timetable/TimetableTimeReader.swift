@@ -8,9 +8,13 @@ struct TimetableTimeReader {
     private static let century = 2000
 
     let row: TimetableFile.Row
+    let places: FlightPlaces
     private(set) var warnings: [TimetableRemark] = []
 
-    init(_ row: TimetableFile.Row) { self.row = row }
+    init(_ row: TimetableFile.Row, at places: FlightPlaces) {
+        self.row = row
+        self.places = places
+    }
 
     /// - Parameter departure: nil while the departure itself is read.
     mutating func time(_ column: TimetableColumn, departure: Timestamp?) throws(TimetableRemark) -> Timestamp {
@@ -19,7 +23,7 @@ struct TimetableTimeReader {
         if row.formats[column]?.showsTime == true, Day(text) != nil { text += " 00:00" }
         let dateColumn: TimetableColumn? = column == .departsAt ? .date : column == .arrivesAt ? .arrivalDate : nil
         let statedDay = try day(in: dateColumn)
-        let departureDay = departure.map { (row.units.zones[column] ?? .shown).day(of: $0) }
+        let departureDay = departure.map { (row.units.zones[column] ?? places.origin.shownClock).day(of: $0) }
         // If the departure has a `+1` too, both are offsets.
         let mark = column == .arrivesAt && DayMark(row[.departsAt] ?? "") == nil ? DayMark(text) : nil
 
@@ -42,7 +46,12 @@ struct TimetableTimeReader {
         guard let departure, let departureDay else {
             throw remark(column, "needs a date, in the same cell or in the column date")
         }
-        var day = departureDay.advanced(by: mark?.days ?? 0)
+        // `+1` counts from the date at the origin. At the destination, the departure may be on another date.
+        let zone = row.units.zones[column] ?? column.place(among: places).shownClock
+        var day = mark.map { departureDay.advanced(by: $0.days) } ?? zone.day(of: departure)
+        if Self.isOutOfOrder("\(day) \(clock)", in: zone, column, departure: departure) {
+            day = day.advanced(by: column == .arrivesAt ? 1 : -1)
+        }
         var time = try read("\(day) \(clock)", column)
         // The arrival follows the departure, and the end of the sale precedes it. An offset can add a second day.
         for _ in 1...2 where column == .arrivesAt ? time < departure : time > departure {
@@ -52,22 +61,36 @@ struct TimetableTimeReader {
         return time
     }
 
+    /// Whether a local time is on the wrong side of the departure with every offset that applies around the departure.
+    /// Such a time belongs to another day, so it does not matter whether the clocks skip or repeat it.
+    private static func isOutOfOrder(
+        _ text: String, in zone: LocalClock, _ column: TimetableColumn, departure: Timestamp
+    ) -> Bool {
+        [-7200, 7200].allSatisfy { seconds in
+            let offset = zone.offset(at: departure.advanced(bySeconds: seconds))
+            let fixed = LocalClock(name: zone.name) { _ in offset }
+            guard case .time(let time) = TypedTime(text, in: fixed) else { return false }
+            return column == .arrivesAt ? time < departure : time > departure
+        }
+    }
+
     private mutating func read(_ text: String, _ column: TimetableColumn) throws(TimetableRemark) -> Timestamp {
         let zone = row.units.zones[column]
         let order = row.units.orders[column]
-        switch TypedTime(text, in: zone ?? .configured, order: order, century: Self.century) {
+        let place = column.place(among: places)
+        switch TypedTime(text, in: zone ?? place.clock, order: order, century: Self.century) {
         case .time(let time):
             if let mark = DayMark(text) { warnings.append(remark(column, "is read as UTC+\(mark.days)")) }
-            if zone == nil, !row.units.zoneHints.isEmpty,
+            if zone == nil, !row.units.localColumns.contains(column), !row.units.zoneHints.isEmpty,
                 TypedTime(text, in: nil, order: order, century: Self.century) == .needsZone
             {
-                try checkZoneHints(at: time)
+                try checkZoneHints(at: time, place)
             }
             return time
         case .unclear(let problem):
             let needsOrder = if case .day = date(text, column) { false } else { order == nil }
             throw remark(column, problem + (needsOrder ? ", or add --dates dmy or --dates mdy" : ""))
-        case .needsZone: throw remark(column, "needs an offset: \(LocalClock.unknownZone)")
+        case .needsZone: throw remark(column, "needs an offset: \(place.unknownZone)")
         case .unreadable:
             if row.cells[.date] != nil { throw remark(column, "must be a time of day, such as 14:30") }
             let problem = ImportDate.problem(ofSerial: text)
@@ -75,12 +98,13 @@ struct TimetableTimeReader {
         }
     }
 
-    private mutating func checkZoneHints(at time: Timestamp) throws(TimetableRemark) {
-        let local = LocalClock.shown
+    private mutating func checkZoneHints(at time: Timestamp, _ place: Place) throws(TimetableRemark) {
+        let local = place.shownClock
         for hint in row.units.zoneHints where hint.zone?.offset(at: time) != local.offset(at: time) {
             let title = hint.title.shown
             if hint.isCertain {
-                let options = "--time-zone \(hint.zone?.name ?? "with its offset"), or --time-zone \(local.name)"
+                let other = place.zone == nil ? "--time-zone \(local.name)" : "remove that title if the times are local"
+                let options = "--time-zone \(hint.zone?.name ?? "with its offset"), or \(other)"
                 throw TimetableRemark("\(title) names a time zone: add \(options)")
             }
             warnings.append(

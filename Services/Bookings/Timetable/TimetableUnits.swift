@@ -7,34 +7,35 @@ struct TimetableUnits {
     private(set) var orders: [TimetableColumn: ImportDate.Order] = [:]
     private(set) var scales: [TimetableColumn: AmountScale] = [:]
     private(set) var zoneHints: [ZoneHint] = []
-    private(set) var amountHints: [AmountHint] = []
+    /// The columns whose headings say that their times are local.
+    private(set) var localColumns: Set<TimetableColumn> = []
+    /// The titles and the name of the sheet.
+    private(set) var titles: [String] = []
 
     init() {}
 
     init(_ header: TableHeader, columns: [TimetableColumn: Int], _ rules: ListRules) throws(ImportFailure) {
-        var titles = header.titles.map(\.text) + [header.sheet].compactMap(\.self)
-        amountHints = titles.compactMap(AmountHint.init)
+        titles = header.titles.map(\.text) + [header.sheet].compactMap(\.self)
+        var zoneTexts = titles
         for (column, index) in columns.sorted(by: { $0.value < $1.value }) {
             let heading = header.names[index]
             let unit = ColumnUnit(heading)
             if unit.isPercent {
                 throw ImportFailure("\(heading.shown) has percentages: convert them to absolute values")
             }
-            if column.isAmount, let currency = unit.foreignCurrency {
-                throw ImportFailure("\(heading.shown) is in \(currency): convert it to Colombian pesos (COP)")
-            }
             scales[column] = unit.scale
             guard column.isTime else { continue }
             orders[column] = unit.order ?? rules.options.dates
-            zones[column] = rules.zone ?? (heading.words.contains("local") ? LocalClock.configured : nil)
+            zones[column] = rules.zone
+            if heading.words.contains("local") { localColumns.insert(column) }
             guard let name = unit.zone else { continue }
             guard let zone = LocalClock(typed: name) else {
                 throw ImportFailure("the zone of \(heading.shown) must be like UTC or UTC-5")
             }
             zones[column] = zone
             // The zone of one column may be meant for the other columns too.
-            titles.append(heading)
+            zoneTexts.append(heading)
         }
-        zoneHints = titles.compactMap(ZoneHint.init)
+        zoneHints = zoneTexts.compactMap(ZoneHint.init)
     }
 }

@@ -53,11 +53,11 @@ struct ZoneHint {
 struct AmountHint {
     let title: String
     let unit: String
-    /// Whether the title names amounts and a foreign currency, but not Colombian pesos.
+    /// Whether the title names amounts and a foreign currency, but not the installation's.
     let isCertain: Bool
 
     init?(_ title: String) {
-        let currency = ColumnUnit.foreignCurrency(in: title)
+        let currency = ColumnUnit.foreignCurrency(in: ColumnUnit.withoutBrackets(title))
         guard let unit = currency ?? ColumnUnit(title: title).scale?.rawValue else { return nil }
         self.title = title
         self.unit = unit
@@ -67,6 +67,6 @@ struct AmountHint {
             unit.count <= 3
             || zip(words, words.dropFirst()).contains { ["in", "en"].contains($0) && $1 == unit.folded }
         let namesAmounts = Heading(title, at: -1).has(.fare, .total, .tax, .currency)
-        isCertain = currency != nil && isUnit && namesAmounts && !words.contains { ColumnUnit.isPesos($0) }
+        isCertain = currency != nil && isUnit && namesAmounts && !words.contains { ColumnUnit.isOwnCurrency($0) }
     }
 }

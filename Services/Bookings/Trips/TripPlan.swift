@@ -32,7 +32,7 @@ struct TripPlan: Encodable {
                 + amounts.map(Table.Column.number))
         for (index, booking) in bookings.enumerated() {
             let cells = [
-                "\(booking.number)", booking.name, booking.flight, booking.details.departsAt?.local.description,
+                "\(booking.number)", booking.name, booking.flight, booking.departure?.description,
             ]
             table.add(cells.map { .init($0 ?? "") } + Self.cells(booking.outcome?.totalPrice ?? 0, prices?[index]))
         }
@@ -42,10 +42,10 @@ struct TripPlan: Encodable {
     }
 
     private static func cells(_ paid: Int, _ today: Int?) -> [Table.Cell] {
-        let paidCell = Table.Cell(NumberFormat.amount(paid))
+        let paidCell = Table.Cell(Installation.amount(paid))
         guard let today else { return [paidCell] }
-        let difference = (today > paid ? "+" : "") + NumberFormat.amount(today - paid)
-        return [paidCell, .init(NumberFormat.amount(today)), .init(difference)]
+        let difference = (today > paid ? "+" : "") + Installation.amount(today - paid)
+        return [paidCell, .init(Installation.amount(today)), .init(difference)]
     }
 
     private enum CodingKeys: String, CodingKey {

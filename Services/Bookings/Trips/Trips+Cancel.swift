@@ -26,7 +26,7 @@ extension Trips {
                 guard try options.approves(plan) else { return }
                 try await options.send(
                     TripCancel(requestIDs: bookings.map(\.id)),
-                    result: "Cancelled \(bookings.count.counted("booking")), worth \(NumberFormat.amount(plan.paid)).")
+                    result: "Cancelled \(bookings.count.counted("booking")), worth \(Installation.amount(plan.paid)).")
             }
         }
 

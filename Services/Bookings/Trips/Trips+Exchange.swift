@@ -27,8 +27,8 @@ extension Trips {
         var to: String?
         @Flag(inversion: .prefixedNo, help: "Add or remove the passenger's pet.")
         var pet: Bool?
-        @Option(help: ArgumentHelp("Exchange only if the new bookings cost this amount together.", valueName: "pesos"))
-        var expectedTotal: Pesos?
+        @Option(help: ArgumentHelp("Exchange only if the new bookings cost this amount together.", valueName: "amount"))
+        var expectedTotal: TypedAmount?
         @OptionGroup var options: TripOptions
 
         private var broker: Broker { options.broker }
@@ -38,6 +38,7 @@ extension Trips {
         }
 
         func run() async throws {
+            let expected = try await expectedTotal?.hundredths(of: "--expected-total", broker)
             try await options.withTrip { trip, selection in
                 var target: Flight?
                 if let to { target = try await options.flight(to) }
@@ -57,7 +58,7 @@ extension Trips {
                 let petNote = pet.map { "The new bookings are \($0 ? "with" : "without") a pet, at today's fare." }
                 plan.notes = [target?.asNewFlight, petNote, balance].compactMap(\.self)
                 if let target { plan.warnings = Self.warnings(aboutExchanging: bookings, of: trip, for: target) }
-                try checkTotal(of: plan)
+                try Self.check(plan, costs: expected)
                 guard try options.approves(plan) else { return }
                 try await send(Self.exchange(of: bookings, for: requests, at: prices), replacing: bookings, balance)
             }
@@ -71,11 +72,11 @@ extension Trips {
             return route + trip.warnings(aboutMoving: moving, to: target.flightID)
         }
 
-        private func checkTotal(of plan: TripPlan) throws {
-            guard let expected = expectedTotal?.hundredths, let total = plan.currentTotal, !plan.bookings.isEmpty,
+        private static func check(_ plan: TripPlan, costs expected: Int?) throws {
+            guard let expected, let total = plan.currentTotal, !plan.bookings.isEmpty,
                 total != expected
             else { return }
-            let message = "The new bookings cost \(NumberFormat.amount(total)), not \(NumberFormat.amount(expected))."
+            let message = "The new bookings cost \(Installation.amount(total)), not \(Installation.amount(expected))."
             throw TripProblem(reply: .refused(.priceChanged, message))
         }
 
@@ -96,7 +97,7 @@ extension Trips {
 
         private static func balance(_ difference: Int) -> String {
             if difference == 0 { return "There is no difference in fare." }
-            return "The customer \(difference > 0 ? "pays" : "gets back") \(NumberFormat.amount(abs(difference)))."
+            return "The customer \(difference > 0 ? "pays" : "gets back") \(Installation.amount(abs(difference)))."
         }
 
         private func send(_ exchange: TripExchange, replacing old: [BookingSummary], _ balance: String) async throws {
@@ -128,7 +129,7 @@ extension Trips {
             for (line, booking) in zip(answer.bookings, old) {
                 let cells = [
                     line.bookingNumber.map(String.init), booking.name, "\(booking.number)",
-                    line.totalPrice.map(NumberFormat.amount),
+                    line.totalPrice.map(Installation.amount),
                 ]
                 table.add(cells.map { .init($0 ?? "") })
             }

@@ -46,7 +46,7 @@ extension Trips {
             guard let difference else { return "The price stays as paid. Today's price could not be looked up." }
             if difference == 0 { return "There is no difference in fare." }
             let (comparison, verb) = difference > 0 ? ("more", "charge") : ("less", "refund")
-            let amount = NumberFormat.amount(abs(difference))
+            let amount = Installation.amount(abs(difference))
             let advice = canExchange ? " To \(verb) the difference, use `bookings trip exchange`." : ""
             return "The new flight costs \(amount) \(comparison), but a move keeps the price." + advice
         }
@@ -57,6 +57,7 @@ extension Flight {
     /// The line that presents the target of a move or an exchange.
     var asNewFlight: String {
         let state = status == .scheduled ? seatsFree?.counted("free seat") : rawStatus
-        return "New flight: \(flightID) \(terms.route), \(departsAt.local.inWords)" + (state.map { ", \($0)" } ?? "")
+        let departure = places.origin.inWords(departsAt)
+        return "New flight: \(flightID) \(terms.route), \(departure)" + (state.map { ", \($0)" } ?? "")
     }
 }

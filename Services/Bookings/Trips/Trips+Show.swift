@@ -26,7 +26,7 @@ extension Trips {
 extension BookedTrip {
     fileprivate func write() {
         let output = Output.standard
-        let paid = NumberFormat.amount(confirmed.compactMap(\.outcome?.totalPrice).reduce(0, +))
+        let paid = Installation.amount(confirmed.compactMap(\.outcome?.totalPrice).reduce(0, +))
         output.line(
             output.styled("Trip\(ofGroup)", .bold) + ": \(confirmed.count.counted("confirmed booking")), \(paid)")
         contacts.write(to: output, indent: 2)
@@ -49,7 +49,7 @@ extension BookedTrip {
         let origin = booking.origin.map { " from \($0)" } ?? ""
         let destination = booking.outcome?.destination.map { " to \($0)" } ?? ""
         let verb = booking.isFlightCancelled ? "was to depart" : hasDeparted(booking) ? "departed" : "departs"
-        let departure = booking.details.departsAt.map { ", \(verb) on \($0.local.inWords)" } ?? ""
+        let departure = booking.details.departsAt.map { ", \(verb) on \(booking.places.origin.inWords($0))" } ?? ""
         let flight = Output.standard.styled(booking.flight?.printable ?? "No flight", .bold)
         return flight + (origin + destination + departure).printable
     }
@@ -62,7 +62,7 @@ extension BookedTrip {
             let pet = booking.outcome?.hasPet == true ? ", with a pet" : ""
             let cells = [
                 "\(booking.number)", (booking.name ?? "") + pet, booking.outcome?.passengerAge.map(String.init) ?? "",
-                booking.outcome?.totalPrice.map(NumberFormat.amount) ?? "", booking.id, status(of: booking),
+                booking.outcome?.totalPrice.map(Installation.amount) ?? "", booking.id, status(of: booking),
             ]
             table.add(cells.map { .init($0, booking.isConfirmed ? nil : .dim) })
         }

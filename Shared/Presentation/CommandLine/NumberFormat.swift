@@ -11,12 +11,6 @@ public enum NumberFormat {
         return text
     }
 
-    /// An amount in hundredths, such as `$395,600.00` for 39560000.
-    public static func amount(_ hundredths: Int) -> String {
-        let (whole, rest) = hundredths.magnitude.quotientAndRemainder(dividingBy: 100)
-        return "\(hundredths < 0 ? "-" : "")$\(count(Int(whole))).\(rest < 10 ? "0" : "")\(rest)"
-    }
-
     /// A bar for `value` where `maximum` takes `width` columns. It is empty for 0 only.
     public static func bar(_ value: Int, of maximum: Int, width: Int) -> String {
         guard value > 0, maximum > 0 else { return "" }

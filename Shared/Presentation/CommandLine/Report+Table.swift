@@ -7,7 +7,7 @@ extension Report {
         writeStatistics(to: output)
         if let periods, !periods.isEmpty {
             output.line()
-            Self.write(periods, currency, to: output)
+            write(periods, to: output)
         }
         writeRejections(to: output)
         writePublishers(to: output)
@@ -21,6 +21,8 @@ extension Report {
         }
     }
 
+    private func amount(_ hundredths: Int) -> String { Currency(known: currency).write(hundredths) }
+
     private func writeStatistics(to output: Output) {
         var counts: [(String, Int)] = [
             ("Confirmed", bookingsConfirmed), ("Rejected", bookingsRejected), ("Cancelled", bookingsCancelled),
@@ -28,17 +30,17 @@ extension Report {
         ]
         if let customers { counts.append(("Customers", customers)) }
         var sums: [(String, String)] = [
-            ("Collected, in \(currency)", NumberFormat.amount(totalCollected)),
-            ("Taxes among it", NumberFormat.amount(taxCollected)),
-            ("Discounts", NumberFormat.amount(discounts)), ("Cost of candies", NumberFormat.amount(candies.cost)),
+            ("Collected, in \(currency)", amount(totalCollected)),
+            ("Taxes among it", amount(taxCollected)),
+            ("Discounts", amount(discounts)), ("Cost of candies", amount(candies.cost)),
             ("Loyalty points", NumberFormat.count(loyaltyPoints)),
         ]
         if let sold {
-            sums.append(("Sold, \(NumberFormat.count(sold.count)) bookings", NumberFormat.amount(sold.amount)))
+            sums.append(("Sold, \(NumberFormat.count(sold.count)) bookings", amount(sold.amount)))
         }
         if let refunded {
             sums.append(
-                ("Refunded, \(NumberFormat.count(refunded.count)) bookings", NumberFormat.amount(refunded.amount)))
+                ("Refunded, \(NumberFormat.count(refunded.count)) bookings", amount(refunded.amount)))
         }
         var table = Table([.text(""), .number(""), .text(""), .text(""), .number("")])
         for (index, count) in counts.enumerated() {
@@ -50,7 +52,7 @@ extension Report {
         table.write(to: output, indent: 2)
     }
 
-    private static func write(_ periods: [Report], _ currency: String, to output: Output) {
+    private func write(_ periods: [Report], to output: Output) {
         let maxBookings = periods.map(\.bookingsConfirmed).max() ?? 0
         var table = Table([
             .text("DAYS"), .number("BOOKINGS"), .text(""), .number("COLLECTED (\(currency))"), .number("SOLD"),
@@ -60,8 +62,8 @@ extension Report {
             table.add([
                 .init(period.days, .bold), .init(NumberFormat.count(period.bookingsConfirmed)),
                 .init(NumberFormat.bar(period.bookingsConfirmed, of: maxBookings, width: 24), .cyan),
-                .init(NumberFormat.amount(period.totalCollected)), .init(NumberFormat.amount(period.sold?.amount ?? 0)),
-                .init(NumberFormat.amount(period.refunded?.amount ?? 0)),
+                .init(amount(period.totalCollected)), .init(amount(period.sold?.amount ?? 0)),
+                .init(amount(period.refunded?.amount ?? 0)),
             ])
         }
         table.write(to: output, indent: 2)
@@ -95,7 +97,7 @@ extension Report {
             table.add([
                 .init(line.publisher.cut(to: 40), .bold), .init(NumberFormat.count(line.bookings)),
                 .init(NumberFormat.bar(line.bookings, of: maxBookings, width: 24), .cyan),
-                .init(NumberFormat.amount(line.collected)),
+                .init(amount(line.collected)),
             ])
         }
         output.line()
@@ -127,7 +129,7 @@ extension Report {
             table.add([
                 .init(line.destination.cut(to: 40), .bold), .init(NumberFormat.count(line.bookings)),
                 .init(NumberFormat.bar(line.bookings, of: maxBookings, width: 24), .cyan),
-                .init(NumberFormat.amount(line.collected)), .init(NumberFormat.amount(line.tax)),
+                .init(amount(line.collected)), .init(amount(line.tax)),
             ])
         }
         table.write(to: output, indent: 2)

@@ -13,7 +13,7 @@ package struct LedgerColumns: Sendable {
     private let language: Language
     private let columns: [Column]
 
-    /// - Parameter clock: the time zone of the dates and times.
+    /// - Parameter clock: the installation's time zone. A departure is in the zone of its origin.
     package init(language: Language, clock: LocalClock) {
         func text(_ heading: Phrase, _ value: @escaping @Sendable (LedgerEntry) -> String?) -> Column {
             Column(heading: heading) { .text(value($0) ?? "") }
@@ -33,9 +33,11 @@ package struct LedgerColumns: Sendable {
             text(Phrase("Origin", "Origen")) { $0.origin },
             text(Phrase("Destination", "Destino")) { $0.destination },
             Column(heading: Phrase("Departure date", "Fecha de salida")) {
-                $0.departsAt.map { .day(clock.day(of: $0)) } ?? .text("")
+                $0.departsAt.map(clock.ofPlace(in: $0.originTimeZone).day(of:)).map { .day($0) } ?? .text("")
             },
-            text(Phrase("Departure time", "Hora de salida")) { $0.departsAt.map(clock.wallTime)?.minute },
+            text(Phrase("Departure time", "Hora de salida")) { entry in
+                entry.departsAt.map { LedgerDeparture($0, in: entry.originTimeZone, besides: clock).time }
+            },
         ]
     }
 

@@ -6,19 +6,24 @@ import Testing
 @testable import CarameloBookings
 
 /// Tests that compare a timetable with stored flights.
-protocol TimetableSuite {}
+protocol TimetableSuite {
+    var destinations: [Destination] { get }
+}
 
 extension TimetableSuite {
+    var destinations: [Destination] {
+        ["Bogotá", "Cali"].map { Destination(destination: $0, baseFare: 20_000_000, tax: 800_000, petTax: 0) }
+    }
+
     func plan(_ bytes: [UInt8], _ flights: [Flight], _ arguments: [String] = []) async throws -> TimetablePlan {
         let path = try SampleList.save(bytes)
         defer { try? FileManager.default.removeItem(atPath: path) }
         let options = try TimetableOptions.parse(["--file", path] + arguments)
+        let file = try await TimetableFile(ImportFile(path), options)
+        try file.checkCurrency()
         var plan = TimetablePlan(
-            try await TimetableFile(ImportFile(path), options),
-            flights: Dictionary(uniqueKeysWithValues: flights.map { ($0.flightID, $0) }),
-            destinations: ["Bogotá", "Cali"].map {
-                Destination(destination: $0, baseFare: 20_000_000, tax: 800_000, petTax: 0)
-            }, force: false)
+            file, flights: Dictionary(uniqueKeysWithValues: flights.map { ($0.flightID, $0) }),
+            destinations: destinations, force: false)
         plan.warnOfDuplicates(among: flights)
         return plan
     }

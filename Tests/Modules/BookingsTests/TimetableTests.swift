@@ -46,7 +46,7 @@ import Testing
         ("A,,Cali,2099-12-01 14:30,2099-12-01 14:00,9,", "must be after departs_at"),
         ("A,,Cali,2099-12-01 14:30,,,", "seats is empty"),
         ("A,,Cali,2099-12-01 14:30,,9,250,000", "has no heading"),
-        ("A,,Cali,2099-12-01 14:30,,9,USD 80", "amount in pesos"),
+        ("A,,Cali,2099-12-01 14:30,,9,USD 80", "is in USD"),
         ("A,,Cali,2099-12-01 14:30,,9,\nA,,Cali,2099-12-02 14:30,,9,", "line 2 has the same flight_id"),
         ("sold,Bogotá,Cali,2099-12-01 14:30,,2,", "3 taken or held seats"),
         ("sold,,Cali,2099-12-01 14:30,,9,", "origin can't change"),
@@ -81,7 +81,7 @@ import Testing
     @Test(arguments: [true, false]) func midnightInAWorkbook(showsTime: Bool) throws {
         var row = TimetableFile.Row(place: RowPlace(line: 2), cells: [.departsAt: "2099-12-01"])
         row.formats[.departsAt, default: Workbook.Format()].showsTime = showsTime
-        var reader = TimetableRowReader(row)
+        var reader = TimetableRowReader(row, at: FlightPlaces())
         let departure = reader.command(after: try flight("sold"))?.departsAt
         #expect(departure == (showsTime ? Timestamp("2099-12-01T05:00:00Z") : nil))
     }

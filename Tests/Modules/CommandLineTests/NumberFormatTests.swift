@@ -1,3 +1,4 @@
+import CarameloContract
 import Testing
 
 @testable import CarameloCommandLine
@@ -8,7 +9,7 @@ import Testing
         (Int.max, "$92,233,720,368,547,758.07"), (Int.min, "-$92,233,720,368,547,758.08"),
     ])
     func amountsAreWrittenAsPeopleDo(hundredths: Int, text: String) {
-        #expect(NumberFormat.amount(hundredths) == text)
+        #expect(Currency.cop.write(hundredths) == text)
     }
 
     @Test(arguments: [
@@ -17,7 +18,7 @@ import Testing
         ("1'450.000", 145_000_000),
     ])
     func amountsAreRead(text: String, hundredths: Int) {
-        #expect(Amount.typed(text) == hundredths)
+        #expect(Currency.cop.read(typed: text) == hundredths)
     }
 
     @Test(arguments: [
@@ -25,7 +26,7 @@ import Testing
         "99999999999999999999",
     ])
     func whatIsNoAmountIsRefused(text: String) {
-        #expect(Amount.typed(text) == nil)
+        #expect(Currency.cop.read(typed: text) == nil)
     }
 
     @Test(arguments: [
@@ -36,12 +37,12 @@ import Testing
         ("1´450.000,5", 145_000_050), ("1.200'450.000", 120_045_000_000), ("1'450.50", 145_050),
         ("1 450 000", 145_000_000),
     ])
-    func amounts(text: String, hundredths: Int) { #expect(Amount.hundredths(text) == hundredths) }
+    func amounts(text: String, hundredths: Int) { #expect(Currency.cop.read(text) == hundredths) }
 
     @Test(arguments: [
         "", "$", "gratis", "-5", "1.23.456", "1,2345,678", "1.234,567.8", "12,3a", "1e5x", "1'45", "1 450.000",
     ])
-    func noAmounts(text: String) { #expect(Amount.hundredths(text) == nil) }
+    func noAmounts(text: String) { #expect(Currency.cop.read(text) == nil) }
 
     @Test func barsAreAsLongAsTheirShare() {
         #expect(NumberFormat.bar(0, of: 10, width: 10) == "")

@@ -71,13 +71,14 @@ extension Layout {
             return "times in \(column.heading.shown) are read as \(zone)"
         }
         if field == .expiresAt { return nil }
-        return "times in \(column.heading.shown) name no zone, and are read as Colombia's (UTC-5): "
+        let zone = LocalClock.ofImports?.name ?? "Colombia's (UTC-5)"
+        return "times in \(column.heading.shown) name no zone, and are read as \(zone): "
             + "--time-zone sets another"
     }
 
     private func scaleRemark(_ column: Column) -> String? {
         if column.role?.field == .passengerAge, column.heading.unit.isMonths { return "ages are read as months" }
-        guard column.role?.field?.isAmount == true, let scale = scale(of: column), scale != .pesos else { return nil }
+        guard column.role?.field?.isAmount == true, let scale = scale(of: column), !scale.isWhole else { return nil }
         return "amounts in \(column.heading.shown) are read as \(scale.rawValue)"
     }
 }

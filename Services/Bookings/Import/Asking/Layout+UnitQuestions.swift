@@ -1,3 +1,5 @@
+import CarameloCommandLine
+import CarameloContract
 import CarameloTime
 
 /// What is open about the units of the columns that are used.
@@ -13,26 +15,29 @@ extension Layout {
 
     private func amountQuestion(_ column: Column) -> Question? {
         let heading = column.heading
+        let own = Installation.currency
         let leave = choices(for: column, [])
         guard column.profile.saysSomething else { return nil }
         if let currency = heading.unit.foreignCurrency {
-            return Question("\(heading.shown) is in \(currency): convert it to Colombian pesos (COP)", leave)
+            return Question("\(heading.shown) is in \(currency): convert it to \(ColumnUnit.ownCurrency)", leave)
         }
-        if heading.unit.isPercent { return Question("\(heading.shown) has percentages: convert them to pesos", leave) }
+        if heading.unit.isPercent {
+            return Question("\(heading.shown) has percentages: convert them to \(own.name)", leave)
+        }
         guard scale(of: column) == nil else { return nil }
         let scales = { (scales: [AmountScale]) in
-            scales.map { Choice("amounts are in \($0.rawValue)", Setting(.amounts, $0.rawValue)) }
+            scales.map { Choice("amounts are in \($0.name)", Setting(.amounts, $0.rawValue)) }
         }
         if let currency = titleUnit.foreignCurrency {
-            return Question("its title names \(currency), and amounts must be in Colombian pesos", scales([.pesos]))
+            return Question("its title names \(currency), and amounts must be in \(own.fullName)", scales([.whole]))
         }
         if let scale = titleUnit.scale {
-            return Question("its title may say that amounts are in \(scale.rawValue)", scales([scale, .pesos]))
+            return Question("its title may say that amounts are in \(scale.rawValue)", scales([scale, .whole]))
         }
         guard !column.isNamed else { return nil }
         // Only the contract's own names promise the contract's unit.
         if column.profile.hasJSONNumbers, heading.start != column.role?.name.folded {
-            return Question("numbers in JSON may be pesos or hundredths", scales([.pesos, .hundredths]))
+            return Question("numbers in JSON may be \(own.name) or hundredths", scales([.whole, .hundredths]))
         }
         // `Total (sin IVA)`
         guard !heading.remarks.isEmpty, let role = column.role else { return nil }
@@ -45,7 +50,8 @@ extension Layout {
             heading.unit.zone != nil || !heading.remarks.isDisjoint(with: [.unknown, .zone])
         else { return nil }
         let choices = [
-            Choice("its times are Colombia's", Setting(.timeZone, "UTC-5")),
+            LocalClock.ofImports.map { Choice("its times are those of \($0.name)", Setting(.timeZone, $0.name)) }
+                ?? Choice("its times are Colombia's", Setting(.timeZone, "UTC-5")),
             Choice("they are in another zone, such as UTC+1", Setting(.timeZone, ""), blank: "ZONE"),
         ]
         return Question("the brackets of \(heading.shown) may name a time zone", choices)

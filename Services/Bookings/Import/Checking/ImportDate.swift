@@ -1,6 +1,7 @@
 import ArgumentParser
 import CarameloContract
 import CarameloLanguages
+import CarameloTime
 
 /// Reads dates as people write them.
 enum ImportDate: Equatable {
@@ -80,6 +81,9 @@ extension Day {
     static let colombianOffset = -5 * 3600
 
     init(inColombia time: Timestamp) { self.init(of: time, secondsFromGMT: Self.colombianOffset) }
+
+    /// The day in the default zone of imports.
+    init(inImport time: Timestamp) { self = LocalClock.ofImports?.day(of: time) ?? Day(inColombia: time) }
 
     /// The age on `day` of somebody born on this date; negative before the birth.
     func age(on day: Day) -> Int {

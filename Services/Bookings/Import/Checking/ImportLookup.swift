@@ -1,5 +1,6 @@
 import CarameloClient
 import CarameloContract
+import CarameloTime
 
 /// Looks up what an import needs from the services: destinations, departures and possible duplicates.
 struct ImportLookup: Sendable {
@@ -11,18 +12,25 @@ struct ImportLookup: Sendable {
     private var isAvailable = false
     /// Whether this user may query similar bookings. A publisher's user may not, since they may belong to others.
     private(set) var mayAskAlike = true
-    let today = Day(inColombia: .now)
+    let today: Day
 
     /// An empty lookup, for a dry run.
     init() {
         destinations = [:]
         names = []
+        today = Day(inImport: .now)
     }
 
     /// Fetches the destinations. Without a reply, rows keep their destinations as written.
     init(_ client: BookingClient, timeout: Duration) async {
         let reply = try? await client.ask(DestinationsQuery(), timeout: timeout)
         isAvailable = reply != nil
+        if case .answered(let list) = reply {
+            Installation.current.adopt(list)
+        } else {
+            Installation.current.recordMissingAnswer()
+        }
+        today = Day(inImport: .now)
         let all = if case .answered(let list) = reply { list.destinations.map(\.destination) } else { [String]() }
         names = Set(all)
         destinations = Dictionary(all.map { ($0.folded, $0) }, uniquingKeysWith: { _, _ in nil })
@@ -33,9 +41,13 @@ struct ImportLookup: Sendable {
         for flight in flights where departures[flight] == nil && isAvailable {
             let reply = try? await client.ask(FlightQuery(flightID: flight), timeout: timeout)
             isAvailable = reply != nil
-            let day: Day? = if case .answered(let found) = reply { Day(inColombia: found.departsAt) } else { nil }
+            let day: Day? = if case .answered(let found) = reply { Self.departureDay(of: found) } else { nil }
             departures.updateValue(day, forKey: flight)
         }
+    }
+
+    private static func departureDay(of flight: Flight) -> Day {
+        flight.originTimeZone.flatMap(LocalClock.named)?.day(of: flight.departsAt) ?? Day(inImport: flight.departsAt)
     }
 
     /// The existing bookings that rows may duplicate, by request id. Empty if the services are unavailable.

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloTime
 import CarameloWorkbook
 
 /// The time and the amounts of a booking that another system has confirmed.
@@ -65,8 +66,15 @@ struct PastSaleReader {
         guard !text.isEmpty, !text.isNothing else { return refuse("is missing") }
         if let problem = ImportDate.problem(ofSerial: text) { return refuse(problem) }
         switch ImportTime(text, order: order) {
-        case .time(let time):
-            day = Day(inColombia: time)
+        case .time(var time):
+            if let zone = LocalClock.ofImports, !ImportTime.hasZone(text) {
+                let times = zone.times(showing: time.advanced(bySeconds: Day.colombianOffset))
+                guard times.count == 1 else {
+                    return refuse("is \(text.shown), when the clocks of \(zone.name) change: add its offset")
+                }
+                time = times[0]
+            }
+            day = Day(inImport: time)
             return time > .now ? refuse("must not be in the future, as \(text.shown) is") : time
         case .date(.ambiguous(let day, let other)):
             return refuse(
@@ -92,7 +100,7 @@ struct PastSaleReader {
         let price = Price(baseFare: baseFare, discount: discount, tax: tax, petTax: petTax)
         if let total, total != price.total {
             problems.append(
-                "total_price is \(NumberFormat.amount(total)), but its parts make \(NumberFormat.amount(price.total))")
+                "total_price is \(Installation.amount(total)), but its parts make \(Installation.amount(price.total))")
         } else if baseFare < discount {
             problems.append("total_price is less than the taxes")
         }
@@ -106,12 +114,14 @@ struct PastSaleReader {
         if text.isEmpty || text.isNothing { return nil }
         // Some programs write discounts as negative numbers.
         let isNegative = field == .discount && text.first == "-"
-        let amount = Amount.hundredths(isNegative ? String(text.dropFirst()) : text)
+        let currency = Installation.currency
+        let amount = currency.read(isNegative ? String(text.dropFirst()) : text)
         guard let amount, Contract.amounts.contains(amount) else {
             problems.append(
                 text.isSpreadsheetError
                     ? "\(field.name) is the spreadsheet error \(text): correct it there"
-                    : "\(field.name) must be an amount in pesos, not \(text.shown)")
+                    : currency.problem(ofAmount: text).map { "\(field.name) \(text.shown) \($0)" }
+                        ?? "\(field.name) must be an amount in \(currency.name), not \(text.shown)")
             return nil
         }
         return amount

@@ -21,7 +21,10 @@ struct CommentFile {
             if status != .success { throw status }
             return
         }
-        try await broker.connected { client throws(ClientError) in await status(by: client) }
+        try await broker.connected { client throws(ClientError) in
+            await broker.lookups(on: client).learnInstallation()
+            return await status(by: client)
+        }
     }
 
     /// - Parameter client: nil in a dry run.

@@ -5,7 +5,7 @@ import CarameloWorkbook
 
 /// Reads the value of a field from its cells, with their formats and the units in their headings.
 ///
-/// The result needs no heading any more: amounts are in pesos, and times of another zone name it.
+/// The result needs no heading any more: amounts are in whole units, and times of another zone name it.
 struct CellReader {
     private let layout: Layout
     /// The zones that headings name, by column.
@@ -61,7 +61,7 @@ struct CellReader {
         -> String
     {
         let unit = column.heading.unit
-        let zone = zones[column.index] ?? rules.zone
+        let zone = zones[column.index] ?? rules.zone ?? (field == .expiresAt ? nil : .ofImports)
         // A deadline must name its zone somewhere.
         guard zone != nil || unit.order != nil && field != .expiresAt,
             case .time(let colombian) = ImportTime(text, order: unit.order ?? rules.options.dates)
@@ -81,28 +81,32 @@ struct CellReader {
             problems.append("\(field.name) \(problem)")
             return .text(text)
         }
+        let currency = Installation.currency
         var scale = layout.scale(of: column)
         if let format = row.formats[column.index] {
             if format.isMerged { return refuse("is merged with the cell above: give each row its own amount") }
             let unit = ColumnUnit(format.unit)
-            if unit.isPercent, !text.saysNo { return refuse("is a percentage: it must be an amount in pesos") }
-            if let currency = unit.foreignCurrency { return refuse("is in \(currency): it must be in Colombian pesos") }
+            if unit.isPercent, !text.saysNo {
+                return refuse("is a percentage: it must be an amount in \(currency.name)")
+            }
+            if let other = unit.foreignCurrency { return refuse("is in \(other): it must be in \(currency.fullName)") }
         }
         // JSON has amounts in hundredths, as messages do.
         if scale == nil, let literal = row.literals[column.index] {
             guard literal == .integer else {
-                return refuse("must be in hundredths of a peso, without a decimal point, or else add --amounts pesos")
+                let unit = currency == .cop ? "hundredths of a peso" : "hundredths"
+                return refuse("must be in \(unit), without a decimal point, or else add --amounts \(AmountScale.whole)")
             }
             scale = .hundredths
         }
         let isNumber = row.literals[column.index] != nil
-        guard let scale, scale != .pesos || isNumber else { return .text(text) }
+        guard let scale, !scale.isWhole || isNumber else { return .text(text) }
         let digits = text.first == "-" ? String(text.dropFirst()) : text
         if !isNumber, scale.isAmbiguous(digits) {
-            return refuse("is \(text.shown) \(scale.rawValue), which has two readings: write it in pesos")
+            return refuse("is \(text.shown) \(scale.rawValue), which has two readings: write it in \(currency.name)")
         }
         let number =
-            isNumber ? Double(digits).flatMap { Int(exactly: ($0 * 100).rounded()) } : Amount.hundredths(digits)
+            isNumber ? Double(digits).flatMap { Int(exactly: ($0 * 100).rounded()) } : currency.read(digits)
         guard let number, case (let product, false) = number.multipliedReportingOverflow(by: scale.factor) else {
             return .text(text)
         }
@@ -128,5 +132,5 @@ extension Layout {
     var titleUnit: ColumnUnit { ColumnUnit(title: table.header.titles.map(\.text).joined(separator: " ")) }
 
     /// The scale of a column's amounts; nil if nobody has named one.
-    func scale(of column: Column) -> AmountScale? { isReport ? .pesos : rules.scale ?? column.heading.unit.scale }
+    func scale(of column: Column) -> AmountScale? { isReport ? .units : rules.scale ?? column.heading.unit.scale }
 }

@@ -88,7 +88,7 @@ extension String {
     /// Whether it says no, none or 0.
     var saysNo: Bool {
         flag == false || ["ninguno", "ninguna", "none", "noaplica"].contains(folded)
-            || contains("0") && allSatisfy { "0.,$ %".contains($0) }
+            || contains("0") && allSatisfy { "0., %".contains($0) || $0.isCurrencySymbol }
     }
 
     /// Whether it is a number, with or without a currency.

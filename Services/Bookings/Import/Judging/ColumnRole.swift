@@ -1,3 +1,5 @@
+import CarameloContract
+
 /// What a column is used for.
 enum ColumnRole: Hashable, Sendable {
     /// The rank orders several columns of one field: first names come before surnames, and a date of birth wins over
@@ -40,7 +42,7 @@ enum ColumnRole: Hashable, Sendable {
         case .status: "its words say whether a row counts"
         case .cancelled: "a row with anything but no in it is left out"
         case .quantity: "it counts passengers: a row with several is a problem"
-        case .currency: "it is the currency: a row in another than COP is a problem"
+        case .currency: "it is the currency: a row in another than \(Installation.currency) is a problem"
         case .ignored: "leave it out"
         }
     }

@@ -1,6 +1,9 @@
+import CarameloCommandLine
+import CarameloContract
+
 /// What a heading, a title or a cell's format says about values: their currency, scale or zone.
 struct ColumnUnit: Sendable, Equatable {
-    /// A currency other than the Colombian peso, as it is written.
+    /// A currency other than the installation's, as it is written.
     var foreignCurrency: String?
     var isPercent = false
     var scale: AmountScale?
@@ -12,13 +15,10 @@ struct ColumnUnit: Sendable, Equatable {
     /// The best rating, as in `(1-10)`.
     var best: Int?
 
-    /// ISO 4217 codes that are no words, and names.
-    private static let foreign = Set(
-        """
-        usd eur gbp chf cad aud nzd jpy cny inr mxn brl ars clp uyu pyg ves crc dop gtq hnl pab sek nok dkk pln zar \
-        dollar dolar dls euro libra pound sol real bolivar mexicano argentino chileno
-        """.split(separator: " ").map(String.init))
-    private static let pesos: Set<String> = ["cop", "col", "peso", "colombiano", "colombian", "mcte"]
+    /// The ISO 4217 codes that are recognized anywhere in a text. Other codes may be words or airports.
+    private static let commonCodes = Set(
+        "cop usd eur gbp chf cad aud nzd jpy cny inr mxn brl ars clp uyu pyg ves crc dop gtq hnl pab sek nok dkk pln zar"
+            .split(separator: " ").map(String.init))
     private static let scales: [String: AmountScale] = [
         "miles": .thousands, "mil": .thousands, "thousands": .thousands, "000": .thousands, "000s": .thousands,
         "k": .thousands, "millones": .millions, "millions": .millions, "cents": .hundredths, "centavos": .hundredths,
@@ -56,52 +56,22 @@ struct ColumnUnit: Sendable, Equatable {
 
     /// What a title says about amounts. A number in a title is no scale.
     init(title: String) {
-        self.init(title.split(separator: " ").filter { !$0.contains(where: \.isNumber) }.joined(separator: " "))
+        self.init(
+            Self.withoutBrackets(title).split(separator: " ").filter { !$0.contains(where: \.isNumber) }.joined(
+                separator: " "))
     }
 
     /// Whether a folded word is a unit, and so says nothing about the subject of its column.
     static func isUnit(_ word: String) -> Bool {
-        foreign.contains(word.singular) || pesos.contains(word.singular) || scales[word] != nil
+        isCurrency(word) || scales[word] != nil
             || [percent, months, colombia, hints, ["utc", "gmt"]].contains { $0.contains(word) }
             || Int(word).map { $0 != 1 && $0 != 2 } == true
     }
 
-    /// The currency other than the Colombian peso that a text names.
-    static func foreignCurrency(in text: String) -> String? {
-        if let symbol = text.first(where: { $0.isCurrencySymbol && $0 != "$" }) { return String(symbol) }
-        let words = text.words
-        // `Sol` and `real` are ordinary words too.
-        let named = words.first { foreign.contains($0.singular) && !["sol", "real"].contains($0) }
-        if let named { return named.uppercased() }
-        guard let sign = text.firstIndex(of: "$") else { return nil }
-        // `US$`, `R$`
-        let letters = String(text[..<sign].reversed().prefix(while: \.isUppercase).reversed())
-        return (1...2).contains(letters.count) && letters != "CO" ? letters + "$" : nil
-    }
-
-    /// Whether a value of a column of currencies stands for the Colombian peso.
-    static func isPesos(_ value: String) -> Bool {
-        foreignCurrency(in: value) == nil && value.words.allSatisfy { pesos.contains($0.singular) }
-    }
-}
-
-/// What an amount of 1 stands for.
-enum AmountScale: String, CaseIterable, Sendable {
-    case hundredths, pesos, thousands, millions
-
-    /// Whether an amount has two readings: `1.450` thousands may have decimals or a group of thousands.
-    func isAmbiguous(_ amount: String) -> Bool {
-        let decimals = amount.reversed().prefix { !".,".contains($0) }.count
-        return factor > 100 && decimals < amount.count && decimals > 2
-    }
-
-    /// In hundredths of a peso.
-    var factor: Int {
-        switch self {
-        case .hundredths: 1
-        case .pesos: 100
-        case .thousands: 100_000
-        case .millions: 100_000_000
+    /// Whether a folded word is a common code or the name of some currency, or the code of the installation's.
+    static func isCurrency(_ word: String) -> Bool {
+        [word, word.singular].contains {
+            commonCodes.contains($0) || Currency.isName($0) || Installation.currency.isNamed(by: $0)
         }
     }
 }

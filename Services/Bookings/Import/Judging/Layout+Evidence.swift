@@ -78,7 +78,7 @@ extension Layout {
     private func fieldEvidence(_ column: Column) -> Evidence? {
         let heading = column.heading
         let profile = column.profile
-        if heading.has(.currency), !profile.values.allSatisfy(ColumnUnit.isPesos), profile.fits(.currency) {
+        if heading.has(.currency), !profile.values.allSatisfy(ColumnUnit.isOwnCurrency), profile.fits(.currency) {
             return Evidence("may be the currency", .currency)
         }
         if rules.purpose == .history, rules.zone == nil, heading.has(.zone) || heading.start == "timezone" {

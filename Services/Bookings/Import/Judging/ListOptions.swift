@@ -25,7 +25,7 @@ struct ListOptions: ParsableArguments {
     var dates: ImportDate.Order?
     @Option(
         help: ArgumentHelp(
-            "The zone of times without an offset, such as UTC or UTC+1; by default Colombia's.", valueName: "zone"))
+            "The zone of times without an offset, such as UTC+1 or Europe/Madrid.", valueName: "zone"))
     var timeZone: String?
     @Option(
         help: ArgumentHelp("The encoding of a text file, such as CP850; by default it is detected.", valueName: "name"))
@@ -54,5 +54,3 @@ struct ListOptions: ParsableArguments {
         return values.contains { $0 != nil } || !(columns + defaults + statuses + sheets).isEmpty || strict || dryRun
     }
 }
-
-extension AmountScale: ExpressibleByArgument {}

@@ -128,8 +128,8 @@ struct RecordReader {
             let advice = rules.purpose == .history ? whole : "give each a row"
             return .problem("\(fact), but a row is one passenger: \(advice)")
         case .currency:
-            if rules.purpose != .history || ColumnUnit.isPesos(value) { return nil }
-            return .problem("\(fact): amounts must be in Colombian pesos (COP)")
+            if rules.purpose != .history || ColumnUnit.isOwnCurrency(value) { return nil }
+            return .problem("\(fact): amounts must be in \(ColumnUnit.ownCurrency)")
         default: return nil
         }
     }

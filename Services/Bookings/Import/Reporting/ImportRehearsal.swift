@@ -36,7 +36,7 @@ struct ImportRehearsal {
         let output = Output.error
         let tally = await state.tally
         await state.showLists(to: output)
-        let sum = trips.isEmpty ? NumberFormat.amount(tally.validSum) : await quotedSum(client, timeout: timeout)
+        let sum = trips.isEmpty ? Installation.amount(tally.validSum) : await quotedSum(client, timeout: timeout)
         let start = "\(tally.rows.counted("row")) read, \(NumberFormat.count(tally.valid)) to send"
         output.line(output.styled(start + (tally.valid > 0 ? ": \(sum)" : ""), .bold))
         let held = tally.problems + tally.duplicates + tally.repeated
@@ -60,6 +60,6 @@ struct ImportRehearsal {
             }
         }
         let rest = unpriced.isEmpty ? "" : ", without those to \(unpriced.distinct.sorted().listed), which have no fare"
-        return "\(NumberFormat.amount(sum)) at today's fares\(rest)"
+        return "\(Installation.amount(sum)) at today's fares\(rest)"
     }
 }

@@ -20,16 +20,16 @@ struct ImportSummary {
         let sent = isDryRun ? "nothing was sent" : "\(NumberFormat.count(tally.sent)) sent"
         output.line(output.styled("\(NumberFormat.count(tally.rows)) \(many) read, \(sent)", .bold))
         if isDryRun {
-            let sum = tally.validSum > 0 ? ", \(NumberFormat.amount(tally.validSum)) in all" : ""
+            let sum = tally.validSum > 0 ? ", \(Installation.amount(tally.validSum)) in all" : ""
             let verb = tally.valid == 1 ? "is" : "are"
             line(
                 "✔", .green, tally.valid,
                 "\(verb) fine\(sum) (only the services know whether destinations and flights exist)")
         }
-        line("✔", .green, tally.confirmed, "confirmed, \(NumberFormat.amount(tally.collected)) collected")
+        line("✔", .green, tally.confirmed, "confirmed, \(tally.currency.write(tally.collected)) collected")
         line(
             "✔", .green, tally.recorded,
-            "recorded as they were, \(NumberFormat.amount(tally.collected)) collected; none is counted twice")
+            "recorded as they were, \(tally.currency.write(tally.collected)) collected; none is counted twice")
         for (reason, count) in tally.rejected.sorted(by: { $0.key < $1.key }) {
             let advice = ImportAdvice.rejected(reason)
             line("✘", .red, count, "rejected: \(BookingOutcome.Reason.sentence(for: reason)); \(advice)")
@@ -95,7 +95,7 @@ extension ImportSummary: Encodable {
             (.otherSheets, tally.omissions.sheets.count),
         ]
         for (key, count) in counts { try container.encode(count, forKey: key) }
-        try container.encode(Contract.currency, forKey: .currency)
+        try container.encode(tally.currency.code, forKey: .currency)
         try container.encode(tally.rejected, forKey: .rejected)
     }
 }

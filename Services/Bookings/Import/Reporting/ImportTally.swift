@@ -27,6 +27,7 @@ struct ImportTally: Sendable {
     /// Confirmed bookings, and the sum of their prices.
     var confirmed = 0
     var collected = 0
+    private var outcomeCurrency: Currency?
     /// Bookings of another system that are stored now, whether by this import or an earlier one.
     var recorded = 0
     /// By the reason as on the wire.
@@ -64,12 +65,16 @@ struct ImportTally: Sendable {
         if row.hasDoubtfulAge { newborns += 1 }
     }
 
+    /// The currency of ``collected``.
+    var currency: Currency { outcomeCurrency ?? Installation.currency }
+
     mutating func add(_ outcome: BookingOutcome, before isBefore: Bool) {
         if isBefore { before += 1 }
         switch outcome.status {
         case .confirmed:
             confirmed += 1
             collected += outcome.totalPrice ?? 0
+            outcomeCurrency = Currency(known: outcome.currency)
         case .rejected: rejected[outcome.rawReason ?? BookingOutcome.Reason.invalidRequest.rawValue, default: 0] += 1
         case .cancelled: cancelled += 1
         }

@@ -91,10 +91,9 @@ struct ClerkQuestionTests {
     }
 
     @Test(
-        "a local time is refused if the zone's clocks skip or repeat it, or the zone is unknown",
+        "an unclear time and an unknown zone are refused without a broker",
         arguments: [
-            ("Europe/Madrid", "2030-03-31 02:30", 1, "does not exist"),
-            ("Europe/Madrid", "2030-10-27 02:30", 1, "comes twice"),
+            ("Europe/Madrid", "03/04/2030 02:30", 1, "may be on"),
             ("Mars/Olympus", "2030-01-01 10:00", 78, "REPORT_TIME_ZONE"),
         ])
     func zones(zone: String, time: String, status: Int, problem: String) async throws {

@@ -1,0 +1,39 @@
+import ArgumentParser
+import CarameloCommandLine
+import CarameloContract
+
+/// What an amount of 1 stands for.
+enum AmountScale: String, CaseIterable, Sendable {
+    case hundredths, units, thousands, millions
+    /// The same as ``units``, but only in an installation whose currency is a peso.
+    case pesos
+
+    /// Whole units of the installation's currency.
+    static var whole: AmountScale { Installation.currency == .cop ? .pesos : .units }
+
+    var isWhole: Bool { factor == 100 }
+
+    /// The scale in a sentence.
+    var name: String { isWhole ? Installation.currency.name : rawValue }
+
+    /// Whether an amount has two readings: `1.450` thousands may have decimals or a group of thousands.
+    func isAmbiguous(_ amount: String) -> Bool {
+        let decimals = amount.reversed().prefix { !".,".contains($0) }.count
+        return factor > 100 && decimals < amount.count && decimals > 2
+    }
+
+    /// In hundredths.
+    var factor: Int {
+        switch self {
+        case .hundredths: 1
+        case .units, .pesos: 100
+        case .thousands: 100_000
+        case .millions: 100_000_000
+        }
+    }
+}
+
+extension AmountScale: ExpressibleByArgument {
+    /// The help lists the values that every installation accepts.
+    static var allValueStrings: [String] { allCases.filter { $0 != .pesos }.map(\.rawValue) }
+}

@@ -1,0 +1,70 @@
+import CarameloCommandLine
+import CarameloContract
+import CarameloTime
+
+/// An origin or a destination, in whose time a departure or an arrival is read and shown.
+struct Place: Sendable {
+    var name: String?
+    /// The name of the place's own time zone. A place without a zone has the installation's.
+    var zone: String?
+
+    /// The zone for input; nil if the system does not know the zone.
+    var clock: LocalClock? { if let zone { LocalClock.named(zone) } else { LocalClock.configured } }
+
+    /// The zone for output.
+    var shownClock: LocalClock { zone.flatMap(LocalClock.named) ?? .shown }
+
+    /// Why ``clock`` is nil.
+    var unknownZone: String { zone.map { "\(LocalClock.UnknownZone(name: $0))".printable } ?? LocalClock.unknownZone }
+
+    func wallTime(_ time: Timestamp) -> WallTime { shownClock.wallTime(time) }
+
+    /// `2026-12-30 14:30 UTC+1 (Madrid time)`
+    func labeled(_ time: Timestamp) -> String { wallTime(time).description + label }
+
+    /// `Wednesday, 30 December 2026, 14:30 UTC+1 (Madrid time)`
+    func inWords(_ time: Timestamp) -> String { wallTime(time).inWords + label }
+
+    private var label: String {
+        guard let name, zone != nil, clock != nil else { return "" }
+        return " (\(name.printable) time)"
+    }
+}
+
+/// The two places of a flight. The departure and the end of the sale are in the origin's time.
+struct FlightPlaces: Sendable {
+    var origin = Place()
+    var destination = Place()
+}
+
+extension Flight {
+    var places: FlightPlaces {
+        FlightPlaces(
+            origin: Place(name: origin, zone: originTimeZone),
+            destination: Place(name: destination, zone: destinationTimeZone))
+    }
+}
+
+extension BookingOutcome {
+    var places: FlightPlaces {
+        FlightPlaces(
+            origin: Place(name: origin, zone: originTimeZone),
+            destination: Place(name: destination, zone: destinationTimeZone))
+    }
+}
+
+/// The time zones of the registered destinations. An origin has the zone of the destination with the same name.
+struct PlaceZones {
+    private var zones: [String: String] = [:]
+
+    init(_ destinations: [Destination]) {
+        for destination in destinations { zones[destination.destination] = destination.timeZone }
+    }
+
+    func places(from origin: String?, to destination: String?) -> FlightPlaces {
+        func place(_ name: String?) -> Place { Place(name: name, zone: name.flatMap { zones[$0] }) }
+        return FlightPlaces(origin: place(origin), destination: place(destination))
+    }
+
+    func places(of terms: SaleTerms) -> FlightPlaces { places(from: terms.origin, to: terms.destination) }
+}
