@@ -14,16 +14,18 @@ struct CandyAccounting: AsyncParsableCommand {
             more: [
                 "CANDY_MAX_AGE": "passengers younger than this get candies (12)",
                 "CANDIES_PER_CHILD": "number of candies per child (3)",
-                "CANDY_COST": "cost of one candy in hundredths of a peso (50000)",
+                "CANDY_COST": "cost of one candy in hundredths of CURRENCY (50000 with COP, otherwise 10)",
             ]),
         version: Contract.version)
 
     func run() async {
         await runService("candy-accounting", defaultPort: 8083) { service in
+            let defaultCost = service.settings.currency == .cop ? 50_000 : 10
             let candies = Candies(
                 maximumAge: try service.settings.integer("CANDY_MAX_AGE", default: 12, in: 0...1_000),
                 perChild: try service.settings.integer("CANDIES_PER_CHILD", default: 3, in: 0...1_000_000),
-                cost: try service.settings.integer("CANDY_COST", default: 50_000, in: 0...1_000_000_000))
+                cost: try service.settings.integer("CANDY_COST", default: defaultCost, in: 0...1_000_000_000),
+                currency: CurrencyMismatch(service))
             return ServicePlan([
                 Subscription(
                     each: QueueName.candies, reading: { try CandyEvent($0, maximumAge: candies.maximumAge) },
@@ -36,18 +38,21 @@ struct CandyAccounting: AsyncParsableCommand {
     }
 }
 
-/// The rules for candies.
+/// The rules for candies. The cost is in this replica's currency, so the replica sets aside the bookings in another
+/// currency until a replica with the right setting takes them.
 struct Candies: Sendable {
     let maximumAge: Int
     let perChild: Int
     let cost: Int
+    let currency: CurrencyMismatch
     private let given = Counter(label: "caramelo.candies")
     private let spent = Counter(label: "caramelo.candies.cost.cents")
 
-    init(maximumAge: Int, perChild: Int, cost: Int) {
+    init(maximumAge: Int, perChild: Int, cost: Int, currency: CurrencyMismatch) {
         self.maximumAge = maximumAge
         self.perChild = perChild
         self.cost = cost
+        self.currency = currency
     }
 
     func account(_ event: ReceivedEvent<CandyEvent>) -> Verdict {
@@ -56,6 +61,7 @@ struct Candies: Sendable {
         case .tooOld:
             return .done()
         case .rebuild(let bookings):
+            guard bookings.outcomes.allSatisfy(canAccount) else { return .setAside }
             // Published even without candies, since stats waits for every part.
             var candies = RebuildCandies(
                 generation: bookings.generation, part: bookings.part,
@@ -63,6 +69,7 @@ struct Candies: Sendable {
             candies.skipped = bookings.skipped
             return .done([.between(services: RoutingKey.candyReplayed, candies, causedBy: delivery)])
         case .outcome(let outcome):
+            guard canAccount(outcome) else { return .setAside }
             guard let accounted = candies(of: outcome) else { return .done() }
             if !delivery.isRepeat {
                 given.increment(by: accounted.count)
@@ -75,8 +82,14 @@ struct Candies: Sendable {
     /// Adds the age limit for candies to a checkpoint, so that stats can detect missing candies.
     func complete(_ received: Received<FiguresCheckpoint>) -> Verdict {
         var checkpoint = received.message
+        // stats would request the candies that are set aside again and again.
+        guard currency.check(checkpoint.currency) else { return .done() }
         checkpoint.candyMaxAge = maximumAge
         return .done([.between(services: RoutingKey.figuresCheckpoint, checkpoint, causedBy: received.delivery)])
+    }
+
+    private func canAccount(_ outcome: BookingOutcome) -> Bool {
+        outcome.status != .confirmed || currency.check(outcome.currency)
     }
 
     /// Nil for a cancellation: stats itself subtracts exactly the candies that it counted.
@@ -84,9 +97,10 @@ struct Candies: Sendable {
         guard outcome.status == .confirmed, let age = outcome.passengerAge, age < maximumAge,
             let destination = outcome.destination
         else { return nil }
-        return CandyAccounted(
+        var accounted = CandyAccounted(
             requestID: outcome.requestID, bookingNumber: outcome.bookingNumber, destination: destination,
-            count: perChild, cost: perChild * cost, confirmedAt: outcome.occurredAt
-        ).inEpoch(outcome.epoch)
+            count: perChild, cost: perChild * cost, confirmedAt: outcome.occurredAt)
+        accounted.currency = currency.own.code
+        return accounted.inEpoch(outcome.epoch)
     }
 }

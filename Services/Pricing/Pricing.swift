@@ -13,21 +13,30 @@ struct Pricing: AsyncParsableCommand {
 
     func run() async {
         await runService("pricing", defaultPort: 8082) { service in
-            ServicePlan([
+            let prices = Prices(currency: CurrencyMismatch(service))
+            return ServicePlan([
                 Subscription(
-                    each: QueueName.accepted, reading: BookingAccepted.init(bodyOf:), thread: .publisher, handle: price),
-                Subscription(QueueName.quotes, handlers: [Handler(\.quoteFared, quote)], thread: .publisher),
+                    each: QueueName.accepted, reading: BookingAccepted.init(bodyOf:), thread: .publisher,
+                    handle: prices.price),
+                Subscription(QueueName.quotes, handlers: [Handler(\.quoteFared, prices.quote)], thread: .publisher),
                 Subscription(healthOf: .pricing, service),
             ])
         }
     }
 }
 
-private func price(_ event: ReceivedEvent<BookingAccepted>) -> Verdict {
-    let accepted = event.message
-    return .done([.event(BookingPriced(accepted, price: accepted.price), causedBy: event.delivery)])
-}
+/// A price keeps the currency of its message, so a wrong `CURRENCY` is only logged.
+private struct Prices: Sendable {
+    let currency: CurrencyMismatch
 
-private func quote(_ query: Received<QuoteFared>) -> Verdict {
-    .done(replies: Reply.to(query.delivery, query.message.quote, asked: RoutingKey.queryQuote))
+    func price(_ event: ReceivedEvent<BookingAccepted>) -> Verdict {
+        let accepted = event.message
+        currency.check(accepted.currency)
+        return .done([.event(BookingPriced(accepted, price: accepted.price), causedBy: event.delivery)])
+    }
+
+    func quote(_ query: Received<QuoteFared>) -> Verdict {
+        currency.check(query.message.currency)
+        return .done(replies: Reply.to(query.delivery, query.message.quote, asked: RoutingKey.queryQuote))
+    }
 }

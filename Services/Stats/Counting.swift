@@ -8,6 +8,7 @@ import Metrics
 struct Counting: Sendable {
     let projection: Projection
     let clock: LocalClock
+    let currency: InstallationCurrency
     /// Whether all delays are cut to a tenth (`FAST_RETRY`).
     let isFast: Bool
     let logger: Logger
@@ -21,14 +22,26 @@ struct Counting: Sendable {
 
     /// Step 4 of a booking: counts outcomes and candies. A batch is one atomic step.
     private func count(_ batch: [ReceivedEvent<DeltaSet>]) async throws -> [Verdict] {
-        try await projection.apply(batch.map(\.message))
+        let foreign = try await projection.apply(batch.map(\.message))
+        if foreign > 0 {
+            // If the database has their currency, its next checkpoint causes a rebuild that counts them.
+            logger.warning(
+                "events are not counted, because the statistics are in another currency",
+                metadata: ["events": "\(foreign)"])
+        }
         return batch.map { _ in .done() }
     }
 
     /// Checkpoints are handled one at a time, which mostly keeps them in order.
     var checkpoints: Subscription {
-        let handlers = [Handler(\.figuresSettled, compare), Handler(\.figuresCheckpoint, compare)]
+        let handlers = [Handler(\.figuresSettled, settled), Handler(\.figuresCheckpoint, compare)]
         return Subscription(QueueName.checkpoints, handlers: handlers, batchLimit: 1)
+    }
+
+    /// Only booking-intake's own checkpoint tells the currency: candy-accounting 0.5 forwards it without that field.
+    private func settled(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Verdict {
+        currency.learn(checkpoint.message.currency)
+        return try await compare(checkpoint)
     }
 
     /// Handles `figures.settled` and `figures.checkpoint`. Reconciles Redis with what is settled in PostgreSQL, and

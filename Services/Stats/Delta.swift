@@ -8,24 +8,34 @@ struct DeltaSet: Sendable {
     let deltas: [Delta]
     /// The generation that a part of a rebuild belongs to; nil for an event, which counts in any generation.
     let generation: Int?
+    /// Nil if the message names no currency, as a rejection does.
+    private(set) var currency: Currency?
 
     init(_ delivery: Delivery, _ clock: LocalClock) throws(Unreadable) {
         switch delivery.routingKey {
         case RoutingKey.candyAccounted:
-            deltas = [Delta(try CandyAccounted(bodyOf: delivery), clock)]
+            let candies = try CandyAccounted(bodyOf: delivery)
+            deltas = [Delta(candies, clock)]
+            currency = Currency(candies.currency)
             generation = nil
         case RoutingKey.bookingReplayed:
             let bookings = try RebuildBookings.read(delivery.body)
             let end = Delta(endOf: bookings.part, skipped: bookings.skipped, "bookings")
             deltas = bookings.outcomes.map { Delta($0, clock) } + [end]
             generation = bookings.generation
+            // Parts omit the currency COP.
+            currency = bookings.outcomes.first { $0.status != .rejected }.flatMap {
+                Currency($0.currency ?? Contract.currency)
+            }
         case RoutingKey.candyReplayed:
             let candies = try RebuildCandies.read(delivery.body)
             let end = Delta(endOf: candies.part, skipped: candies.skipped, "candies")
             deltas = candies.candies.map { Delta($0, clock) } + [end]
             generation = candies.generation
         default:
-            deltas = [Delta(try BookingOutcome(bodyOf: delivery), clock)]
+            let outcome = try BookingOutcome(bodyOf: delivery)
+            deltas = [Delta(outcome, clock)]
+            currency = outcome.currency.flatMap(Currency.init(_:))
             generation = nil
         }
     }

@@ -18,7 +18,8 @@ extension Projection {
         }
         var report = Report()
         report.begin(byDates: query.days != nil)
-        var rest = parts.dropFirst(3)
+        report.currency = (Self.currency(parts.dropFirst(3).first) ?? configuredCurrency).code
+        var rest = parts.dropFirst(4)
         while let name = rest.first?.string, let statistics = rest.dropFirst().first {
             report.add(Self.statistics(statistics), of: name)
             rest = rest.dropFirst(2)
@@ -44,6 +45,13 @@ extension Projection {
         }
         return report
     }
+
+    /// The currency of the amounts in Redis; nil while the statistics are empty and no checkpoint has named it.
+    func storedCurrency() async throws -> Currency? {
+        Self.currency(try await checkingAvailability { try await reading.evaluate(Scripts.currency) })
+    }
+
+    private static func currency(_ reply: RedisReply?) -> Currency? { reply?.string.flatMap(Currency.init(_:)) }
 
     /// The publishers that have bookings, by bookings, most first, then by name; nil if there are none.
     private static func publishers(_ parts: [RedisReply]) -> [Report.PublisherLine]? {

@@ -18,6 +18,8 @@ final class Projection: Sendable {
     private let counting: RedisConnection
     /// Another connection, so that reports don't wait for a backlog.
     let reading: RedisConnection
+    /// Labels the zeros of empty statistics. Counted amounts always have the currency that is stored with them.
+    let configuredCurrency: Currency
     /// The highest version that Redis has reported. If it reports a lower one, it has lost data.
     private let latest = Locked(Version())
 
@@ -40,7 +42,8 @@ final class Projection: Sendable {
     /// - Parameters:
     ///   - timeZone: the zone in which days begin.
     ///   - isChild: whether this is the quarantine's child process, whose parent may have an outdated zone.
-    init(address: RedisAddress, timeZone: String, isChild: Bool) {
+    init(address: RedisAddress, timeZone: String, currency: Currency, isChild: Bool) {
+        configuredCurrency = currency
         zone = "\(timeZone) \(Self.format)"
         claim = Locked(Claim(startedAt: isChild ? 0 : Int(Timestamp.now.milliseconds)))
         counting = RedisConnection(address: address)
@@ -63,32 +66,39 @@ final class Projection: Sendable {
     }
 
     /// Counts messages, ignoring duplicates. It takes one script call, or a few during a rebuild.
-    func apply(_ messages: [DeltaSet]) async throws {
+    /// - Returns: how many messages were left out, because the statistics are in another currency.
+    func apply(_ messages: [DeltaSet]) async throws -> Int {
+        var foreign = 0
         var slice: [DeltaSet] = []
         var size = 0
         for message in messages {
             if size + message.deltas.count > Self.maxDeltasPerCall, size > 0 {
-                try await applySlice(slice)
+                foreign += try await applySlice(slice)
                 slice = []
                 size = 0
             }
             slice.append(message)
             size += message.deltas.count
         }
-        try await applySlice(slice)
+        return foreign + (try await applySlice(slice))
     }
 
     /// The script writes nothing if the generation has changed, for example while this process was frozen. The messages
     /// that are valid in the new generation are then sent again.
-    private func applySlice(_ messages: [DeltaSet]) async throws {
-        if messages.isEmpty { return }
+    private func applySlice(_ messages: [DeltaSet]) async throws -> Int {
+        if messages.isEmpty { return 0 }
         let before = latest.withLock { $0 }
         var expected = before.generation
         var version = before
         repeat {
             expected = version.generation
-            let deltas = messages.filter { $0.generation == nil || $0.generation == expected }.flatMap(\.deltas)
-            version = try await count(deltas, in: expected)
+            do {
+                version = try await count(
+                    messages.filter { $0.generation == nil || $0.generation == expected }, in: expected)
+            } catch let conflict as CurrencyConflict {
+                let own = messages.filter { $0.currency == nil || $0.currency == conflict.stored }
+                return messages.count - own.count + (try await applySlice(own))
+            }
         } while version.generation != expected
         // Counting this batch must have raised the version. Otherwise Redis has lost data.
         if version <= before {
@@ -97,6 +107,7 @@ final class Projection: Sendable {
                     Scripts.renew, ["\(before.generation)", "\(version.generation)", "0", "Redis went back in time"]))
         }
         latest.withLock { $0 = max($0, version) }
+        return 0
     }
 
     /// Reconciles the statistics with a checkpoint.
@@ -124,7 +135,8 @@ final class Projection: Sendable {
                 Int(chunk.confirmedFrom?.milliseconds ?? 0),
             ]
         }
-        let parts = try await evaluate(Scripts.checkpoint, numbers.map { "\($0)" } + [gaps] + chunks.map { "\($0)" })
+        let texts = [gaps, checkpoint.currency.flatMap(Currency.init(_:))?.code ?? ""]
+        let parts = try await evaluate(Scripts.checkpoint, numbers.map { "\($0)" } + texts + chunks.map { "\($0)" })
         let version = Self.version(parts)
         latest.withLock { $0 = max($0, version) }
         if parts.count > 3, parts[3].int == 1 { try await sweep() }
@@ -142,16 +154,19 @@ final class Projection: Sendable {
         while try await checkingAvailability({ try await reading.evaluate(Scripts.sweep) }).int == 1 {}
     }
 
-    /// Counts deltas, if `generation` is current.
+    /// Counts messages, if `generation` is current.
     /// - Returns: the version afterwards.
-    private func count(_ deltas: [Delta], in generation: Int) async throws -> Version {
+    private func count(_ messages: [DeltaSet], in generation: Int) async throws -> Version {
+        let deltas = messages.flatMap(\.deltas)
+        let currencies = Set(messages.compactMap(\.currency?.code)).sorted().joined(separator: " ")
         let startedAt = claim.withLock(\.startedAt)
-        let caller = ["\(generation)", zone, "\(startedAt)"]
+        let caller = ["\(generation)", zone, "\(startedAt)", currencies]
         var parts = try await evaluate(Scripts.count, caller + Delta.grouped(deltas).flatMap(\.arguments))
         // A group contains a duplicate, so the events must be sent ungrouped.
-        if parts.count > 2, parts[2].string == "" {
+        if parts.count == 3, parts[2].string == "" {
             parts = try await evaluate(Scripts.count, caller + deltas.flatMap(\.arguments))
         }
+        if parts.count > 3 { throw CurrencyConflict(stored: Currency(known: parts[3].string)) }
         let version = Self.version(parts)
         guard parts.count > 2 else { return version }
         claim.withLock { claim in
@@ -189,6 +204,11 @@ private struct ClusterNotSupported: Error, CustomStringConvertible {
         "REDIS_URL leads to a Redis cluster, or to a service that works like one; stats needs a Redis that is not a cluster "
             + "(\(refusal))"
     }
+}
+
+/// A batch has amounts in another currency than the statistics.
+private struct CurrencyConflict: Error {
+    let stored: Currency
 }
 
 /// A replica that started later uses another time zone or key format.

@@ -22,6 +22,9 @@ enum Scripts {
     /// Adds up the latest days with bookings.
     static let recent = script(Embedded.recent_lua)
 
+    /// Reads the currency of the amounts; null if it is not known yet.
+    static let currency = script("return currency()")
+
     /// Detects a cluster. Like all scripts here it uses undeclared keys, and a cluster refuses keys on different nodes.
     static let probe = RedisScript("return redis.call('EXISTS', 'stats:control', 'stats:probe')")
 
@@ -75,6 +78,7 @@ enum Scripts {
         let constants = """
             local DELTA_WIDTH, MAX_PUBLISHERS = \(Delta.width), \(maxPublishers)
             local TEST_PREFIX, REASON_PREFIX = '\(Contract.testPrefix)', '\(reasonPrefix)'
+            local DEFAULT_CURRENCY = '\(Currency.cop)'
             local PART_SIZE, PARTS_OF_CHUNK = \(RebuildRequest.partSize), \(RebuildRequest.partsOfChunk)
 
             """

@@ -25,13 +25,16 @@ struct Stats: AsyncParsableCommand {
         await runService("stats", defaultPort: 8084) { service in
             let clock = try service.settings.localClock()
             let address = try RedisAddress(of: service.settings)
-            let projection = Projection(address: address, timeZone: clock.name, isChild: service.isChild)
+            let projection = Projection(
+                address: address, timeZone: clock.name, currency: service.settings.currency, isChild: service.isChild)
+            let currency = InstallationCurrency(CurrencyMismatch(service))
             let forecasts = Forecasts(projection: projection, clock: clock)
             let durability = DurabilityCheck(address: address, logger: service.logger)
             let commentQueries = QueryClient.forComments(service.settings)
-            let pages = try Pages(forecasts, commentQueries, service)
+            let pages = try Pages(forecasts, currency, commentQueries, service)
             let counting = Counting(
-                projection: projection, clock: clock, isFast: service.settings.fastRetry, logger: service.logger)
+                projection: projection, clock: clock, currency: currency, isFast: service.settings.fastRetry,
+                logger: service.logger)
             let queries = [
                 Handler(\.queryReport) { try await report($0, projection, commentQueries) },
                 Handler(\.queryForecast) { $0.reply(try await forecasts.forecast($0.message)) },

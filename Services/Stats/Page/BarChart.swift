@@ -15,6 +15,8 @@ struct BarChart {
     let bars: [Bar]
     /// The description for screen readers.
     let summary: String
+    /// The smallest distance between grid lines, so that their labels are whole units.
+    var minStep = 1.0
     /// Formats a value on the vertical axis.
     let axis: (Double) -> String
 
@@ -24,7 +26,7 @@ struct BarChart {
     private static let maxLabels = 5
 
     var html: HTML {
-        let step = Self.step(for: bars.flatMap { [$0.value ?? 0, $0.forecast?.high ?? 0] }.max() ?? 0)
+        let step = self.step(for: bars.flatMap { [$0.value ?? 0, $0.forecast?.high ?? 0] }.max() ?? 0)
         let maxValue = bars.flatMap { [$0.value ?? 0, $0.forecast?.high ?? 0] }.max() ?? 0
         let lines = max(1, Int((maxValue / step).rounded(.up)))
         let top = Double(lines) * step
@@ -90,8 +92,8 @@ struct BarChart {
     }
 
     /// A round step that gives two to five grid lines.
-    private static func step(for maxValue: Double) -> Double {
-        var unit = 1.0
+    private func step(for maxValue: Double) -> Double {
+        var unit = minStep
         while unit * 50 < maxValue { unit *= 10 }
         return [1, 2, 5, 10, 20].map { $0 * unit }.first { $0 * 5 >= maxValue } ?? unit
     }

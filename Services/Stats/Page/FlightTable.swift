@@ -22,7 +22,7 @@ struct FlightTable {
         let headings = [
             visit.say("Flight", "Vuelo"), visit.say("Route", "Ruta"),
             visit.say("Departure and arrival", "Salida y llegada"),
-            visit.say("Price", "Precio") + " (\(Contract.currency))", visit.say("Seats", "Puestos"),
+            visit.say("Price", "Precio") + " (\(visit.currency))", visit.say("Seats", "Puestos"),
             visit.say("Load factor", "Ocupación"),
         ]
         return tag("table", ["class": "flights"]) {
@@ -49,12 +49,15 @@ struct FlightTable {
         }
     }
 
-    /// `2026-12-01 23:30 – 00:40 (+1)`
-    private func times(of flight: Flight) -> String {
-        let departure = clock.wallTime(flight.departsAt)
-        guard let arrival = flight.arrivesAt.map(clock.wallTime) else { return departure.withoutZone }
-        let days = arrival.day.daysSince1970 - departure.day.daysSince1970
-        return "\(departure.withoutZone) – \(arrival.minute)" + (days > 0 ? " (+\(days))" : "")
+    private func times(of flight: Flight) -> HTML {
+        let times = RouteTimes(flight: flight, clock: clock, language: visit.language)
+        let lines = times.span(from: flight.departsAt, to: flight.arrivesAt)
+        return HTML {
+            for (index, line) in lines.enumerated() {
+                if index > 0 { tag("br", [:]) }
+                line
+            }
+        }
     }
 
     @HTMLBuilder private func availability(of flight: Flight) -> HTML {
@@ -84,25 +87,33 @@ struct FlightTable {
 
     var download: PageTable {
         typealias Cell = Spreadsheet.Cell
-        func time(_ time: Timestamp?) -> Cell? { time.map { .text(clock.wallTime($0).withoutZone) } }
+        func time(_ time: Timestamp?, in zone: String?) -> Cell? {
+            time.map { .text(clock.ofPlace(in: zone).wallTime($0).withoutZone) }
+        }
         // Programs read these files, so new columns go at the end.
-        let columns: [(heading: String, cell: (Flight) -> Cell?)] = [
+        var columns: [(heading: String, cell: (Flight) -> Cell?)] = [
             (visit.say("Flight", "Vuelo"), { Cell.text($0.flightID) }),
-            (visit.say("Departure", "Salida"), { time($0.departsAt) }),
+            (visit.say("Departure", "Salida"), { time($0.departsAt, in: $0.originTimeZone) }),
             (visit.say("Destination", "Destino"), { Cell.text($0.destination) }),
             (visit.say("Seats", "Puestos"), { Cell.number($0.seats) }),
             (visit.say("Free", "Libres"), { Cell.number($0.availableSeats) }),
             (visit.say("Status", "Estado"), { Cell.text(status(of: $0)) }),
             (visit.say("Origin", "Origen"), { $0.origin.map(Cell.text) }),
-            (visit.say("Arrival", "Llegada"), { time($0.arrivesAt) }),
+            (visit.say("Arrival", "Llegada"), { time($0.arrivesAt, in: $0.destinationTimeZone) }),
             (visit.say("Taken", "Ocupados"), { Cell.number($0.seatsTaken) }),
             (visit.say("Held", "Apartados"), { $0.seatsHeld.map(Cell.number) }),
             (visit.say("Load factor (%)", "Ocupación (%)"), { $0.loadPercent.map(Cell.number) }),
             (visit.say("Price", "Precio"), { $0.totalPrice.map(Cell.amount) }),
             (visit.say("Own fare", "Tarifa propia"), { $0.baseFare.map(Cell.amount) }),
             (visit.say("Own taxes", "Impuestos propios"), { $0.tax.map(Cell.amount) }),
-            (visit.say("End of sale", "Cierre de venta"), { time($0.saleEndsAt) }),
+            (visit.say("End of sale", "Cierre de venta"), { time($0.saleEndsAt, in: $0.originTimeZone) }),
         ]
+        if flights.contains(where: { $0.originTimeZone != nil || $0.destinationTimeZone != nil }) {
+            func name(_ zone: String?) -> Cell? { .text(clock.ofPlace(in: zone).name) }
+            columns.append((visit.say("Origin time zone", "Zona horaria del origen"), { name($0.originTimeZone) }))
+            columns.append(
+                (visit.say("Destination time zone", "Zona horaria del destino"), { name($0.destinationTimeZone) }))
+        }
         let rows: [[Cell]] = flights.map { flight in columns.map { $0.cell(flight) ?? .text("") } }
         return PageTable(
             sheet: Spreadsheet(title: visit.say("Flights", "Vuelos"), headings: columns.map(\.heading), rows: rows),

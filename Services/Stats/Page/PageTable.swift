@@ -38,7 +38,7 @@ struct PageTable {
     private var headings: [String] {
         sheet.headings.enumerated().map { column, heading in
             guard case .amount? = sheet.rows.first?.dropFirst(column).first else { return heading }
-            return "\(heading) (\(Contract.currency))"
+            return "\(heading) (\(words.currency))"
         }
     }
 

@@ -1,3 +1,4 @@
+import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 import CarameloWebPages
@@ -24,13 +25,15 @@ extension Pages {
         let name = measure.name(in: visit.language)
         let title = "\(name) \(Self.phrase(unit)(in: visit.language))"
         let hasForecast = bars.contains { $0.forecast != nil }
+        let currency = visit.currency == .cop ? "pesos" : visit.currency.code
         return tag("figure") {
             tag("figcaption") {
-                tag("h2") { title + (measure.isAmount ? visit.say(", in pesos", ", en pesos") : "") }
+                tag("h2") { title + (measure.isAmount ? visit.say(", in ", ", en ") + currency : "") }
                 if hasForecast { legend(visit) }
             }
             BarChart(
                 bars: bars, summary: "\(title): \(visit.words.range(days))",
+                minStep: measure.isAmount && !visit.currency.hasNegligibleCents ? 100 : 1,
                 axis: { visit.words.short(measure.isAmount ? $0 / 100 : $0) }
             ).html
         }

@@ -6,7 +6,7 @@ import CarameloWebPages
 extension Pages {
     /// The departure and the seats, in sentences.
     func summary(of flight: Flight, _ visit: Visit) -> String {
-        let departure = time(flight.departsAt)
+        let departure = times(of: flight, visit).short(flight.departsAt, at: .origin)
         let seats = visit.words.count(flight.seats)
         switch flight.status {
         case .cancelled:

@@ -21,6 +21,10 @@ extension Pages {
     /// The time in `REPORT_TIME_ZONE`: `2026-12-01 09:30`.
     func time(_ time: Timestamp) -> String { forecasts.clock.wallTime(time).withoutZone }
 
+    func times(of flight: Flight?, _ visit: Visit) -> RouteTimes {
+        RouteTimes(flight: flight, clock: forecasts.clock, language: visit.language)
+    }
+
     func flight(_ id: String, _ visit: Visit) async throws -> Response {
         let flight: Flight
         switch await queries.ask(FlightQuery(flightID: id)) {
@@ -35,7 +39,7 @@ extension Pages {
             return missingFlight(id, isUnknown: false, visit)
         }
         if let format { return try table.download.file(format) }
-        let changes = await changes(ChangesQuery(flightID: id), visit)
+        let changes = await changes(ChangesQuery(flightID: id), of: flight, visit)
         return visit.page(id) {
             tag("h1") { "\(id), \(route(from: flight.origin, to: flight.destination))" }
             tag("p", ["class": lostSeat ? "note" : nil]) { summary(of: flight, visit) }
@@ -57,10 +61,11 @@ extension Pages {
 
     private func facts(of flight: Flight, revenue: Int?, _ visit: Visit) -> HTML {
         let words = visit.words
+        let times = times(of: flight, visit)
         let load = flight.loadPercent.map { words.percent(Double($0) / 100) }
         return tag("dl", ["class": "facts short"]) {
-            fact(visit.say("Arrival", "Llegada"), flight.arrivesAt.map(time))
-            fact(visit.say("End of sale", "Cierre de venta"), flight.saleEndsAt.map(time))
+            fact(visit.say("Arrival", "Llegada"), flight.arrivesAt.map { times.short($0, at: .destination) })
+            fact(visit.say("End of sale", "Cierre de venta"), flight.saleEndsAt.map { times.short($0, at: .origin) })
             fact(visit.say("Price", "Precio"), flight.totalPrice.map(visit.price))
             fact(visit.say("Own fare", "Tarifa propia"), flight.baseFare.map(visit.price))
             fact(visit.say("Own taxes", "Impuestos propios"), flight.tax.map(visit.price))

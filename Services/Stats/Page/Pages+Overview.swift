@@ -106,7 +106,8 @@ extension Pages {
 
     /// A tile for each measure, compared with the previous period. It links to the measure's rows.
     private func tiles(_ now: Report, _ before: Report, _ choice: TimeChoice, _ visit: Visit) -> HTML {
-        tag("ul", ["class": "tiles"]) {
+        let currency = visit.currency == .cop ? "pesos (COP)" : visit.currency.code
+        return tag("ul", ["class": "tiles"]) {
             for measure in Measure.allCases {
                 let value = measure.value(in: now)
                 let earlier = measure.value(in: before)
@@ -114,7 +115,7 @@ extension Pages {
                     tag("a", ["href": visit.link("/rows", choice, ["figure": measure.rawValue])]) {
                         tag("span", ["class": "name"]) {
                             measure.name(in: visit.language)
-                            if measure.isAmount { visit.say(", in pesos (COP)", ", en pesos (COP)") }
+                            if measure.isAmount { visit.say(", in ", ", en ") + currency }
                         }
                         tag("strong") { measure.text(value, visit.words) }
                         tag("span", ["class": "before"]) {

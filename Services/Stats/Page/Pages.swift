@@ -13,6 +13,7 @@ struct Pages: Sendable {
     let projection: Projection
     let forecasts: Forecasts
     let forecastCache: ForecastCache
+    let currency: InstallationCurrency
     let queries: QueryClient
     let commentQueries: QueryClient
     let assistant = AssistantPresence()
@@ -23,9 +24,13 @@ struct Pages: Sendable {
     private let site: WebSite
 
     /// - Throws: `WrongSetting` if a token is too short or a URL is invalid.
-    init(_ forecasts: Forecasts, _ commentQueries: QueryClient, _ service: ServiceContext)
+    init(
+        _ forecasts: Forecasts, _ currency: InstallationCurrency, _ commentQueries: QueryClient,
+        _ service: ServiceContext
+    )
         throws(WrongSetting)
     {
+        self.currency = currency
         self.commentQueries = commentQueries
         projection = forecasts.projection
         self.forecasts = forecasts
@@ -49,19 +54,19 @@ struct Pages: Sendable {
 
     var all: ServicePlan.Pages {
         site.pages { site in
-            site.get("/", overview)
-            site.get("/rows", rows)
-            site.get("/destinations", destinations)
-            site.get("/publishers", publishers)
-            site.get("/rejections", rejections)
-            site.get("/revenue", revenue)
+            site.get("/", showingStatistics(overview))
+            site.get("/rows", showingStatistics(rows))
+            site.get("/destinations", showingStatistics(destinations))
+            site.get("/publishers", showingStatistics(publishers))
+            site.get("/rejections", showingStatistics(rejections))
+            site.get("/revenue", showingSales(revenue))
             site.download("/ledger", ledger)
-            site.get("/forecast", forecast)
-            site.get("/advice", advice)
+            site.get("/forecast", showingStatistics(forecast))
+            site.get("/advice", showingStatistics(advice))
             site.get("/find", find)
-            site.get("/booking", booking)
+            site.get("/booking", showingSales(booking))
             site.post("/booking/resend", resend)
-            site.get("/flights", flights)
+            site.get("/flights", showingSales(flights))
             site.get("/comments", comments)
             site.get("/health") { health($0, await HealthReplies(asking: queries.connection)) }
             site.get("/ask", askSuggestion)
@@ -73,10 +78,10 @@ struct Pages: Sendable {
 }
 
 extension Visit {
-    var words: Words { Words(language: language) }
+    var words: Words { Words(language: language, currency: currency) }
 
-    /// `$1,234 COP`
-    func price(_ hundredths: Int) -> String { "\(words.amount(hundredths)) \(Contract.currency)" }
+    /// An amount with the code of its currency: `$1,234 COP` or `EUR 89.90`.
+    func price(_ hundredths: Int) -> String { words.amount(hundredths) + (currency == .cop ? " \(currency)" : "") }
 
     /// The only destination that the page shows; nil for all.
     var destination: String? { query["destination"].map(Text.nfc) }

@@ -6,6 +6,7 @@
 --   9    the age limit for candies; -1 until candy-accounting has added it
 --   10   when booking-intake last found a loss; 0 for never
 --   11   the gaps in the booking numbers, such as '51-40050 40100-80099'
+--   12   the database's currency; empty if the checkpoint does not name it
 -- Then nine for each chunk: its number, three counts, two sums, its latest change, the number of passengers below the
 -- age limit, and the time of the first of their confirmations.
 --
@@ -76,6 +77,11 @@ elseif tonumber(ARGV[10]) > field('went_back_at') then
 elseif get('checkpoint') and number > field('checkpoint') + 5 then
     want('checkpoints are missing in Redis', false)
 end
+if ARGV[12] ~= '' and not is_older then
+    local stored = currency()
+    if stored and stored ~= ARGV[12] then want('the amounts in Redis were in ' .. stored, true) end
+    redis.call('HSET', C, 'currency', ARGV[12])
+end
 if not is_older then redis.call('HSET', C, 'checkpoint', number, 'made_at', made_at) end
 if knows_candies and get('candy_max_age') ~= max_age then
     redis.call('HSET', C, 'candies_since', get('candy_max_age') and made_at or 0, 'candy_max_age', max_age)
@@ -103,7 +109,7 @@ if field('left') > 0 then
     if not is_stuck and not is_again then return reply() end
     return reply(field('first'), field('last'), get('why'))
 end
-for i = 12, #ARGV, 9 do
+for i = 13, #ARGV, 9 do
     local chunk, changed_at, children, confirmed_from =
         tonumber(ARGV[i]), tonumber(ARGV[i + 6]), tonumber(ARGV[i + 7]), tonumber(ARGV[i + 8])
     local sums = redis.call('HMGET', prefix() .. 'sums:' .. chunk,

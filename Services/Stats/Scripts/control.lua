@@ -14,6 +14,8 @@
 --                    the time zone and, from format 2 on, the key format, such as 'America/Bogota 2'; and the start
 --                    time of the replica that set them. A replica that started earlier with another zone or format
 --                    counts nothing, so old and new versions never write to the same statistics.
+--   currency         that of all amounts, as booking-intake's events and checkpoints name it. Releases up to 0.5 don't
+--                    write this field, so statistics without it are in COP. It is empty if only rejections are counted.
 --   wanted, wanted_at
 --                    the reason for a full rebuild, until that is requested; and the first checkpoint since
 --   first, last      the range of parts of the current or latest rebuild
@@ -56,6 +58,13 @@ local function whole(number) return string.format('%.0f', number) end
 local function get(name) return redis.call('HGET', C, name) end
 local function field(name) return tonumber(get(name) or 0) end
 local function prefix() return 'stats:' .. (get('base') or '') .. ':' end
+
+-- The currency of the amounts; false while no amount is counted and no checkpoint has named it.
+local function currency()
+    local code = get('currency')
+    if code then return code ~= '' and code end
+    return redis.call('EXISTS', prefix() .. 'days') == 1 and DEFAULT_CURRENCY
+end
 
 -- Begins a generation. 'after' is the highest one that the caller has seen.
 local function begin(after, from_nothing)

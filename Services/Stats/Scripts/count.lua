@@ -1,10 +1,12 @@
--- Counts events. ARGV: the generation that the caller expects; its time zone and key format; its start time; then
--- DELTA_WIDTH arguments for each event or group of confirmations (Delta in Swift).
+-- Counts events. ARGV: the generation that the caller expects; its time zone and key format; its start time; the
+-- currencies that the events name, separated by spaces; then DELTA_WIDTH arguments for each event or group of
+-- confirmations (Delta in Swift).
 --
 -- Returns the current generation and the number of batches counted so far. Nothing was counted in these cases:
 --   - The generation is not the expected one.
 --   - A third value names a zone. A caller that started later has set it, and this caller must stop counting.
 --   - A third value is empty. A group has a booking that was seen before, so the caller must send the events ungrouped.
+--   - A fourth value names the currency of the statistics. The caller must leave out the events in other currencies.
 -- The statistics start from nothing if the caller is the first with another time zone, or if something that a
 -- cancellation must subtract is missing.
 --
@@ -26,6 +28,13 @@ if zone ~= ARGV[2] then
     end
 end
 if field('generation') ~= tonumber(ARGV[1]) then return {get('generation'), field('batches')} end
+-- Rejections name no currency, and must not make new statistics look like those of an earlier release.
+if not currency() and #ARGV > 4 then redis.call('HSET', C, 'currency', '') end
+if ARGV[4] ~= '' then
+    local stored = currency() or ARGV[4]:match('^[^ ]*')
+    if stored ~= ARGV[4] then return {get('generation'), field('batches'), '', stored} end
+    if get('currency') ~= stored then redis.call('HSET', C, 'currency', stored) end
+end
 local p = prefix()
 local sums = {}
 local function sum(chunk, kind, amount)
@@ -59,7 +68,7 @@ local function is_known(chunk, places)
     return false
 end
 local function are_several(places) return places:find(' ', 1, true) end
-for i = 4, #ARGV, DELTA_WIDTH do
+for i = 5, #ARGV, DELTA_WIDTH do
     local chunk, places = ARGV[i + 1], ARGV[i + 6]
     if are_several(places) and is_known(chunk, places) then return {get('generation'), field('batches'), ''} end
 end
@@ -150,7 +159,7 @@ local function candies_of(chunk, place)
     local count, cost = stored:match('^(%d+):(%d+)$')
     return {candies = count, candy_cost = cost}
 end
-for i = 4, #ARGV, DELTA_WIDTH do
+for i = 5, #ARGV, DELTA_WIDTH do
     local kind, chunk, destination, day, day_of_change, publisher, places, amount, tax, discount, pets, infants, promotions,
         points, bonus, firsts, candy_count, price, settled_at, occurred_at, reason =
         unpack(ARGV, i, i + DELTA_WIDTH - 1)

@@ -5,6 +5,7 @@
 -- Returns an empty list for a publisher beyond MAX_PUBLISHERS, whose bookings were not counted separately. Otherwise:
 --   - 1 if a rebuild is running, else 0; and the number of customers;
 --   - a list with each publisher's name, and a list of its counters 'bookings' and 'collected';
+--   - the currency, or an empty text if it is not known yet;
 --   - for each destination its name, and a list of its counters' names and values;
 --   - for each period an empty list, and such a list of counters.
 local control = redis.call('HMGET', 'stats:control', 'base', 'wanted', 'left')
@@ -92,7 +93,7 @@ elseif ARGV[3] == '1' then
         publishers[i], publishers[i + 1] = numbers[i], sales(p .. 'by:' .. numbers[i + 1] .. ':')
     end
 end
-local reply = {rebuilding, customers, publishers}
+local reply = {rebuilding, customers, publishers, currency() or ''}
 for _, name in ipairs(order) do
     reply[#reply + 1] = name
     reply[#reply + 1] = list(destinations[name])

@@ -6,6 +6,8 @@ import CarameloLanguages
 package struct HealthReplies: Sendable {
     package var answers: [HealthReporter: ServiceHealth] = [:]
     package var failures: [HealthReporter: ClientError] = [:]
+    /// The currencies of all replicas that have replied. ``answers`` has only that of one replica.
+    package var currencies: [HealthReporter: Set<Currency>] = [:]
     /// booking-intake's reply of a moment before, which shows whether what waits in it moves on.
     package var earlier: ServiceHealth?
 
@@ -62,7 +64,10 @@ package struct HealthReplies: Sendable {
         var latest: [HealthReporter: ServiceHealth] = [:]
         for (reporter, task) in asking {
             switch await task.value {
-            case .success(let health): latest[reporter] = latest[reporter]?.addingProblems(of: health) ?? health
+            case .success(let health):
+                if latest[reporter] == nil { currencies[reporter] = [] }
+                currencies[reporter]?.insert(Currency(known: health.currency))
+                latest[reporter] = latest[reporter]?.addingProblems(of: health) ?? health
             case .failure(let error): if answers[reporter] == nil { failures[reporter] = error }
             }
         }

@@ -104,8 +104,8 @@ package struct HealthReport: Encodable, Sendable {
             return
         }
         let all =
-            checks.topologyFindings + checks.serverFindings + checks.readinessFindings + checks.lossFindings
-            + checks.serviceFindings + checks.progressFindings + checks.waitingFindings
+            checks.topologyFindings + checks.serverFindings + checks.currencyFindings + checks.readinessFindings
+            + checks.lossFindings + checks.serviceFindings + checks.progressFindings + checks.waitingFindings
         let problems = all.filter { $0.level == .problem }
         findings = problems + all.filter { $0.level == .note }
         status = problems.isEmpty ? .ok : .problem

@@ -6,13 +6,21 @@ import CarameloTime
 package struct HistoryWords {
     private let language: Language
     private let clock: LocalClock
+    private let times: RouteTimes
 
-    package init(language: Language, clock: LocalClock) {
+    /// - Parameters:
+    ///   - clock: the installation's time zone.
+    ///   - outcome: the booking, whose origin has the time zone of the departures.
+    ///   - flight: the booking's flight, which names the origin while the booking is pending.
+    package init(language: Language, clock: LocalClock, of outcome: BookingOutcome? = nil, flight: Flight? = nil) {
         self.language = language
         self.clock = clock
+        times = RouteTimes(of: outcome, flight: flight, clock: clock, language: language)
     }
 
     private func local(_ time: Timestamp) -> String { clock.wallTime(time).withoutZone }
+
+    private func departure(_ time: Timestamp) -> String { times.short(time, at: .origin) }
 
     private func say(_ english: String, _ spanish: String) -> String { Phrase(english, spanish)(in: language) }
 
@@ -31,7 +39,7 @@ package struct HistoryWords {
             (say("Phone", "Teléfono"), before?.phone, after?.phone),
             (say("Language", "Idioma"), before?.language.map(languageName), after?.language.map(languageName)),
             (say("Flight", "Vuelo"), before?.flightID, after?.flightID),
-            (say("Departure", "Salida"), before?.departsAt.map(local), after?.departsAt.map(local)),
+            (say("Departure", "Salida"), before?.departsAt.map(departure), after?.departsAt.map(departure)),
         ]
         return fields.compactMap { field in
             if field.before == field.after { return nil }

@@ -5,8 +5,12 @@ import CarameloTime
 /// Numbers and dates as readers of a language write them.
 package struct Words: Sendable {
     package let language: Language
+    package let currency: Currency
 
-    package init(language: Language) { self.language = language }
+    package init(language: Language, currency: Currency = .cop) {
+        self.language = language
+        self.currency = currency
+    }
 
     private var isSpanish: Bool { language == .spanish }
 
@@ -16,10 +20,9 @@ package struct Words: Sendable {
         return isSpanish ? text.replacing(",", with: ".") : text
     }
 
-    /// An amount in whole pesos: `$1,234`, in Spanish `$ 1.234`.
+    /// `EUR 1,234.50`, in Spanish `EUR 1.234,50`. Colombian pesos are rounded: `$1,234`, in Spanish `$ 1.234`.
     package func amount(_ hundredths: Int) -> String {
-        let pesos = (hundredths.magnitude + 50) / 100
-        return (hundredths < 0 ? "−" : "") + (isSpanish ? "$\u{a0}" : "$") + count(Int(pesos))
+        currency.write(hundredths, isSpanish ? .spanish : .english, isShort: true, space: "\u{a0}", minus: "−")
     }
 
     /// A number on an axis, short: `800`, `1.5 M` for millions.

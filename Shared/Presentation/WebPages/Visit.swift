@@ -15,6 +15,8 @@ package struct Visit: Sendable {
     /// Whether the browser came over TLS, according to the proxy.
     let isSecure: Bool
     package let language: Language
+    /// The currency of the page's amounts. A site that shows amounts sets it before it writes the page.
+    package var currency = Currency.cop
     /// The language that the visitor has just chosen by a link.
     let chosenLanguage: Language?
     /// The path of the page.

@@ -233,6 +233,19 @@ private struct HealthReportTests {
         #expect(steps[0].consumers == 2 && steps[0].messages == 9)
     }
 
+    @Test("names each service that has a replica with another currency than booking-intake")
+    func currencies() {
+        var situation = Situation()
+        let euro = Currency(known: "EUR")
+        situation.replies.answers[.bookingIntake]?.currency = "EUR"
+        situation.replies.currencies = [.bookingIntake: [euro], .stats: [euro], .pricing: [euro]]
+        #expect(HealthReport(situation.replies, in: .english).findings.isEmpty)
+        situation.replies.currencies[.stats] = [euro, .cop]
+        let report = HealthReport(situation.replies, in: .english)
+        #expect(report.status == .problem && report.findings.map(\.code) == ["currency_differs"])
+        #expect(report.findings.first?.text == "stats runs with the currency COP, but booking-intake has EUR")
+    }
+
     @Test("counts holds as requests")
     func holds() {
         var situation = Situation()

@@ -12,16 +12,19 @@ struct StatsHarness {
     let redis: RedisConnection
     private let counting: Counting
 
-    init() async throws {
+    /// - Parameter currency: the setting `CURRENCY`.
+    init(currency: Currency = .cop) async throws {
         // A process has one time zone, so all tests take the same.
         let zone = "America/Bogota"
         let address = try RedisAddress(url: TestEnvironment.shared.redisURL(TestEnvironment.newNumber()))
         redis = RedisConnection(address: address)
         _ = try await redis.command("FLUSHDB")
+        let logger = Logger(label: "tests") { _ in SwiftLogNoOpLogHandler() }
         counting = Counting(
-            projection: Projection(address: address, timeZone: zone, isChild: false),
-            clock: try LocalClock(timeZone: zone), isFast: false,
-            logger: Logger(label: "tests") { _ in SwiftLogNoOpLogHandler() })
+            projection: Projection(address: address, timeZone: zone, currency: currency, isChild: false),
+            clock: try LocalClock(timeZone: zone),
+            currency: InstallationCurrency(CurrencyMismatch(own: currency, logger: logger)), isFast: false,
+            logger: logger)
         try await counting.projection.prepare()
     }
 
@@ -33,7 +36,8 @@ struct StatsHarness {
 
     /// Delivers a checkpoint for these confirmed bookings, made an hour after the last one.
     /// - Returns: the rebuild that stats requests.
-    func checkpoint(_ number: Int, _ bookings: [BookingOutcome], gaps: [NumberGap]? = nil) async throws
+    func checkpoint(_ number: Int, _ bookings: [BookingOutcome], gaps: [NumberGap]? = nil, currency: String? = nil)
+        async throws
         -> RebuildRequest?
     {
         let latest = bookings.map(\.occurredAt).max() ?? .earliest
@@ -46,6 +50,7 @@ struct StatsHarness {
             checkpoint: number, madeAt: latest.advanced(bySeconds: 3_600 + number),
             lastBooking: bookings.map(\.bookingNumber).max() ?? 0, eventsWaiting: 0, chunks: [chunk])
         checkpoint.gaps = gaps
+        checkpoint.currency = currency
         let message = SampleMessage(RoutingKey.figuresSettled, JSON.encode(checkpoint))
         let verdict = try await counting.checkpoints.handle([message.delivery(from: QueueName.checkpoints)])[0]
         return try verdict.messages.bodies(RoutingKey.figuresReplay, as: RebuildRequest.self).first

@@ -83,7 +83,8 @@ extension StoredBooking {
         outcome.problems = nil
         if outcome.status != .rejected { outcome.reason = nil }
         outcome.baseFare = nil
-        outcome.currency = nil
+        // candy-accounting compares the currency with its own, and reads an absent currency as COP.
+        if outcome.currency == Currency.cop.code { outcome.currency = nil }
         outcome.departsAt = nil
         outcome.setRoute(nil)
         outcome.heldDepartsAt = nil

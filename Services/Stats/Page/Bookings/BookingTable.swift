@@ -24,7 +24,8 @@ struct BookingTable {
         let outcome = booking.outcome
         let name = visit.name(ofPassenger: outcome?.passengerName ?? booking.id)
         let places = outcome?.destination.map { route(from: outcome?.origin, to: $0) }
-        let trip = [places, outcome?.flightID, outcome?.departsAt.map(clock.wallTime)?.withoutZone]
+        let times = RouteTimes(of: outcome, clock: clock, language: visit.language)
+        let trip = [places, outcome?.flightID, outcome?.departsAt.map { times.short($0, at: .origin) }]
         return tag("tr") {
             tag("td") { link(name, bookingPath(booking.id)) }
             tag("td") { visit.number(ofBooking: booking.number) }

@@ -17,7 +17,9 @@ struct BookingView {
     let lettersAddress: String?
     let visit: Visit
 
-    var words: HistoryWords { HistoryWords(language: visit.language, clock: clock) }
+    var words: HistoryWords {
+        HistoryWords(language: visit.language, clock: clock, of: story.booking?.outcome, flight: bookedFlight)
+    }
 
     /// The booking as it is now.
     @HTMLBuilder var present: HTML {
@@ -85,10 +87,11 @@ struct BookingView {
                     }
                 }
             }
+            let times = RouteTimes(of: outcome, flight: bookedFlight, clock: clock, language: visit.language)
             let departure = outcome?.departsAt ?? bookedFlight?.departsAt
-            fact(visit.say("Departure", "Salida"), departure.map(clock.wallTime).map(visit.words.dateAndTime))
+            fact(visit.say("Departure", "Salida"), departure.map { times.long($0, at: .origin) })
             let arrival = outcome?.arrivesAt ?? bookedFlight?.arrivesAt
-            fact(visit.say("Arrival", "Llegada"), arrival.map(clock.wallTime).map(visit.words.dateAndTime))
+            fact(visit.say("Arrival", "Llegada"), arrival.map { times.long($0, at: .destination) })
         }
     }
 

@@ -71,9 +71,11 @@ struct TripView {
                 ", "
                 link(flightID, flightPath(flightID))
             }
-            if let departure = outcome.departsAt.map(clock.wallTime) {
+            if let departure = outcome.departsAt {
                 ", "
-                tag("span", ["class": "nowrap"]) { departure.withoutZone }
+                tag("span", ["class": "departure"]) {
+                    RouteTimes(of: outcome, clock: clock, language: visit.language).short(departure, at: .origin)
+                }
             }
         } else {
             visit.say("Pending bookings", "Reservas pendientes")

@@ -1,0 +1,31 @@
+import CarameloClient
+import CarameloContract
+import CarameloRuntime
+import CarameloWebPages
+
+/// A page takes its currency from the source of its amounts, so that a wrong `CURRENCY` relabels nothing.
+extension Pages {
+    /// For a page whose amounts come from Redis.
+    func showingStatistics(_ page: @escaping Routes.Handler) -> Routes.Handler {
+        { visit in
+            var found = try await projection.storedCurrency()
+            if found == nil { found = await currency.find(asking: queries.connection) }
+            return try await page(labelled(visit, found))
+        }
+    }
+
+    /// For a page whose amounts come from booking-intake. Such a page also works without Redis.
+    func showingSales(_ page: @escaping Routes.Handler) -> Routes.Handler {
+        { visit in
+            var found = await currency.find(asking: queries.connection)
+            if found == nil { found = try? await projection.storedCurrency() }
+            return try await page(labelled(visit, found))
+        }
+    }
+
+    private func labelled(_ visit: Visit, _ currency: Currency?) -> Visit {
+        var visit = visit
+        visit.currency = currency ?? projection.configuredCurrency
+        return visit
+    }
+}

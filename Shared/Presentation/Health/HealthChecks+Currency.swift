@@ -1,0 +1,25 @@
+import CarameloContract
+
+/// Findings about services whose `CURRENCY` is not the installation's.
+extension HealthChecks {
+    /// booking-intake is the reference, because it starts only with the currency of its database.
+    var currencyFindings: [Finding] {
+        guard let intake = replies.answers[.bookingIntake] else { return [] }
+        let expected = Currency(known: intake.currency)
+        return HealthReporter.allCases.flatMap { reporter in
+            let others = replies.currencies[reporter, default: []].subtracting([expected])
+            return others.map(\.code).sorted().map { mismatch(reporter.rawValue, has: $0, expected: expected) }
+        }
+    }
+
+    private func mismatch(_ service: String, has code: String, expected: Currency) -> Finding {
+        let text = say(
+            "\(service) runs with the currency \(code), but booking-intake has \(expected)",
+            "\(service) corre con la moneda \(code), pero booking-intake tiene \(expected)")
+        let setting = "`\(Currency.variable)=\(expected)`"
+        let fix = say(
+            "set \(setting) for every replica of \(service), and restart it",
+            "configure \(setting) en todas las réplicas de \(service) y reinícielo")
+        return Finding(level: .problem, code: "currency_differs", service: service, text: text, fix: fix)
+    }
+}

@@ -1,0 +1,67 @@
+import CarameloContract
+import CarameloTime
+
+/// Writes a departure in the origin's time zone, and an arrival in the destination's. If the clocks of the origin, the
+/// destination and the installation differ, each time names its place.
+package struct RouteTimes: Sendable {
+    package enum End: Sendable { case origin, destination }
+
+    private let installation: LocalClock
+    private let places: [End: (name: String?, clock: LocalClock)]
+    private let words: Words
+
+    /// A booking's own places take precedence over those of its flight.
+    /// - Parameter clock: the installation's time zone, which applies to a place without a zone.
+    package init(of outcome: BookingOutcome? = nil, flight: Flight? = nil, clock: LocalClock, language: Language) {
+        installation = clock
+        words = Words(language: language)
+        places = [
+            .origin: (
+                outcome?.origin ?? flight?.origin, clock.ofPlace(in: outcome?.originTimeZone ?? flight?.originTimeZone)
+            ),
+            .destination: (
+                outcome?.destination ?? flight?.destination,
+                clock.ofPlace(in: outcome?.destinationTimeZone ?? flight?.destinationTimeZone)
+            ),
+        ]
+    }
+
+    package func clock(at end: End) -> LocalClock { places[end]?.clock ?? installation }
+
+    /// `2026-12-01 09:30`, or `2026-12-01 09:30 (Tenerife time)`
+    package func short(_ time: Timestamp, at end: End) -> String {
+        clock(at: end).wallTime(time).withoutZone + label(time, at: end)
+    }
+
+    /// `Monday, 21 December 2026, 09:30 (UTC−5)`, or `Monday, 21 December 2026, 09:30 (Tenerife time, UTC)`
+    package func long(_ time: Timestamp, at end: End) -> String {
+        let local = clock(at: end).wallTime(time)
+        guard differ(at: time), let place = localTime(at: end) else { return words.dateAndTime(local) }
+        return "\(words.long(local.day)), \(local.minute) (\(place), \(local.zone))"
+    }
+
+    /// The line `2026-12-01 23:30 – 00:40 (+1)`, or the lines `2026-12-01 11:00 (Tenerife time)` and
+    /// `– 14:50 (Madrid time)`.
+    package func span(from departsAt: Timestamp, to arrivesAt: Timestamp?) -> [String] {
+        let departure = short(departsAt, at: .origin)
+        guard let arrivesAt else { return [departure] }
+        let arrival = clock(at: .destination).wallTime(arrivesAt)
+        let days = arrival.day.daysSince1970 - clock(at: .origin).day(of: departsAt).daysSince1970
+        let shift = days == 0 ? "" : " (\(days > 0 ? "+" : "−")\(abs(days)))"
+        let end = "– \(arrival.minute)\(shift)\(label(arrivesAt, at: .destination))"
+        return differ(at: arrivesAt) ? [departure, end] : ["\(departure) \(end)"]
+    }
+
+    private func differ(at time: Timestamp) -> Bool {
+        places.values.contains { $0.clock.offset(at: time) != installation.offset(at: time) }
+    }
+
+    /// A flight without an origin has no place to name, so its label is the offset.
+    private func label(_ time: Timestamp, at end: End) -> String {
+        differ(at: time) ? " (\(localTime(at: end) ?? clock(at: end).wallTime(time).zone))" : ""
+    }
+
+    private func localTime(at end: End) -> String? {
+        places[end]?.name.map { Phrase("\($0) time", "hora de \($0)")(in: words.language) }
+    }
+}
