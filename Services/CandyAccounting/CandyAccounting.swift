@@ -25,43 +25,43 @@ struct CandyAccounting: AsyncParsableCommand {
                 maximumAge: try service.settings.integer("CANDY_MAX_AGE", default: 12, in: 0...1_000),
                 perChild: try service.settings.integer("CANDIES_PER_CHILD", default: 3, in: 0...1_000_000),
                 cost: try service.settings.integer("CANDY_COST", default: defaultCost, in: 0...1_000_000_000),
-                currency: CurrencyMismatch(service))
-            return ServicePlan([
-                Subscription(
-                    each: QueueName.candies, reading: { try CandyEvent($0, maximumAge: candies.maximumAge) },
-                    thread: .publisher, handle: candies.account),
-                Subscription(
-                    QueueName.settled, handlers: [Handler(\.figuresSettled, candies.complete)], thread: .publisher),
-                Subscription(healthOf: .candyAccounting, service),
-            ])
+                currency: CandyCurrency(CurrencyMismatch(service)))
+            return ServicePlan(
+                [
+                    Subscription(
+                        each: QueueName.candies, reading: { try CandyEvent($0, maximumAge: candies.maximumAge) },
+                        thread: .publisher, handle: candies.account),
+                    Subscription(
+                        QueueName.settled, handlers: [Handler(\.figuresSettled, candies.complete)], thread: .publisher),
+                    Subscription(healthOf: .candyAccounting, service),
+                ], prepare: candies.currency.checkSetting)
         }
     }
 }
 
-/// The rules for candies. The cost is in this replica's currency, so the replica sets aside the bookings in another
-/// currency until a replica with the right setting takes them.
+/// The rules for candies.
 struct Candies: Sendable {
     let maximumAge: Int
     let perChild: Int
     let cost: Int
-    let currency: CurrencyMismatch
+    let currency: CandyCurrency
     private let given = Counter(label: "caramelo.candies")
     private let spent = Counter(label: "caramelo.candies.cost.cents")
 
-    init(maximumAge: Int, perChild: Int, cost: Int, currency: CurrencyMismatch) {
+    init(maximumAge: Int, perChild: Int, cost: Int, currency: CandyCurrency) {
         self.maximumAge = maximumAge
         self.perChild = perChild
         self.cost = cost
         self.currency = currency
     }
 
-    func account(_ event: ReceivedEvent<CandyEvent>) -> Verdict {
+    func account(_ event: ReceivedEvent<CandyEvent>) throws -> Verdict {
         let delivery = event.delivery
         switch event.message {
         case .tooOld:
             return .done()
         case .rebuild(let bookings):
-            guard bookings.outcomes.allSatisfy(canAccount) else { return .setAside }
+            if let refusal = try currency.refusal(of: bookings.outcomes) { return refusal }
             // Published even without candies, since stats waits for every part.
             var candies = RebuildCandies(
                 generation: bookings.generation, part: bookings.part,
@@ -69,7 +69,7 @@ struct Candies: Sendable {
             candies.skipped = bookings.skipped
             return .done([.between(services: RoutingKey.candyReplayed, candies, causedBy: delivery)])
         case .outcome(let outcome):
-            guard canAccount(outcome) else { return .setAside }
+            if let refusal = try currency.refusal(of: [outcome]) { return refusal }
             guard let accounted = candies(of: outcome) else { return .done() }
             if !delivery.isRepeat {
                 given.increment(by: accounted.count)
@@ -80,16 +80,12 @@ struct Candies: Sendable {
     }
 
     /// Adds the age limit for candies to a checkpoint, so that stats can detect missing candies.
-    func complete(_ received: Received<FiguresCheckpoint>) -> Verdict {
+    func complete(_ received: Received<FiguresCheckpoint>) throws -> Verdict {
         var checkpoint = received.message
-        // stats would request the candies that are set aside again and again.
-        guard currency.check(checkpoint.currency) else { return .done() }
+        // stats would request the candies that are waiting again and again.
+        guard try currency.learn(from: checkpoint) else { return .done() }
         checkpoint.candyMaxAge = maximumAge
         return .done([.between(services: RoutingKey.figuresCheckpoint, checkpoint, causedBy: received.delivery)])
-    }
-
-    private func canAccount(_ outcome: BookingOutcome) -> Bool {
-        outcome.status != .confirmed || currency.check(outcome.currency)
     }
 
     /// Nil for a cancellation: stats itself subtracts exactly the candies that it counted.

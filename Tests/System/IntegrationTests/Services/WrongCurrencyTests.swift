@@ -79,7 +79,7 @@ struct WrongCurrencyTests {
                 let process = system.replicas(of: service)[0]
                 let line = "CURRENCY is COP in this service, but the installation's currency is EUR"
                 try await eventually("the log of \(service)") { process.logged.contains(line) }
-                #expect(process.logged.ranges(of: line).count == 1)
+                #expect(process.logged.ranges(of: "\(service) \(line)").count == 1)
             }
             try await eventually("the findings") {
                 let health = try await system.health()
@@ -88,7 +88,9 @@ struct WrongCurrencyTests {
             }
 
             try system.crash("stats", environment: ["CURRENCY": "COP"])
-            try await system.ready()
+            try await eventually("stats ready") {
+                try await system.replicas(of: "stats")[0].get("readyz").status == 200
+            }
             try await expect(system, "/flights?id=F1&lang=en", has: "EUR 89.90")
             try await expect(system, "/?lang=en", has: "EUR 89.90")
             let report = try await system.report()
