@@ -2,6 +2,9 @@
 package struct BookingMentions: Sendable {
     private let requestIDs: Set<ArraySlice<UInt8>>
 
+    /// The bytes that the longest list of ids can take, with indentation.
+    private static let maxListSize = 5_000
+
     package init(of requestIDs: [String]) { self.requestIDs = Set(requestIDs.map { ArraySlice($0.utf8) }) }
 
     /// Whether a message id is that of a booking, or of one of its events.
@@ -18,14 +21,22 @@ package struct BookingMentions: Sendable {
         }
     }
 
-    /// Whether a body has a booking's id as a `request_id`. The body may be broken, so it is not parsed.
+    /// Whether a body has a booking's id in `request_id`, `replaces` or `request_ids`. The body may be broken, so it is
+    /// not parsed.
     package func occur(inBody body: [UInt8]) -> Bool {
         if requestIDs.isEmpty { return false }
         return body.split { !Contract.isOfID($0) }.contains { word in
             guard requestIDs.contains(word) else { return false }
-            let key = String(decoding: body[..<word.startIndex].suffix(32), as: UTF8.self)
-            return Text.folded(key).hasSuffix("requestid")
+            let before = body[..<word.startIndex].suffix(Self.maxListSize)
+            if Self.ends(before, with: "requestid") || Self.ends(before, with: "replaces") { return true }
+            guard let bracket = before.lastIndex(where: "[]".utf8.contains) else { return false }
+            return before[bracket] == UInt8(ascii: "[") && Self.ends(before[..<bracket], with: "requestids")
         }
+    }
+
+    /// Whether a text ends with a key, in any spelling and with any punctuation.
+    private static func ends(_ text: ArraySlice<UInt8>, with key: String) -> Bool {
+        Text.folded(String(decoding: text.suffix(32), as: UTF8.self)).hasSuffix(key)
     }
 }
 
