@@ -113,6 +113,20 @@ struct TripCommandTests {
         }
     }
 
+    @Test("a publisher's waiting command does not delay another publisher's booking by naming it")
+    func foreignBooking() async throws {
+        try await Intake.with { intake in
+            try await intake.bookFamily()
+            try await intake.deliver([SampleMessage(cancelling: ["unknown"], key: "trip.cancel.other")])
+            #expect(try await intake.inboxReplies() == [])
+            try await intake.deliver([
+                SampleMessage(cancelling: ["unknown", "ana-out"], key: "trip.cancel.other"),
+                SampleMessage(cancelling: ["ana-out"], key: "trip.cancel.tests"),
+            ])
+            #expect(try await intake.inboxReplies().map(\.code) == [.notFound, nil])
+        }
+    }
+
     @Test("the passengers of a cancelled flight fill several flights, and a group stays together")
     func severalFlights() async throws {
         try await Intake.with { intake in

@@ -32,6 +32,8 @@ extension OrderedCommand {
 
     var edits: [Edit] { [] }
     var message: Message { received.message }
+    /// The name in the routing key.
+    var publisher: String? { received.publisher }
     /// The message with its vetted `reply_to`. Its id is the command's number in the inbox.
     var delivery: Delivery { received.delivery }
     /// The reply `{"ok": true}`, with the ignored fields.

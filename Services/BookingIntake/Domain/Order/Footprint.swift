@@ -29,6 +29,9 @@ struct Footprint: Sendable {
     /// through another queue.
     var followsSchedules = false
 
+    /// The bookings that the command changes or requests by their ids.
+    var bookingsNamed: [Subject] { (changes + creates).filter { if case .booking = $0 { true } else { false } } }
+
     /// Whether the command changes only bookings that it names, so that it can share a transaction with others.
     var isBatched: Bool {
         creates.isEmpty

@@ -61,4 +61,12 @@ struct Step: Sendable {
     }
 
     var awaitsSchedules: Bool { footprint.followsSchedules && !entry.hasWaited }
+
+    /// Whether a command for several bookings names another publisher's booking. Such a command is refused out of turn.
+    /// Otherwise it could wait because of its sender's own booking, and delay the other publisher meanwhile.
+    func namesForeignBooking(in state: Reservations) -> Bool {
+        let named = footprint.bookingsNamed
+        guard named.count > 1, let publisher = command.valid?.publisher else { return false }
+        return !state.bookings(of: named).allSatisfy { $0.isVisible(to: publisher) }
+    }
 }

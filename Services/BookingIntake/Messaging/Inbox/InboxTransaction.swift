@@ -47,8 +47,9 @@ struct InboxTransaction: Sendable {
                 // The wait for schedules comes first, so that the waits of a backlog overlap and don't add up.
                 if step.awaitsSchedules {
                     executions[number] = .waits(.schedules)
-                } else if let ahead = order.predecessor(
-                    of: number, dependingOn: dependencies, previous: step.entry.previous)
+                } else if !step.namesForeignBooking(in: work.state),
+                    let ahead = order.predecessor(
+                        of: number, dependingOn: dependencies, previous: step.entry.previous)
                 {
                     executions[number] = .waits(.predecessor(ahead))
                 } else {
@@ -68,13 +69,13 @@ struct InboxTransaction: Sendable {
     }
 
     /// The commands whose footprints are locked, by number. A command that is known to wait is left out, because it
-    /// must not wait for the locks of its predecessor's executor.
+    /// must not wait for the locks of its predecessor's executor. The bookings of a command that names several are
+    /// always read, to check their owner.
     private func candidates(after finished: Set<Int>) -> [Int: Step] {
         var candidates: [Int: Step] = [:]
         for step in steps where fallback == nil && !step.awaitsSchedules {
-            if let previous = step.entry.previous, !finished.contains(previous), candidates[previous] == nil {
-                continue
-            }
+            let waits = step.entry.previous.map { !finished.contains($0) && candidates[$0] == nil } ?? false
+            if waits, step.footprint.bookingsNamed.count < 2 { continue }
             candidates[step.entry.number] = step
         }
         return candidates
