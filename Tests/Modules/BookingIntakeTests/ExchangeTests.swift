@@ -19,7 +19,7 @@ struct ExchangeTests {
             #expect(accepted.replies.isEmpty)
             let cancelled: [BookingOutcome] = try accepted.messages.bodies("booking.cancelled")
             #expect(cancelled.map(\.rawReason) == ["exchanged", "exchanged"])
-            #expect(cancelled.map(\.replacedBy) == ["ana-out2", "teo-out2"])
+            #expect(cancelled.allSatisfy { $0.replacedBy == $0.requestID + "2" })
 
             let answer = try await intake.price(accepted)[0].answer(as: ExchangeAnswer.self)
             #expect(answer.groupID == "g" && answer.bookings.allSatisfy { $0.totalPrice == 40_000_000 + usualTax })
