@@ -606,9 +606,9 @@ operations:
     channel: {$ref: '#/channels/bookingResend'}
     summary: Send a booking's mail again.
     description: |-
-      The mail shows the booking's current state, and goes to its current address. The command also works for
-      cancelled and rejected bookings. The reply `{"ok": true}` means that the mail is queued; `query.history`
-      shows whether it was sent.
+      The mail shows the current state of the booking and of its trip, and goes to the booking's current
+      address. The command also works for cancelled and rejected bookings. The reply `{"ok": true}` means that
+      the mail is queued; `query.history` shows whether it was sent.
     messages:
     - {$ref: '#/channels/bookingResend/messages/bookingResend'}
     bindings: {$ref: common.yaml#/operationBindings/command}
