@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloLocking
 import CarameloRuntime
 import Synchronization
 
@@ -10,7 +11,7 @@ final class CandyCurrency: Sendable {
 
     private let mismatch: CurrencyMismatch
     /// The currency of the latest checkpoint.
-    private let installation = Mutex<Currency?>(nil)
+    private let installation = Locked<Currency?>(nil)
     private let hasRefused = Atomic(false)
 
     init(_ mismatch: CurrencyMismatch) { self.mismatch = mismatch }
