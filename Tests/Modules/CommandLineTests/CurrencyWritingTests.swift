@@ -11,6 +11,6 @@ struct CurrencyWritingTests {
         #expect(Currency.cop.write(123_450, .spanish, isShort: true) == "$ 1.235")
         #expect(Currency.cop.write(5, isCoded: true) == "COP 0.05")
         #expect(euro.write(123_450, .spanish, isShort: true) == "EUR 1.234,50")
-        #expect(["JPY", "KWD", "eur", "EURO", "XXX"].compactMap { Currency($0) } == [])
+        #expect(["JPY", "KWD", "eur", "EURO", "XAU"].compactMap { Currency($0) } == [])
     }
 }

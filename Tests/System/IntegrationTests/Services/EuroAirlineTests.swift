@@ -140,7 +140,7 @@ struct EuroAirlineTests {
             output.append(try await system.command(line))
         }
         output.append(try await system.command("ask", "How much is a ticket to Tenerife?"))
-        #expect(output.last?.contains("89.95") == true)
+        #expect(output.last?.contains("EUR 99.95") == true, "the price of the next flight")
         return output
     }
 
