@@ -50,22 +50,22 @@ struct BenchTests {
                 "11000",
                 environment: own.environment)
             let throughput = measurements(results, "throughput")
-            #expect(throughput.map { $0["subject"] as? String } == ["raw"] + Array(repeating: "caramelo", count: 11))
+            #expect(throughput.map { $0["subject"] as? String } == ["raw"] + Array(repeating: "caramelo", count: 12))
             let kinds = [
                 "plain", "plain", "day", "own", "seat", "answered", "family", "change", "trip", "cancellation",
-                "checkout",
-                "rush",
+                "checkout", "rush", "browse",
             ]
             #expect(throughput.map { $0["kind"] as? String } == kinds)
-            #expect(throughput.map { $0["asked"] as? Int } == [0, 0, 240, 0, 0, 300, 0, 0, 0, 0, 300, 300])
+            #expect(throughput.map { $0["asked"] as? Int } == [0, 0, 240, 0, 0, 300, 0, 0, 0, 0, 300, 300, 6])
             #expect(results["counted_cancelled"] as? Int == 315)
             // 240 of the day, 45 that were booked for it, and 300 each of seat, answered, family, change, trip,
-            // checkout and rush.
-            #expect(results["counted_seats"] as? Int == 2_385)
+            // checkout and rush, and 6 of browse.
+            #expect(results["counted_seats"] as? Int == 2_391)
             #expect(measurements(results, "searches").map { $0["flights"] as? Int } == [1_000, 11_000])
             #expect(measurements(results, "searches").map { $0["wrong"] as? Int } == [0, 0])
             #expect(measurements(results, "mails").map { $0["confirmations"] as? Int } == [20, 20])
-            for measurement in throughput { checkTotals(measurement, sent: 300) }
+            for measurement in throughput.dropLast() { checkTotals(measurement, sent: 300) }
+            #expect(page.contains("Processor time per search"))
             for measurement in measurements(results, "rates") { checkTotals(measurement, sent: 100) }
             #expect(measurements(results, "rates").count == 2)
             let parts = throughput.last?["parts"] as? [[String: Any]] ?? []
@@ -123,6 +123,26 @@ struct BenchTests {
         }
     }
 
+    @Test("searches before each checkout as an operator, and counts --count and --rates in searches")
+    func browsingRun() async throws {
+        try await TestSystem.with(hasBrokerUsers: true) { system in
+            let (results, page, _) = try await bench(
+                "--against", system.amqpURL(of: "operator"), "--yes", "--kinds", "browse", "--count", "300", "--rounds",
+                "1", "--rates", "60", "--seconds", "2")
+            let loads = measurements(results, "throughput") + measurements(results, "rates")
+            #expect(loads.count == 2)
+            for (load, checkouts) in zip(loads, [6, 4]) {
+                checkTotals(load, sent: checkouts)
+                let searches = try #require(load["searches"] as? [String: Any])
+                #expect(searches["answers"] as? Int == 50 * checkouts && searches["wrong"] as? Int == 0)
+            }
+            // The warm-up has 6 checkouts.
+            #expect(try await system.bookings("group_id IS NOT NULL") == 16)
+            #expect(page.contains("Searches/s") && page.contains("searches and"))
+            try await checkCleanUp(system)
+        }
+    }
+
     @Test("cleans up when it is interrupted, also bookings without a flight")
     func interruptedDeploymentRun() async throws {
         try await TestSystem.with { system in
@@ -164,6 +184,8 @@ struct BenchTests {
             (["--scaling", "--cores", "nan"], "--cores must be from"),
             (["--scaling", "--replicas", "1"], "--replicas 2 or more"),
             (["--scaling", "--kinds", "seat,plain"], "leave plain out"),
+            (["--scaling", "--kinds", "browse"], "leave browse out"),
+            (["--against", "amqp://x", "--kinds", "browse"], "93,000 searches and 1,860 requests"),
             (["--scaling", "--rounds", "5"], "does not take --rounds"),
             (["--scaling", "--why"], "does not take --why"),
             (["--against", "amqp://user:secret@x"], "requests to amqp://x:"),

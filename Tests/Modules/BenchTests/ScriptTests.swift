@@ -30,7 +30,9 @@ struct ScriptTests {
             for step in steps {
                 if let flight = step.flight { seats[flight] += step.indices.count }
             }
-            #expect(seats.allSatisfy { 1...script.seatsPerFlight ~= $0 }, "\(count)")
+            // A search asks for up to four free seats.
+            let taken = kind == .browse ? 0...script.seatsPerFlight - 4 : 1...script.seatsPerFlight
+            #expect(seats.allSatisfy(taken.contains), "\(count)")
             #expect(kind != .rush || script.flights == 1)
 
             let aftersales = steps.filter { !$0.action.isBooking }
@@ -91,7 +93,7 @@ struct ScriptTests {
         for step in script.steps {
             let message = ScriptMessages(script: script, requests: requests).message(for: step, replyQueue: "q").message
             #expect(message.appID == (kind == .plain ? nil : "bench1"))
-            #expect(message.replyTo == ([.day, .answered, .checkout, .rush].contains(kind) ? "q" : nil))
+            #expect(message.replyTo == ([.day, .answered, .checkout, .rush, .browse].contains(kind) ? "q" : nil))
         }
     }
 

@@ -18,16 +18,18 @@ struct Bench: LongRun {
 
             By default it sends a shop's day: seats on flights, families, changes and cancellations, all of them answered \
             (docs/internals/benchmark.md). Counts and rates are in outcomes: one for each passenger who is booked, changed or \
-            cancelled.
+            cancelled. The exception is the kind browse, which sends 50 searches before each checkout: for browse, --count \
+            and --rates are in searches, rounded up to a multiple of 50.
 
-            All messages are persistent and published with confirms, and all queues are quorum queues. Latency is the time from \
+            All commands are persistent and published with confirms, and their queues are quorum queues. Latency is the time from \
             when a request was due, even if it could not be sent then, until its outcome arrived (HdrHistogram, three digits).
 
             With --scaling it instead compares one replica of booking-intake with several, each under a CPU limit, and \
             measures how long one publisher waits behind another publisher's backlog. Only --kinds, --count, --seconds, \
             --backlog, --replicas and --cores change that measurement.
 
-            Exit status: 0 done, 1 some commands lack their right outcome or are not counted, 2 wrong usage, 3 the run itself failed.
+            Exit status: 0 done, 1 some commands or searches lack their right result or are not counted, 2 wrong usage, 3 the run \
+            itself failed.
             """)
 
     @Option(
@@ -183,18 +185,22 @@ struct Bench: LongRun {
     }
 
     private func askForYes(_ url: String) throws {
-        func scripts(_ kinds: [LoadKind], _ count: Int) -> [Script] { kinds.map { Script($0, first: 0, count: count) } }
+        func scripts(_ kinds: [LoadKind], _ option: Int, times: Int = 1) -> [Script] {
+            kinds.map { Script($0, first: 0, count: $0.outcomes(forOption: option) * times) }
+        }
         var all = scripts(latencyKinds, warmUp)
         for _ in 0..<rounds { all += scripts(throughputKinds, count) }
-        for rate in rates.perSecond { all += scripts(latencyKinds, rate * seconds) }
+        for rate in rates.perSecond { all += scripts(latencyKinds, rate, times: seconds) }
         all += all.filter { $0.earlierBookings > 0 }.map {
             Script($0.kind.preparation, first: 0, count: $0.earlierBookings)
         }
         let requests = NumberFormat.count(all.reduce(0) { $0 + $1.count })
         let flights = NumberFormat.count(all.reduce(0) { $0 + $1.flights })
+        let searches = all.reduce(0) { $0 + $1.searches }
+        let load = (searches > 0 ? "\(NumberFormat.count(searches)) searches and " : "") + "\(requests) requests"
         Output.error.line(
             """
-            This sends \(requests) requests to \(withoutCredentials(url)). It creates three destinations and \(flights) flights, \
+            This sends \(load) to \(withoutCredentials(url)). It creates three destinations and \(flights) flights, \
             makes bookings, and cancels all flights and bookings at the end. The destinations, 2,000 customers (500 points \
             each), and the cancelled flights and bookings stay in the database and the report, and every consumer receives \
             the events of each booking. Add --yes to start.

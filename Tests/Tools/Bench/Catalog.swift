@@ -23,17 +23,10 @@ final class Catalog: Sendable {
         }
     }
 
-    /// Schedules flights that depart in 40 days.
-    func schedule(_ new: [(id: String, destination: String)], seats: Int) async throws {
+    func schedule(_ new: [FlightSchedule]) async throws {
         // First, so that an interrupted run cancels them, too.
-        flights.withLock { $0 += new.map(\.id) }
-        let departure = Timestamp(milliseconds: Timestamp.now.milliseconds + 40 * 86_400_000)
-        _ = try await each(new) { flight in
-            try await self.ask(
-                FlightSchedule(
-                    flightID: flight.id, destination: flight.destination, departsAt: departure,
-                    seats: seats))
-        }
+        flights.withLock { $0 += new.map(\.flightID) }
+        _ = try await each(new) { try await self.ask($0) }
     }
 
     /// Cancels all flights, with their bookings.

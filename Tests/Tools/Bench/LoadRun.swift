@@ -13,18 +13,22 @@ struct LoadRun: Sendable {
         }
         log.line("Warming up")
         for (session, kind) in turns(plan.latencyKinds) {
-            _ = try await session.measure(kind, rate: nil, count: plan.warmUp)
+            let measurement = try await session.measure(kind, rate: nil, count: kind.outcomes(forOption: plan.warmUp))
+            if !measurement.isComplete { results.isWarmUpComplete = false }
         }
         for round in 0..<plan.rounds {
             for (session, kind) in turns(plan.throughputKinds) {
                 log.line("Throughput of \(session.subject), round \(round + 1) of \(plan.rounds): \(kind)")
-                let measurement = try await session.measure(kind, rate: nil, count: plan.count)
-                log.line("  \(NumberFormat.count(Int(measurement.outcomesPerSecond))) per second")
+                let count = kind.outcomes(forOption: plan.count)
+                let measurement = try await session.measure(kind, rate: nil, count: count)
+                let searches = measurement.searches.map { ", with \(NumberFormat.count(Int($0.perSecond))) searches" }
+                log.line("  \(NumberFormat.count(Int(measurement.outcomesPerSecond))) per second\(searches ?? "")")
                 results.throughput.append(measurement)
             }
         }
-        for rate in plan.rates.perSecond {
+        for option in plan.rates.perSecond {
             for (session, kind) in turns(plan.latencyKinds) {
+                let rate = kind.outcomes(forOption: option)
                 let load = "\(NumberFormat.count(rate)) per second, for \(plan.seconds) s"
                 log.line("Latency of \(session.subject) at \(load): \(kind)")
                 let measurement = try await session.measure(kind, rate: Double(rate), count: rate * plan.seconds)

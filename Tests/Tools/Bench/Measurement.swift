@@ -12,6 +12,15 @@ struct Measurement: Codable, Sendable {
         let megabytesBefore, megabytesMost, megabytesAfter: Double
     }
 
+    /// The searches before the checkouts.
+    struct Searches: Codable, Sendable {
+        let asked, answers, wrong: Int
+        /// Correct replies per second.
+        let perSecond: Double
+        /// The time from when a search was due until its reply arrived; nil without a rate.
+        let latency: Latency?
+    }
+
     /// `caramelo`, or `raw` for the broker alone.
     let subject: String
     let kind: LoadKind
@@ -27,6 +36,8 @@ struct Measurement: Codable, Sendable {
     let confirm: Latency?
     /// The time from when a request was due until its outcome arrived; nil without a rate.
     let outcome: Latency?
+    /// Nil if the kind has no searches.
+    let searches: Searches?
     var parts: [Part] = []
 
     init(_ subject: String, _ journal: RequestBatch.Journal) {
@@ -43,6 +54,7 @@ struct Measurement: Codable, Sendable {
         let start = journal.schedule.start
         seconds = Double(max(journal.last, start) - start) / 1e9
         outcomesPerSecond = seconds > 0 ? Double(journal.rightOutcomes) / seconds : 0
+        searches = kind.searches > 0 ? Searches(journal, seconds: seconds) : nil
         guard rate != nil else {
             confirm = nil
             outcome = nil
@@ -52,21 +64,42 @@ struct Measurement: Codable, Sendable {
         outcome = Latency(nanoseconds: journal.waits(until: journal.arrived))
     }
 
-    /// Every command was confirmed, and has its right outcomes and its answer.
-    var isComplete: Bool { confirmed == sent && outcomes == sent && answers == asked && rejected == 0 }
+    /// Every command was confirmed, and has its right outcomes and its answer. Every search has its right reply.
+    var isComplete: Bool {
+        confirmed == sent && outcomes == sent && answers == asked && rejected == 0
+            && searches.map { $0.answers == $0.asked && $0.wrong == 0 } != false
+    }
 
     /// Its name in tables: `raw`, or the kind.
     var name: String { subject == "raw" ? subject : kind.rawValue }
+}
+
+extension Measurement.Searches {
+    init(_ journal: RequestBatch.Journal, seconds: Double) {
+        asked = journal.script.searches
+        answers = journal.counts.answeredSearches
+        wrong = journal.wrongSearches
+        perSecond = seconds > 0 ? Double(answers - wrong) / seconds : 0
+        latency = journal.schedule.rate == nil ? nil : Latency(nanoseconds: journal.searchWaits)
+    }
 }
 
 extension RequestBatch.Journal {
     /// The nanoseconds from when requests were due until these times. Requests without a time are left out.
     func waits(until times: [UInt64], of indices: Range<Int>? = nil) -> [UInt64] {
         (indices ?? times.indices).compactMap { index in
-            // A family is due with its first member.
-            let due = schedule.due(script.step(at: index).indices.lowerBound)
-            return times[index] == 0 ? nil : max(times[index], due) - due
+            // A family is due with its first member, and a checkout with its last search.
+            let first = script.step(at: index).indices.lowerBound
+            return wait(ofMessage: (first + 1) * script.kind.scheduledMessages - 1, until: times[index])
         }
+    }
+
+    /// The same for the replies to searches.
+    var searchWaits: [UInt64] { searched.enumerated().compactMap { wait(ofMessage: $0, until: $1) } }
+
+    private func wait(ofMessage number: Int, until time: UInt64) -> UInt64? {
+        let due = schedule.messages(of: script.kind).due(number)
+        return time == 0 ? nil : max(time, due) - due
     }
 }
 

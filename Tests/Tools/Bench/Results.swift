@@ -18,6 +18,8 @@ struct Results: Codable, Sendable {
     }
 
     let setup: Setup
+    /// The warm-up is not measured, but its outcomes and replies must be right, too.
+    var isWarmUpComplete = true
     /// The rounds with requests as fast as the broker confirmed them.
     var throughput: [Measurement] = []
     /// The measurements at given rates.
@@ -54,7 +56,7 @@ struct Results: Codable, Sendable {
 
     /// Every command is confirmed, has its right outcomes, and has taken effect once.
     var isComplete: Bool {
-        (throughput + rates).allSatisfy(\.isComplete) && backlog?.isComplete != false
+        isWarmUpComplete && (throughput + rates).allSatisfy(\.isComplete) && backlog?.isComplete != false
             && mails.allSatisfy(\.isComplete) && chores.allSatisfy(\.isComplete)
             && searches.allSatisfy { $0.wrong == 0 } && scaling?.isComplete != false
             && (booked, cancelled, seats) == (counted, countedCancelled, countedSeats)

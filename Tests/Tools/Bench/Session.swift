@@ -52,6 +52,9 @@ final class Session: Sendable {
         let sending = Task { try await publish(batch) }
         try await waitForOutcomes(of: batch, sending) { recorder.look() }
         if let reply = batch.journal.firstRefusal { log.line("  A hold was refused: \(reply.printable)") }
+        if let reply = batch.journal.firstWrongSearch {
+            log.line("  A search got a wrong reply: \(String(reply.prefix(500)).printable)")
+        }
         var measurement = Measurement(subject, batch.journal)
         measurement.parts = recorder.parts(requests: count)
         return measurement
@@ -66,7 +69,7 @@ final class Session: Sendable {
         let batch = RequestBatch(Script(kind, first: first, count: count), rate: rate)
         batches.withLock { $0.append(batch) }
         let messages = ScriptMessages(script: batch.script, requests: requests)
-        try await catalog.schedule(messages.flights, seats: batch.script.seatsPerFlight)
+        try await catalog.schedule(messages.flights)
         try await listen(to: kind.isFromShop ? shop : .everybody)
         listener.follow(batch, messages)
         return batch

@@ -1,16 +1,21 @@
 import CarameloAMQP
 import CarameloContract
 
-/// Publishes checkouts: a hold, and then a request at the price in the hold's reply.
+/// Publishes checkouts: a hold, and then a request at the price in the hold's reply. If the kind has searches, the hold
+/// follows the replies to all searches of the checkout.
 ///
-/// The replies to holds arrive on the publishing connection, so a request follows without a switch of threads.
+/// These replies arrive on the publishing connection, so the next command follows without a switch of threads.
 struct CheckoutPublisher {
     /// The limit of unfinished checkouts. Each holds one seat, and this is the default of `HOLD_MAX_SEATS`.
     private static let checkoutWindow = 2_000
+    /// The channel for replies and searches, which has no confirms.
+    private static let replyChannel: UInt16 = 2
 
     private let publisher: Publisher
     private let batch: RequestBatch
-    /// The number of checkouts that have started.
+    private let searches: SearchPublisher?
+    private var replyQueue = ""
+    /// The number of scheduled messages that have been sent: searches, or else holds.
     private var started = 0
     private var awaitedHolds: Set<Int> = []
     /// The checkout of each published message, in the order of the delivery tags; nil for a hold.
@@ -21,30 +26,35 @@ struct CheckoutPublisher {
     init(_ publisher: Publisher, _ batch: RequestBatch) {
         self.publisher = publisher
         self.batch = batch
+        searches = SearchPublisher(publisher.messages, batch)
     }
 
     /// Returns when each checkout has a request that the broker has confirmed, or a refused hold.
     mutating func publish(on connection: inout AMQPConnection) throws {
-        try connection.openChannel(2)
-        let replies = try connection.declareQueue("", isDurable: false, channel: 2).name
-        try connection.consume(replies, prefetch: 0, channel: 2, noAck: true)
-        let schedule = batch.begin()
+        try connection.openChannel(Self.replyChannel)
+        replyQueue = try connection.declareQueue("", isDurable: false, channel: Self.replyChannel).name
+        try connection.consume(replyQueue, prefetch: 0, channel: Self.replyChannel, noAck: true)
+        let kind = batch.script.kind
+        let schedule = batch.begin().messages(of: kind)
         var counts = batch.counts
         while counts.confirmed + counts.refusedHolds < batch.script.count {
             if batch.isStopped { throw CancellationError() }
             let end = min(started + Publisher.burst, limit(counts))
             while started < end, schedule.due(started) <= steadyNow, connection.isWritable {
-                let hold = publisher.messages.hold(for: batch.script.step(at: started), replyQueue: replies)
-                try publisher.send(hold, on: &connection)
-                published.append(nil)
-                awaitedHolds.insert(started)
+                if let searches {
+                    try searches.send(started, replyQueue: replyQueue, on: &connection, channel: Self.replyChannel)
+                } else {
+                    try hold(started, on: &connection)
+                }
                 started += 1
             }
-            batch.send(started)
+            batch.send(started / kind.scheduledMessages)
             while let incoming = try connection.next() {
                 try Publisher.check(incoming)
                 if case .confirmed(let tag, let multiple) = incoming { confirm(Int(tag), multiple: multiple) }
-                if case .delivery(let reply) = incoming { try book(after: reply.message, on: &connection) }
+                guard case .delivery(let reply) = incoming else { continue }
+                if let index = searches?.record(reply.message) { try hold(index, on: &connection) }
+                try book(after: reply.message, on: &connection)
             }
             try connection.flush()
             counts = batch.counts
@@ -53,9 +63,11 @@ struct CheckoutPublisher {
         }
     }
 
-    /// The number of checkouts that may have started.
+    /// The number of scheduled messages that may have been sent.
     private func limit(_ counts: RequestBatch.Counts) -> Int {
-        min(batch.script.count, counts.answers + counts.refusedHolds + Self.checkoutWindow)
+        let checkouts = min(batch.script.count, counts.answers + counts.refusedHolds + Self.checkoutWindow)
+        guard searches != nil else { return checkouts }
+        return min(checkouts * batch.script.kind.searches, counts.answeredSearches + SearchPublisher.window)
     }
 
     /// Confirms requests singly, because several replicas can answer the holds in any order.
@@ -65,6 +77,14 @@ struct CheckoutPublisher {
         if multiple { settled = tag }
     }
 
+    private mutating func hold(_ index: Int, on connection: inout AMQPConnection) throws {
+        let hold = publisher.messages.hold(for: batch.script.step(at: index), replyQueue: replyQueue)
+        try publisher.send(hold, on: &connection)
+        published.append(nil)
+        awaitedHolds.insert(index)
+    }
+
+    /// Sends the request of a checkout, if the reply belongs to its hold.
     private mutating func book(after reply: AMQPMessage, on connection: inout AMQPConnection) throws {
         let messages = publisher.messages
         guard let index = messages.index(ofAnswer: reply), awaitedHolds.remove(index) != nil else { return }

@@ -1,6 +1,6 @@
 /// What is sent. The raw values are those of `--kinds`, and stand in `bench.json`.
 enum LoadKind: String, CaseIterable, Codable, Sendable {
-    case day, plain, own, seat, answered, family, change, trip, cancellation, checkout, rush
+    case day, plain, own, seat, answered, family, change, trip, cancellation, checkout, rush, browse
 
     /// The commands, which repeat.
     var pattern: [Action] {
@@ -11,7 +11,7 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
                 .cancellation, .seat, .seat, .family, .seat, .change, .seat, .seat,
             ]
         case .plain, .own: [.request]
-        case .seat, .answered, .checkout, .rush: [.seat]
+        case .seat, .answered, .checkout, .rush, .browse: [.seat]
         case .family: [.family]
         case .change: [.change]
         case .trip: [.tripChange]
@@ -26,7 +26,17 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
     var isAnswered: Bool { self == .day || self == .answered || holdsSeats }
 
     /// Whether each seat is held before it is booked.
-    var holdsSeats: Bool { self == .checkout || self == .rush }
+    var holdsSeats: Bool { self == .checkout || self == .rush || self == .browse }
+
+    /// The number of searches before each checkout.
+    var searches: Int { self == .browse ? 50 : 0 }
+
+    /// The number of messages that are sent on schedule for each outcome: its searches, or else its command.
+    var scheduledMessages: Int { max(1, searches) }
+
+    /// The outcomes for a value of `--count` or `--rates`. These options count searches if the kind has searches, so
+    /// that all kinds cause a similar load.
+    func outcomes(forOption value: Int) -> Int { (value + scheduledMessages - 1) / scheduledMessages }
 
     /// Whether the publisher has a name, and a queue of its own outcomes.
     var isFromShop: Bool { self != .plain }
@@ -45,6 +55,7 @@ enum LoadKind: String, CaseIterable, Codable, Sendable {
         case .cancellation: "cancellations"
         case .checkout: "checkouts"
         case .rush: "checkouts on one flight"
+        case .browse: "checkouts after \(searches) searches each"
         }
     }
 }

@@ -14,6 +14,11 @@ struct Schedule: Sendable {
         guard let rate else { return start }
         return start + UInt64(Double(index) / rate * 1e9)
     }
+
+    /// The schedule of ``LoadKind/scheduledMessages``, which are evenly spaced.
+    func messages(of kind: LoadKind) -> Schedule {
+        Schedule(start: start, rate: rate.map { $0 * Double(kind.scheduledMessages) })
+    }
 }
 
 /// The commands of one measurement, with the times of their confirms and outcomes by the indices of its ``Script``. The
@@ -25,6 +30,7 @@ final class RequestBatch: Sendable {
         var answers = 0
         /// Checkouts that ended without a request.
         var refusedHolds = 0
+        var answeredSearches = 0
     }
 
     /// The recorded times by the steady clock; 0 if something hasn't happened.
@@ -35,6 +41,8 @@ final class RequestBatch: Sendable {
         var confirmed: [UInt64]
         var arrived: [UInt64]
         var isAnswered: [Bool]
+        /// The times of the replies to searches, by the number of the search.
+        var searched: [UInt64]
         /// The number of commands that ask for an answer.
         let asked: Int
         var counts = Counts()
@@ -48,6 +56,9 @@ final class RequestBatch: Sendable {
         var rightOutcomes = 0
         /// The reply to the first refused hold.
         var firstRefusal: String?
+        /// Replies that did not list exactly the matching flights, and the first of these replies.
+        var wrongSearches = 0
+        var firstWrongSearch: String?
         /// When the last outcome or answer arrived.
         var last: UInt64 = 0
     }
@@ -64,6 +75,7 @@ final class RequestBatch: Sendable {
             Journal(
                 script: script, schedule: Schedule(start: steadyNow, rate: rate), confirmed: none, arrived: none,
                 isAnswered: Array(repeating: false, count: script.count),
+                searched: Array(repeating: 0, count: script.searches),
                 asked: script.kind.isAnswered ? script.steps.count { _ in true } : 0))
     }
 
@@ -136,6 +148,29 @@ final class RequestBatch: Sendable {
             journal.rejected += 1
             journal.counts.refusedHolds += 1
             journal.firstRefusal = journal.firstRefusal ?? reply
+        }
+    }
+
+    /// Records the reply to a search.
+    /// - Returns: the index of the search's checkout, if this reply was the last that the checkout waited for.
+    func answerSearch(_ number: Int) -> Int? {
+        let now = steadyNow
+        let searches = script.kind.searches
+        let index = number / searches
+        return state.withLock { journal in
+            guard journal.searched[number] == 0 else { return nil }
+            journal.searched[number] = now
+            journal.counts.answeredSearches += 1
+            journal.last = now
+            return journal.searched[index * searches..<(index + 1) * searches].contains(0) ? nil : index
+        }
+    }
+
+    /// Records that the reply to a search is wrong.
+    func rejectSearch(_ reply: String) {
+        state.withLock { journal in
+            journal.wrongSearches += 1
+            journal.firstWrongSearch = journal.firstWrongSearch ?? reply
         }
     }
 

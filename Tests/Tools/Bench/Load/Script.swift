@@ -47,11 +47,20 @@ struct Script: Sendable {
         self.count = count
         self.places = places
         self.aftersales = aftersales
-        // A flight can have a million seats at most.
-        seatsPerFlight = kind == .rush ? min(count, 1_000_000) : 180
-        flights = seats == 0 ? 0 : (patterns - 1) / (seatsPerFlight / seats) + 1
+        if kind.searches > 0 {
+            // Every flight keeps enough free seats to match each search.
+            seatsPerFlight = 180 + count / Timetable.size
+            flights = Timetable.size
+        } else {
+            // A flight can have a million seats at most.
+            seatsPerFlight = kind == .rush ? min(count, 1_000_000) : 180
+            flights = seats == 0 ? 0 : (patterns - 1) / (seatsPerFlight / seats) + 1
+        }
         earlierBookings = whole * aftersales.count + aftersales.count { $0 < rest }
     }
+
+    /// The number of searches before all checkouts.
+    var searches: Int { count * kind.searches }
 
     /// The command that causes the outcome with this index.
     func step(at index: Int) -> Step {

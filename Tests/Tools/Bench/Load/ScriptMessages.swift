@@ -8,7 +8,20 @@ struct ScriptMessages: Sendable {
     let requests: NumberedRequests
 
     /// The script's flights. No other script of the run has them.
-    var flights: [(id: String, destination: String)] { (0..<script.flights).map(flight) }
+    var flights: [FlightSchedule] { timetable?.flights ?? flightsIn40Days }
+
+    /// Nil if the script has no searches.
+    var timetable: Timetable? {
+        script.searches > 0 ? Timetable(flightsIn40Days, from: "Cali \(script.first) (\(requests.prefix))") : nil
+    }
+
+    private var flightsIn40Days: [FlightSchedule] {
+        let departure = Timestamp.now.advanced(bySeconds: 40 * 86_400)
+        return (0..<script.flights).map(flight).map {
+            FlightSchedule(
+                flightID: $0.id, destination: $0.destination, departsAt: departure, seats: script.seatsPerFlight)
+        }
+    }
 
     private func flight(_ index: Int) -> (id: String, destination: String) {
         ("\(requests.prefix)-f\(script.first).\(index)", requests.destinations[index % requests.destinations.count])
@@ -50,12 +63,12 @@ struct ScriptMessages: Sendable {
     private func command(_ step: Script.Step, held: HoldAnswer.Leg?) -> (key: String, body: [UInt8]) {
         let id = requests.id(step.booking)
         switch step.action {
-        case .request, .seat:
-            return (RoutingKey.bookingRequest, request(step.booking, of: step, held: held))
-        case .family:
-            let members = step.indices.map { request(script.first + $0, of: step) }
+        case .seat where script.kind == .browse, .family:
+            let members = step.indices.map { request(script.first + $0, of: step, held: held) }
             let head = #"{"group_id": "\#(requests.prefix)-g\#(step.booking)", "requests": ["#
             return (RoutingKey.bookingGroup, Array(head.utf8) + members.joined(separator: ",".utf8) + Array("]}".utf8))
+        case .request, .seat:
+            return (RoutingKey.bookingRequest, request(step.booking, of: step, held: held))
         case .change:
             let body = #"{"request_id": "\#(id)", "passenger_name": "\#(Self.newName(step.booking))"}"#
             return (RoutingKey.own(RoutingKey.bookingChange, of: requests.prefix), Array(body.utf8))
@@ -69,7 +82,7 @@ struct ScriptMessages: Sendable {
         }
     }
 
-    private func request(_ number: Int, of step: Script.Step, held: HoldAnswer.Leg? = nil) -> [UInt8] {
+    private func request(_ number: Int, of step: Script.Step, held: HoldAnswer.Leg?) -> [UInt8] {
         var request = requests.request(number)
         // A family has one address, and one name, because `trip.change` corrects only a common name.
         if number != step.booking {

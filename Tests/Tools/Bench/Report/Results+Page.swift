@@ -29,7 +29,7 @@ extension Results {
             """
         return isComplete
             ? "Every command has its outcome and is counted: \(numbers)."
-            : "Some commands lack their right outcome, answer or mail, or are not counted: \(numbers)."
+            : "Some commands or searches lack their right outcome, answer or mail, or are not counted: \(numbers)."
     }
 
     /// The most important result in one line.
@@ -42,7 +42,9 @@ extension Results {
             return "At \(NumberFormat.count(Int(rate))) \(kind.outcomes) per second: p99 \(outcome.p99.milliseconds)"
         }
         let share = shareOfRaw(own.name).map { ", \($0.decimals(2)) of the broker's limit" } ?? ""
-        return "\(NumberFormat.count(Int(own.outcomesPerSecond))) \(kind.outcomes) per second\(share)"
+        let rate = NumberFormat.count(Int(own.outcomesPerSecond))
+        guard let searches = own.searches else { return "\(rate) \(kind.outcomes) per second\(share)" }
+        return "\(NumberFormat.count(Int(searches.perSecond))) searches and \(rate) checkouts per second"
     }
 
     private var curves: Markup {

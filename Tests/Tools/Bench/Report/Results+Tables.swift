@@ -5,8 +5,8 @@ import Foundation
 extension Results {
     var tables: [ResultTable] {
         [
-            throughputTable, latencyTable, searchTable, partsTable, costTable, mailTable, backlogTable, choresTable,
-            startUpTable,
+            throughputTable, latencyTable, browseTable, searchTable, partsTable, costTable, searchCostTable, mailTable,
+            backlogTable, choresTable, startUpTable,
         ] + (scaling?.tables ?? [])
     }
 
@@ -54,11 +54,12 @@ extension Results {
             })
     }
 
-    /// The measurements of the main kind: at each rate, and the median one at full load.
-    private var loads: [Measurement] {
-        guard let name = mainKind?.rawValue else { return [] }
-        return rates.filter { $0.name == name } + [median(of: name)].compactMap(\.self)
+    /// The measurements of a kind: at each rate, and the median one at full load.
+    func loads(of kind: LoadKind) -> [Measurement] {
+        rates.filter { $0.name == kind.rawValue } + [median(of: kind.rawValue)].compactMap(\.self)
     }
+
+    private var loads: [Measurement] { mainKind.map(loads(of:)) ?? [] }
 
     private var partsTable: ResultTable {
         Self.table(

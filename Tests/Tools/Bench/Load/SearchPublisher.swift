@@ -1,0 +1,47 @@
+import CarameloAMQP
+import CarameloContract
+
+/// Publishes the searches that precede the checkouts of `browse`, and checks their replies.
+struct SearchPublisher {
+    /// The limit of unanswered searches. A longer queue could make searches expire, which they do after 30 s.
+    static let window = 200
+    /// Distinguishes the correlation ids of searches from those of holds.
+    private static let mark = "s"
+
+    private let timetable: Timetable
+    private let appID: String
+    private let batch: RequestBatch
+
+    /// Nil if the batch has no searches.
+    init?(_ messages: ScriptMessages, _ batch: RequestBatch) {
+        guard let timetable = messages.timetable else { return nil }
+        self.timetable = timetable
+        appID = messages.requests.prefix
+        self.batch = batch
+    }
+
+    /// Publishes a transient message. The channel must not be in confirm mode.
+    func send(_ number: Int, replyQueue: String, on connection: inout AMQPConnection, channel: UInt16) throws {
+        var message = AMQPMessage(body: JSON.encode(timetable.query(number)))
+        message.contentType = "application/json"
+        message.isPersistent = false
+        message.appID = appID
+        message.replyTo = replyQueue
+        message.correlationID = "\(Self.mark)\(number)"
+        try connection.publish(
+            message, to: Exchange.bookings, routingKey: RoutingKey.queryFlights, isMandatory: true, isHeld: true,
+            channel: channel)
+    }
+
+    /// Records a reply, if it belongs to a search.
+    /// - Returns: the index of the checkout whose searches are all answered as a result.
+    func record(_ reply: AMQPMessage) -> Int? {
+        guard let id = reply.correlationID, id.hasPrefix(Self.mark), let number = Int(id.dropFirst()) else {
+            return nil
+        }
+        if !timetable.isRight(reply.body, forSearch: number) {
+            batch.rejectSearch(String(decoding: reply.body, as: UTF8.self))
+        }
+        return batch.answerSearch(number)
+    }
+}
