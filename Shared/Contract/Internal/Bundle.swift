@@ -49,9 +49,9 @@ public enum Bundle {
         for part in parts {
             // Allow for names, quotes, and a correlation id in which every character is escaped.
             let size = part.body.count + 2_560
-            if count == mostParts || count > 0 && buffer.bytes.count + size > Contract.maximumBodySize {
+            if count == mostParts || count > 0 && buffer.count + size > Contract.maximumBodySize {
                 buffer.close(to: 0)
-                bodies.append(buffer.bytes)
+                bodies.append(buffer.json)
                 buffer = JSONBuffer()
                 count = 0
             }
@@ -64,20 +64,21 @@ public enum Bundle {
             count += 1
         }
         buffer.close(to: 0)
-        return count > 0 ? bodies + [buffer.bytes] : bodies
+        return count > 0 ? bodies + [buffer.json] : bodies
     }
 
     private static func append(_ part: Part, to buffer: inout JSONBuffer) {
         buffer.next(at: 2)
         buffer.openObject()
-        for (name, text) in [
-            (Name.messageID, part.messageID), (Name.correlationID, part.correlationID),
-            (Name.traceparent, part.traceparent), (Name.tracestate, part.tracestate),
-        ] {
-            guard let text else { continue }
+        func append(_ name: String, _ text: String?) {
+            guard let text else { return }
             buffer.next(name, at: 3)
             buffer.append(text)
         }
+        append(Name.messageID, part.messageID)
+        append(Name.correlationID, part.correlationID)
+        append(Name.traceparent, part.traceparent)
+        append(Name.tracestate, part.tracestate)
         buffer.next(Name.body, at: 3)
         buffer.append(json: part.body)
     }

@@ -16,7 +16,7 @@ public enum JSON {
             // Only a bug in one of our types leads here, never a sender's input.
             preconditionFailure("\(T.self) does not encode: \(error)")
         }
-        return writer.buffer.bytes
+        return writer.buffer.json
     }
 
     /// Decodes a whole body that ``encode(_:)`` wrote, such as an event or a reply.
@@ -64,7 +64,7 @@ public enum JSON {
     /// Parses a body of any size. Errors don't name any packaging.
     static func parse(_ body: [UInt8]) throws(Unreadable) -> Object {
         // Bytes above 127 occur only in strings, so a pure ASCII body needs no UTF-8 check.
-        guard body.allSatisfy({ $0 < 0x80 }) || (try? UTF8Span(validating: body.span)) != nil else {
+        guard body.reduce(0, |) < 0x80 || (try? UTF8Span(validating: body.span)) != nil else {
             throw Unreadable(.notUTF8, "the body is not valid UTF-8")
         }
         var scanner = JSONScanner(body, at: lengthOfMark(body))

@@ -127,9 +127,9 @@ struct JSONScanner {
             case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
             case UInt8(ascii: "}"), UInt8(ascii: "]"): depth -= 1
             case UInt8(ascii: "\""):
-                end += 1
+                end = endOfPlainText(from: end + 1)
                 while end < bytes.count, bytes[end] != UInt8(ascii: "\"") {
-                    end += bytes[end] == UInt8(ascii: "\\") ? 2 : 1
+                    end = endOfPlainText(from: end + (bytes[end] == UInt8(ascii: "\\") ? 2 : 1))
                 }
             default: break
             }
@@ -197,7 +197,9 @@ struct JSONScanner {
     private mutating func literal(_ text: StaticString, _ kind: JSON.Kind) throws(Malformed) -> JSON.Token {
         let start = position
         let end = start + text.utf8CodeUnitCount
-        guard end <= bytes.count, bytes[start..<end].elementsEqual("\(text)".utf8) else { throw failure("a value") }
+        guard end <= bytes.count, text.withUTF8Buffer({ bytes[start..<end].elementsEqual($0) }) else {
+            throw failure("a value")
+        }
         position = end
         return JSON.Token(kind: kind, start: start, end: end)
     }
@@ -206,27 +208,21 @@ struct JSONScanner {
     private mutating func string() throws(Malformed) -> JSON.Token {
         let start = position + 1
         var kind = JSON.Kind.string
-        // A local variable stays in a register, and this loop sees most bytes of a message.
-        var end = start
-        while end < bytes.count {
-            let byte = bytes[end]
-            if byte == UInt8(ascii: "\"") {
-                position = end + 1
-                return JSON.Token(kind: kind, start: start, end: end)
+        position = start
+        while true {
+            position = endOfPlainText(from: position)
+            if take(UInt8(ascii: "\"")) { return JSON.Token(kind: kind, start: start, end: position - 1) }
+            guard take(UInt8(ascii: "\\")) else {
+                throw failure(current == nil ? "the end of a string" : "no control character in a string")
             }
-            end += 1
-            if byte == UInt8(ascii: "\\") {
-                kind = .escapedString
-                position = end
-                try escape()
-                end = position
-            } else if byte < 0x20 {
-                position = end - 1
-                throw failure("no control character in a string")
-            }
+            kind = .escapedString
+            try escape()
         }
-        position = end
-        throw failure("the end of a string")
+    }
+
+    @inline(__always)
+    private func endOfPlainText(from start: Int) -> Int {
+        bytes.withUnsafeBytes { JSON.endOfPlainText(in: $0, from: start) }
     }
 
     private mutating func escape() throws(Malformed) {

@@ -8,7 +8,7 @@ extension JSON {
         let start: Int
         let end: Int
 
-        var length: Int { end - start }
+        var length: Int { end &- start }
     }
 
     /// One member of an object.
@@ -21,33 +21,38 @@ extension JSON {
     public struct Object: Sendable {
         let bytes: [UInt8]
         let members: [Member]
+        private let hasEscapedNames: Bool
+
+        init(bytes: [UInt8], members: [Member]) {
+            self.bytes = bytes
+            self.members = members
+            hasEscapedNames = members.contains { $0.name.kind == .escapedString }
+        }
 
         /// The value of the member called `name`; nil when there is none (a null is a value).
         public subscript(name: String) -> Value? {
-            let text = name.utf8.span
-            var index = members.count
-            while index > 0 {
-                index -= 1
-                let member = members[index]
-                // Compare lengths first: most names differ in length, and this runs for every field of every message.
-                guard member.name.length == text.count || member.name.kind == .escapedString else { continue }
-                if isName(member.name, text) { return Value(bytes: bytes, token: member.value) }
-            }
-            return nil
+            var name = name
+            let member = name.withUTF8 { hasEscapedNames ? last(unescapedAs: $0) : last(spelledAs: $0) }
+            return member.map { Value(bytes: bytes, token: $0.value) }
         }
 
         /// The names of the members, in their order.
         public var names: [String] { members.compactMap { Value(bytes: bytes, token: $0.name).string } }
 
-        private func isName(_ token: Token, _ name: Span<UInt8>) -> Bool {
-            if token.kind == .escapedString {
-                return Value(bytes: bytes, token: token).string.map { Self.areEqual($0.utf8.span, name) } ?? false
+        /// This runs for every field of every message. Most names differ in their length.
+        private func last(spelledAs name: UnsafeBufferPointer<UInt8>) -> Member? {
+            bytes.withUnsafeBufferPointer { bytes in
+                members.withUnsafeBufferPointer { members in
+                    members.last { member in
+                        member.name.length == name.count
+                            && name.indices.allSatisfy { bytes[member.name.start &+ $0] == name[$0] }
+                    }
+                }
             }
-            return Self.areEqual(bytes.span.extracting(token.start..<token.end), name)
         }
 
-        private static func areEqual(_ left: Span<UInt8>, _ right: Span<UInt8>) -> Bool {
-            left.count == right.count && left.indices.allSatisfy { left[$0] == right[$0] }
+        private func last(unescapedAs name: UnsafeBufferPointer<UInt8>) -> Member? {
+            members.last { Value(bytes: bytes, token: $0.name).string?.utf8.elementsEqual(name) == true }
         }
     }
 

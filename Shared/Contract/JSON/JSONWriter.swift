@@ -30,14 +30,17 @@ final class JSONWriter: Encoder {
 
     /// Writes any value at the end of the buffer.
     func write<T: Encodable>(_ value: T) throws {
-        if let dictionary = value as? any StringKeyed { return try dictionary.writeSorted(to: self) }
+        // Testing the type is much cheaper than casting the value.
+        if T.self is any StringKeyed.Type, let dictionary = value as? any StringKeyed {
+            return try dictionary.writeSorted(to: self)
+        }
         let outer = base
-        let start = buffer.bytes.count
+        let start = buffer.count
         base = buffer.depth
         try value.encode(to: self)
         buffer.close(to: base)
         base = outer
-        if buffer.bytes.count == start {
+        if buffer.count == start {
             buffer.openObject()
             buffer.close(to: buffer.depth - 1)
         }
@@ -106,9 +109,14 @@ extension JSONWriter {
         func encode<T: Encodable>(_ value: T, forKey key: Key) throws {
             writer.buffer.next(key.stringValue, at: depth)
             // Every event has timestamps, so write them without making strings first.
-            if let time = value as? Timestamp { return writer.buffer.append(time) }
+            if T.self == Timestamp.self { return writer.buffer.append(unsafeBitCast(value, to: Timestamp.self)) }
             try writer.write(value)
         }
+
+        // Most members are optional, and the default implementations of these methods are not specialized.
+        func encodeIfPresent(_ value: Bool?, forKey key: Key) { if let value { encode(value, forKey: key) } }
+        func encodeIfPresent(_ value: String?, forKey key: Key) { if let value { encode(value, forKey: key) } }
+        func encodeIfPresent(_ value: Int?, forKey key: Key) { if let value { encode(value, forKey: key) } }
 
         func nestedContainer<Inner: CodingKey>(
             keyedBy type: Inner.Type, forKey key: Key
@@ -180,103 +188,5 @@ extension JSONWriter {
         /// All types of integers at once.
         func encode<T: Encodable & FixedWidthInteger>(_ value: T) { writer.buffer.append(value) }
         func encode<T: Encodable>(_ value: T) throws { try writer.write(value) }
-    }
-}
-
-/// JSON text that grows at its end; it remembers which objects and arrays are open.
-struct JSONBuffer {
-    private(set) var bytes: [UInt8] = []
-    /// The closing bytes that are still due, the innermost last.
-    private var due: [UInt8] = []
-
-    init() {
-        bytes.reserveCapacity(640)
-        due.reserveCapacity(8)
-    }
-
-    /// The number of open objects and arrays.
-    var depth: Int { due.count }
-
-    mutating func openObject() {
-        bytes.append(UInt8(ascii: "{"))
-        due.append(UInt8(ascii: "}"))
-    }
-
-    mutating func openArray() {
-        bytes.append(UInt8(ascii: "["))
-        due.append(UInt8(ascii: "]"))
-    }
-
-    /// Closes objects and arrays until only `depth` are open.
-    mutating func close(to depth: Int) {
-        while due.count > depth, let closing = due.popLast() { bytes.append(closing) }
-    }
-
-    /// Prepares the next element or member of the array or object that is `depth` levels deep: closes deeper ones, adds
-    /// a comma.
-    mutating func next(at depth: Int) {
-        close(to: depth)
-        // No value ends in an opening bracket, so after one this is the first element and needs no comma.
-        guard let last = bytes.last, last != UInt8(ascii: "{"), last != UInt8(ascii: "[") else { return }
-        bytes.append(UInt8(ascii: ","))
-    }
-
-    /// Prepares the next member of an object and writes its name.
-    mutating func next(_ name: String, at depth: Int) {
-        next(at: depth)
-        append(name)
-        bytes.append(UInt8(ascii: ":"))
-    }
-
-    /// A value that is JSON already.
-    mutating func append(json: [UInt8]) { bytes.append(contentsOf: json) }
-
-    mutating func appendNull() { bytes.append(contentsOf: "null".utf8) }
-
-    mutating func append(_ value: Bool) { bytes.append(contentsOf: (value ? "true" : "false").utf8) }
-
-    mutating func append<T: FixedWidthInteger>(_ value: T) { bytes.append(contentsOf: String(value).utf8) }
-
-    /// JSON knows no infinity and no NaN.
-    mutating func append(_ value: Double) { bytes.append(contentsOf: (value.isFinite ? "\(value)" : "null").utf8) }
-
-    mutating func append(_ value: Timestamp) {
-        bytes.append(UInt8(ascii: "\""))
-        bytes.append(value)
-        bytes.append(UInt8(ascii: "\""))
-    }
-
-    mutating func append(_ value: String) {
-        bytes.append(UInt8(ascii: "\""))
-        if value.utf8.withContiguousStorageIfAvailable({ appendPlain($0) }) != true {
-            for byte in value.utf8 {
-                if Self.isPlain(byte) { bytes.append(byte) } else { escape(byte) }
-            }
-        }
-        bytes.append(UInt8(ascii: "\""))
-    }
-
-    /// Appends text in one piece. Returns false, without appending, when some of it must be escaped.
-    private mutating func appendPlain(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
-        guard text.allSatisfy(Self.isPlain) else { return false }
-        bytes.append(contentsOf: text)
-        return true
-    }
-
-    private static func isPlain(_ byte: UInt8) -> Bool {
-        byte >= 0x20 && byte != UInt8(ascii: "\"") && byte != UInt8(ascii: "\\")
-    }
-
-    private mutating func escape(_ byte: UInt8) {
-        bytes.append(UInt8(ascii: "\\"))
-        switch byte {
-        case 0x08: bytes.append(UInt8(ascii: "b"))
-        case 0x09: bytes.append(UInt8(ascii: "t"))
-        case 0x0A: bytes.append(UInt8(ascii: "n"))
-        case 0x0C: bytes.append(UInt8(ascii: "f"))
-        case 0x0D: bytes.append(UInt8(ascii: "r"))
-        case 0..<0x20: bytes.append(contentsOf: "\(byte < 0x10 ? "u000" : "u00")\(String(byte, radix: 16))".utf8)
-        default: bytes.append(byte)
-        }
     }
 }

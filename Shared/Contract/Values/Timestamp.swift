@@ -53,9 +53,9 @@ public struct Timestamp: Sendable, Hashable, Comparable, Codable, CustomStringCo
 
     /// RFC 3339 in UTC with three decimals.
     public var description: String {
-        var text: [UInt8] = []
-        text.append(self)
-        return String(decoding: text, as: UTF8.self)
+        var bytes = ByteBuffer(capacity: 24)
+        bytes.append(self)
+        return bytes.text
     }
 
     /// Orders by time.
@@ -75,39 +75,30 @@ public struct Timestamp: Sendable, Hashable, Comparable, Codable, CustomStringCo
     }
 }
 
-extension [UInt8] {
+extension ByteBuffer {
     /// RFC 3339 in UTC with three decimals.
     mutating func append(_ timestamp: Timestamp) {
         let days = timestamp.milliseconds.floorDivided(by: 86_400_000)
-        let time = Int(timestamp.milliseconds - days * 86_400_000)
+        let time = UInt(timestamp.milliseconds - days * 86_400_000)
         append(Day(daysSince1970: Int(days)))
         append(UInt8(ascii: "T"))
-        append(time / 3_600_000, digits: 2)
+        append(decimal: time / 3_600_000, digits: 2)
         append(UInt8(ascii: ":"))
-        append(time / 60_000 % 60, digits: 2)
+        append(decimal: time / 60_000 % 60, digits: 2)
         append(UInt8(ascii: ":"))
-        append(time / 1000 % 60, digits: 2)
+        append(decimal: time / 1000 % 60, digits: 2)
         append(UInt8(ascii: "."))
-        append(time % 1000, digits: 3)
+        append(decimal: time % 1000, digits: 3)
         append(UInt8(ascii: "Z"))
     }
 
     /// `yyyy-MM-dd`.
     mutating func append(_ day: Day) {
-        append(day.year, digits: 4)
+        append(decimal: UInt(day.year), digits: 4)
         append(UInt8(ascii: "-"))
-        append(day.month, digits: 2)
+        append(decimal: UInt(day.month), digits: 2)
         append(UInt8(ascii: "-"))
-        append(day.day, digits: 2)
-    }
-
-    /// A number of at most `digits` digits, filled up with zeros.
-    mutating func append(_ number: Int, digits: Int) {
-        var divisor = digits == 4 ? 1000 : digits == 3 ? 100 : 10
-        while divisor > 0 {
-            append(UInt8(ascii: "0") + UInt8(truncatingIfNeeded: number / divisor % 10))
-            divisor /= 10
-        }
+        append(decimal: UInt(day.day), digits: 2)
     }
 }
 
@@ -193,9 +184,9 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
 
     /// `yyyy-MM-dd`.
     public var description: String {
-        var text: [UInt8] = []
-        text.append(self)
-        return String(decoding: text, as: UTF8.self)
+        var bytes = ByteBuffer(capacity: 24)
+        bytes.append(self)
+        return bytes.text
     }
 
     /// The earlier day is the lesser one.

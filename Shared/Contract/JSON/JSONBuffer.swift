@@ -1,0 +1,94 @@
+/// JSON text that grows at its end; it remembers which objects and arrays are open.
+struct JSONBuffer: ~Copyable {
+    private var bytes = ByteBuffer(capacity: 1_000)
+    /// The closing bytes that are still due, the innermost last.
+    private var due: [UInt8] = []
+
+    /// The text so far.
+    var json: [UInt8] { bytes.array }
+    /// Its size in bytes.
+    var count: Int { bytes.count }
+
+    /// The number of open objects and arrays.
+    var depth: Int { due.count }
+
+    mutating func openObject() {
+        bytes.append(UInt8(ascii: "{"))
+        due.append(UInt8(ascii: "}"))
+    }
+
+    mutating func openArray() {
+        bytes.append(UInt8(ascii: "["))
+        due.append(UInt8(ascii: "]"))
+    }
+
+    /// Closes objects and arrays until only `depth` are open.
+    mutating func close(to depth: Int) {
+        while due.count > depth, let closing = due.popLast() { bytes.append(closing) }
+    }
+
+    /// Prepares the next element or member of the array or object that is `depth` levels deep: closes deeper ones, adds
+    /// a comma.
+    mutating func next(at depth: Int) {
+        close(to: depth)
+        // No value ends in an opening bracket, so after one this is the first element and needs no comma.
+        guard let last = bytes.last, last != UInt8(ascii: "{"), last != UInt8(ascii: "[") else { return }
+        bytes.append(UInt8(ascii: ","))
+    }
+
+    /// Prepares the next member of an object and writes its name.
+    mutating func next(_ name: String, at depth: Int) {
+        next(at: depth)
+        append(name)
+        bytes.append(UInt8(ascii: ":"))
+    }
+
+    /// A value that is JSON already.
+    mutating func append(json: [UInt8]) { json.withUnsafeBufferPointer { bytes.append($0) } }
+
+    mutating func appendNull() { bytes.append("null") }
+
+    mutating func append(_ value: Bool) { bytes.append(value ? "true" : "false") }
+
+    mutating func append(_ value: Int) {
+        if value < 0 { bytes.append(UInt8(ascii: "-")) }
+        bytes.append(decimal: value.magnitude)
+    }
+
+    mutating func append<T: FixedWidthInteger>(_ value: T) { bytes.append(String(value)) }
+
+    /// JSON knows no infinity and no NaN.
+    mutating func append(_ value: Double) { bytes.append(value.isFinite ? "\(value)" : "null") }
+
+    mutating func append(_ value: Timestamp) {
+        bytes.append(UInt8(ascii: "\""))
+        bytes.append(value)
+        bytes.append(UInt8(ascii: "\""))
+    }
+
+    mutating func append(_ value: String) {
+        bytes.append(UInt8(ascii: "\""))
+        var value = value
+        value.withUTF8 { text in
+            let plain = JSON.endOfPlainText(in: UnsafeRawBufferPointer(text), from: 0)
+            bytes.append(UnsafeBufferPointer(start: text.baseAddress, count: plain))
+            for index in plain..<text.count { escape(text[index]) }
+        }
+        bytes.append(UInt8(ascii: "\""))
+    }
+
+    /// Appends a byte of a string, and escapes it if necessary.
+    private mutating func escape(_ byte: UInt8) {
+        if JSON.isPlain(byte) { return bytes.append(byte) }
+        bytes.append(UInt8(ascii: "\\"))
+        switch byte {
+        case 0x08: bytes.append(UInt8(ascii: "b"))
+        case 0x09: bytes.append(UInt8(ascii: "t"))
+        case 0x0A: bytes.append(UInt8(ascii: "n"))
+        case 0x0C: bytes.append(UInt8(ascii: "f"))
+        case 0x0D: bytes.append(UInt8(ascii: "r"))
+        case 0..<0x20: bytes.append("\(byte < 0x10 ? "u000" : "u00")\(String(byte, radix: 16))")
+        default: bytes.append(byte)
+        }
+    }
+}
