@@ -77,28 +77,28 @@ extension CStrings {
     /// A PostgreSQL array literal such as `{"a","b \" c",NULL}`.
     private mutating func appendArray<Value>(_ values: [Value?], _ appendValue: (inout CStrings, Value) -> Void) {
         begin()
-        appendBytes("{")
+        append(byte: UInt8(ascii: "{"))
         for (index, value) in values.enumerated() {
-            if index > 0 { appendBytes(",") }
+            if index > 0 { append(byte: UInt8(ascii: ",")) }
             if let value { appendValue(&self, value) } else { appendBytes("NULL") }
         }
-        appendBytes("}")
+        append(byte: UInt8(ascii: "}"))
         end()
     }
 
     /// Always in quotes, so that braces, commas, blanks, empty texts and the word NULL need no special treatment.
     private mutating func appendQuoted(_ text: String) {
         let mustEscape = { (byte: UInt8) in byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\") }
-        appendBytes("\"")
+        append(byte: UInt8(ascii: "\""))
         if text.hasByte(where: mustEscape) {
             for byte in text.utf8 {
-                if mustEscape(byte) { appendBytes("\\") }
+                if mustEscape(byte) { append(byte: UInt8(ascii: "\\")) }
                 append(byte: byte)
             }
         } else {
             appendBytes(text)
         }
-        appendBytes("\"")
+        append(byte: UInt8(ascii: "\""))
     }
 }
 

@@ -1,4 +1,5 @@
 import CarameloCLibPQ
+import Glibc
 
 /// The server's result for one statement.
 ///
@@ -7,12 +8,20 @@ import CarameloCLibPQ
     private let result: OpaquePointer
     let rowCount: Int
     let columnCount: Int
+    /// Empty if there are no rows.
+    let positions: ColumnPositions
 
     /// Owns `result` from now on.
     init(_ result: OpaquePointer) {
         unsafe self.result = result
         rowCount = unsafe Int(PQntuples(result))
         columnCount = unsafe Int(PQnfields(result))
+        let names = unsafe (0..<(rowCount == 0 ? 0 : columnCount)).map { column in
+            let name = unsafe PQfname(result, Int32(column))
+            let count = unsafe name.map { unsafe strlen($0) } ?? 0
+            return unsafe UnsafeRawBufferPointer(start: name, count: count).assumingMemoryBound(to: UInt8.self)
+        }
+        positions = unsafe ColumnPositions(names)
     }
 
     deinit { unsafe PQclear(result) }
@@ -27,12 +36,26 @@ import CarameloCLibPQ
         unsafe PQfname(result, Int32(column)).map { unsafe String(cString: $0) } ?? ""
     }
 
-    /// The value at an existing row and column.
-    func text(row: Int, column: Int) -> String? {
-        let row = Int32(row)
-        let column = Int32(column)
-        guard unsafe PQgetisnull(result, row, column) == 0 else { return nil }
-        return unsafe PQgetvalue(result, row, column).map { unsafe String(cString: $0) }
+    /// The value at an existing row and column; nil for null.
+    func text(row: Int, column: Int) -> String? { unsafe value(row, column).map { unsafe String(cString: $0) } }
+
+    /// The same as an integer, which is read in place; `.some(nil)` if the value is not an integer.
+    func integer(row: Int, column: Int) -> Int?? {
+        guard let start = unsafe value(row, column) else { return nil }
+        var end = 0
+        var number = 0
+        // Up to 18 digits cannot overflow.
+        while end < 18, case let digit = unsafe Int(start[end]) - Int(UInt8(ascii: "0")), 0...9 ~= digit {
+            number = number &* 10 &+ digit
+            end += 1
+        }
+        return unsafe end > 0 && start[end] == 0 ? number : .some(Int(String(cString: start)))
+    }
+
+    private func value(_ row: Int, _ column: Int) -> UnsafeMutablePointer<CChar>? {
+        guard let start = unsafe PQgetvalue(result, Int32(row), Int32(column)) else { return nil }
+        // libpq returns an empty text for null.
+        return unsafe start[0] == 0 && PQgetisnull(result, Int32(row), Int32(column)) != 0 ? nil : start
     }
 
     /// The error with which the server refused the statement, `nil` if it didn't.

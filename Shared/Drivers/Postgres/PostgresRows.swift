@@ -1,37 +1,22 @@
 /// The rows that a statement returned.
 public struct PostgresRows: RandomAccessCollection, Sendable {
-    private let columns: NamedColumns
+    private let result: PostgresResult
     /// The number of rows that the statement returned, inserted, updated or deleted.
     public let affected: Int
 
     init(_ result: PostgresResult) {
-        columns = NamedColumns(result)
+        self.result = result
         affected = result.affected
     }
 
     /// Always 0.
     public var startIndex: Int { 0 }
     /// The number of rows.
-    public var endIndex: Int { columns.result.rowCount }
+    public var endIndex: Int { result.rowCount }
     /// The row at a position from 0.
     public subscript(position: Int) -> PostgresRow {
         precondition(indices.contains(position), "no row \(position)")
-        return PostgresRow(columns: columns, index: position)
-    }
-}
-
-/// A result with the positions of its columns by name. All rows of the result share it.
-private final class NamedColumns: Sendable {
-    let result: PostgresResult
-    let positions: [String: Int]
-
-    /// The position of a name that several columns have.
-    static let ambiguous = -1
-
-    init(_ result: PostgresResult) {
-        self.result = result
-        let count = result.rowCount == 0 ? 0 : result.columnCount
-        positions = Dictionary((0..<count).map { (result.name(ofColumn: $0), $0) }) { _, _ in Self.ambiguous }
+        return PostgresRow(result: result, index: position)
     }
 }
 
@@ -40,23 +25,25 @@ private final class NamedColumns: Sendable {
 /// Every accessor throws `.unexpectedResult` if the column is missing or ambiguous, or if the value has another type.
 /// Those with a non-optional result also throw it for null.
 public struct PostgresRow: Sendable {
-    fileprivate let columns: NamedColumns
+    fileprivate let result: PostgresResult
     fileprivate let index: Int
 
     /// The text in a column.
-    public func string(_ name: String) throws(PostgresError) -> String { try string(position(of: name)) }
+    public func string(_ name: StaticString) throws(PostgresError) -> String { try string(position(of: name)) }
     /// The text in a column, `nil` for null.
-    public func optionalString(_ name: String) throws(PostgresError) -> String? {
+    public func optionalString(_ name: StaticString) throws(PostgresError) -> String? {
         try optionalString(position(of: name))
     }
     /// The integer in a column.
-    public func int(_ name: String) throws(PostgresError) -> Int { try int(position(of: name)) }
+    public func int(_ name: StaticString) throws(PostgresError) -> Int { try int(position(of: name)) }
     /// The integer in a column, `nil` for null.
-    public func optionalInt(_ name: String) throws(PostgresError) -> Int? { try optionalInt(position(of: name)) }
+    public func optionalInt(_ name: StaticString) throws(PostgresError) -> Int? { try optionalInt(position(of: name)) }
     /// The boolean in a column.
-    public func bool(_ name: String) throws(PostgresError) -> Bool { try bool(position(of: name)) }
+    public func bool(_ name: StaticString) throws(PostgresError) -> Bool { try bool(position(of: name)) }
     /// The boolean in a column, `nil` for null.
-    public func optionalBool(_ name: String) throws(PostgresError) -> Bool? { try optionalBool(position(of: name)) }
+    public func optionalBool(_ name: StaticString) throws(PostgresError) -> Bool? {
+        try optionalBool(position(of: name))
+    }
 
     /// The text in a column.
     public func string(_ position: Int) throws(PostgresError) -> String {
@@ -64,18 +51,15 @@ public struct PostgresRow: Sendable {
     }
     /// The text in a column, `nil` for null.
     public func optionalString(_ position: Int) throws(PostgresError) -> String? {
-        guard 0..<columns.result.columnCount ~= position else {
-            throw PostgresError(.unexpectedResult, "no column \(position)")
-        }
-        return columns.result.text(row: index, column: position)
+        result.text(row: index, column: try existing(position))
     }
 
     /// The integer in a column.
     public func int(_ position: Int) throws(PostgresError) -> Int { try present(try optionalInt(position), position) }
     /// The integer in a column, `nil` for null.
     public func optionalInt(_ position: Int) throws(PostgresError) -> Int? {
-        guard let text = try optionalString(position) else { return nil }
-        guard let value = Int(text) else { throw mismatch(position, "an integer") }
+        guard let value = result.integer(row: index, column: try existing(position)) else { return nil }
+        guard let value else { throw mismatch(position, "an integer") }
         return value
     }
 
@@ -93,11 +77,18 @@ public struct PostgresRow: Sendable {
         }
     }
 
-    private func position(of name: String) throws(PostgresError) -> Int {
-        guard let position = columns.positions[name] else {
+    private func existing(_ position: Int) throws(PostgresError) -> Int {
+        guard 0..<result.columnCount ~= position else {
+            throw PostgresError(.unexpectedResult, "no column \(position)")
+        }
+        return position
+    }
+
+    private func position(of name: StaticString) throws(PostgresError) -> Int {
+        guard let position = result.positions[name] else {
             throw PostgresError(.unexpectedResult, "no column \(name)")
         }
-        if position == NamedColumns.ambiguous {
+        if position == ColumnPositions.ambiguous {
             throw PostgresError(.unexpectedResult, "several columns are named \(name)")
         }
         return position
@@ -109,6 +100,6 @@ public struct PostgresRow: Sendable {
     }
 
     private func mismatch(_ position: Int, _ expected: String) -> PostgresError {
-        PostgresError(.unexpectedResult, "column \(columns.result.name(ofColumn: position)) should be \(expected)")
+        PostgresError(.unexpectedResult, "column \(result.name(ofColumn: position)) should be \(expected)")
     }
 }

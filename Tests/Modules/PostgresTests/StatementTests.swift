@@ -45,9 +45,9 @@ struct StatementTests {
         #expect(try row.optionalString("nothing") == nil)
         #expect(try row.optionalInt("nothing") == nil)
         #expect(try row.optionalBool("nothing") == nil)
-        for name in ["missing", "twice", "nothing", "word"] {
+        for name: StaticString in ["missing", "twice", "nothing", "word"] {
             let error = try #require(throws: PostgresError.self) { try row.int(name) }
-            #expect(error.code == .unexpectedResult && error.message.contains(name))
+            #expect(error.code == .unexpectedResult && error.message.contains(name.description))
         }
     }
 }

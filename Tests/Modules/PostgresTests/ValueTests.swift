@@ -16,6 +16,19 @@ struct ValueTests {
         #expect(Array(try row.string(0).utf8) == Array(text.utf8))
     }
 
+    @Test(
+        "An integer comes back as it was",
+        arguments: [0, 7, -7, 999_999_999_999_999_999, 1_000_000_000_000_000_000, Int.max, Int.min])
+    func integerOfAnyLength(_ number: Int) async throws {
+        #expect(try await connect().query("SELECT $1::bigint", [.int(number)])[0].int(0) == number)
+    }
+
+    @Test("Other text is not an integer", arguments: ["", "-", "1.5", "12a", "9223372036854775808"])
+    func notAnInteger(_ text: String) async throws {
+        let row = try await connect().query("SELECT $1::text", [.text(text)])[0]
+        #expect(throws: PostgresError.self) { try row.optionalInt(0) }
+    }
+
     @Test("An array of texts comes back as it was")
     func texts() async throws {
         let sent: [String?] = hardTexts + [nil] + ["last"]

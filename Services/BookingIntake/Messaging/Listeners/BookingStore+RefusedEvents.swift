@@ -116,7 +116,9 @@ extension BookingStore {
             if rows.isEmpty { return }
             for row in rows {
                 var metadata: Logger.Metadata = [:]
-                for name in ["exchange", "routing_key", "count"] { metadata[name] = .string(try row.string(name)) }
+                for name: StaticString in ["exchange", "routing_key", "count"] {
+                    metadata[name.description] = .string(try row.string(name))
+                }
                 logger.error("events that a listener has refused for a week are deleted", metadata: metadata)
             }
         }

@@ -60,7 +60,7 @@ extension Booking {
         replacedBy = try row.optionalString("replaced_by")
         exchangeID = try row.optionalString("exchange_id")
         tripStart = try row.optionalInt("trip_start")
-        details = try PassengerDetails { field throws(PostgresError) in try row.optionalString(field.name) }
+        details = try PassengerDetails { field throws(PostgresError) in try row.optionalString(field.column) }
         passengerAge = try row.optionalInt("passenger_age")
         destination = try row.optionalString("destination")
         hasPet = try row.optionalBool("has_pet")
@@ -139,7 +139,7 @@ extension StoredBooking.Cancellation {
 }
 
 extension PostgresRow {
-    fileprivate func details(_ name: String) throws(PostgresError) -> PassengerDetails? {
+    fileprivate func details(_ name: StaticString) throws(PostgresError) -> PassengerDetails? {
         try optionalString(name).flatMap { try? JSON.decode(PassengerDetails.self, from: Array($0.utf8)) }
     }
 }

@@ -36,7 +36,7 @@ extension PostgresConnection {
         for row in rows {
             var revisions = Revisions()
             for field in PassengerField.all {
-                revisions.values[field.name] = try row.optionalInt(field.revisionColumn.description)
+                revisions.values[field.name] = try row.optionalInt(field.revisionColumn)
             }
             let combined = try row.optionalInt("revision")
             if combined != revisions.combined {

@@ -6,10 +6,10 @@ import CarameloPostgres
 
 extension PostgresRow {
     /// The time in a column of milliseconds.
-    func time(_ name: String) throws(PostgresError) -> Timestamp { Timestamp(milliseconds: Int64(try int(name))) }
+    func time(_ name: StaticString) throws(PostgresError) -> Timestamp { Timestamp(milliseconds: Int64(try int(name))) }
 
     /// The time in a column of milliseconds, `nil` for null.
-    func optionalTime(_ name: String) throws(PostgresError) -> Timestamp? {
+    func optionalTime(_ name: StaticString) throws(PostgresError) -> Timestamp? {
         try optionalInt(name).map { Timestamp(milliseconds: Int64($0)) }
     }
 }
@@ -27,8 +27,12 @@ extension PostgresParameter {
 extension PostgresStatement.StringInterpolation {
     /// A `timestamptz`, or null.
     mutating func appendInterpolation(time: Timestamp?) {
-        let milliseconds = PostgresBinding(.time(time))
-        appendInterpolation("to_timestamp(\(milliseconds)::bigint / 1000.0)" as PostgresStatement)
+        appendInterpolation(timeOf: "\(PostgresBinding(.time(time)))::bigint")
+    }
+
+    /// An expression in milliseconds as a `timestamptz`.
+    mutating func appendInterpolation(timeOf milliseconds: PostgresStatement) {
+        appendInterpolation("to_timestamp(\(milliseconds) / 1000.0)" as PostgresStatement)
     }
 
     /// A `timestamptz` expression in milliseconds.
