@@ -97,19 +97,21 @@ public struct BookingRequest: FieldTable {
     /// - Parameter others: further fields.
     func hash(invalid: [String] = [], in source: Fields? = nil, and others: [String] = []) -> Int {
         var hash = ContentHash()
-        for (index, field) in Self.hashedFields.enumerated().dropFirst() {
-            let text = field.compared(self)
-            let isInvalid = invalid.contains(field.name)
+        for index in Self.hashedFields.indices.dropFirst() {
+            let (name, text) = (Self.hashedFields[index].name, Self.hashedFields[index].compared(self))
+            let isInvalid = invalid.contains(name)
             if index >= Self.fieldsOfFirstRelease {
                 // Stored hashes must not change, so a field that was added later counts only if the request uses it.
-                if !isInvalid, text == field.compared(BookingRequest()) { continue }
-                hash.add(field.name)
+                if !isInvalid, text == Self.unusedValues[index] { continue }
+                hash.add(name)
             }
-            if isInvalid { hash.add(invalid: source?[field.name]?.canonical) } else { hash.add(text) }
+            if isInvalid { hash.add(invalid: source?[name]?.canonical) } else { hash.add(text) }
         }
         for other in others { hash.add(other) }
         return hash.value
     }
 
     private static let fieldsOfFirstRelease = 9
+    /// The compared text of each hashed field in a request that does not use the field.
+    private static let unusedValues = hashedFields.map { $0.compared(BookingRequest()) }
 }

@@ -83,20 +83,44 @@ public struct ReceivedRequest: Sendable, Equatable {
 /// The properties of a ``BookingRequest``, each nil where its field is invalid.
 @dynamicMemberLookup
 public struct BookingContents: Sendable, Equatable {
-    let request: BookingRequest
-    /// The names of the invalid fields.
-    let invalid: [String]
+    /// A class, because copying so many properties for each step would be slow.
+    @usableFromInline
+    final class Storage: Sendable {
+        @usableFromInline let request: BookingRequest
 
-    /// A field that every valid request has.
+        init(_ request: BookingRequest) { self.request = request }
+    }
+
+    @usableFromInline let storage: Storage
+    /// The names of the invalid fields.
+    @usableFromInline let invalid: [String]
+
+    var request: BookingRequest { storage.request }
+
+    init(request: BookingRequest, invalid: [String]) {
+        storage = Storage(request)
+        self.invalid = invalid
+    }
+
+    /// Compares all fields.
+    public static func == (left: Self, right: Self) -> Bool {
+        left.request == right.request && left.invalid == right.invalid
+    }
+
+    /// A field that every valid request has. Inlining resolves the key path, which is slow at run time.
+    @inlinable @inline(__always)
     public subscript<Value>(dynamicMember property: KeyPath<BookingRequest, Value>) -> Value? {
-        let isInvalid = invalid.contains { name in
-            BookingRequest.fields.contains { $0.name == name && $0.property as AnyKeyPath == property }
-        }
-        return isInvalid ? nil : request[keyPath: property]
+        !invalid.isEmpty && isInvalid(property) ? nil : storage.request[keyPath: property]
     }
 
     /// A field that may be missing.
+    @inlinable @inline(__always)
     public subscript<Value>(dynamicMember property: KeyPath<BookingRequest, Value?>) -> Value? {
-        request[keyPath: property]
+        storage.request[keyPath: property]
+    }
+
+    @usableFromInline
+    func isInvalid(_ property: AnyKeyPath) -> Bool {
+        BookingRequest.fields.contains { $0.property as AnyKeyPath == property && invalid.contains($0.name) }
     }
 }

@@ -29,7 +29,7 @@ public enum EventID {
     }
 
     /// The request's id, a dot and the kind: at most 74 ASCII characters.
-    public static func of(_ requestID: String, _ kind: Kind) -> String { "\(requestID).\(kind.rawValue)" }
+    public static func of(_ requestID: String, _ kind: Kind) -> String { requestID + ("." + kind.rawValue) }
 
     /// The id of a change of a confirmed booking, of which there may be several.
     public static func of(_ requestID: String, change: Int) -> String { "\(requestID).changed.\(change)" }

@@ -135,7 +135,8 @@ extension RoutingKey {
 
     /// The publisher that a query by ``own(_:of:)`` is about; nil for any other key.
     public static func publisher(in key: String, query: String) -> String? {
-        key.hasPrefix(query + ".") ? String(key.dropFirst(query.count + 1)) : nil
+        guard key.hasPrefix(query), key.utf8.dropFirst(query.utf8.count).first == UInt8(ascii: ".") else { return nil }
+        return String(key.utf8.dropFirst(query.utf8.count + 1))
     }
 
     /// Whether publishers' users send a command or query by ``own(_:of:)``.

@@ -30,6 +30,7 @@ public struct Topology: Sendable {
     public let exchanges: [DeclaredExchange]
     /// Queues, to be declared next.
     public let queues: [DeclaredQueue]
+    private let queueNames: Set<String>
     /// Bindings, to be declared last.
     public let bindings: [Binding]
 
@@ -54,6 +55,7 @@ public struct Topology: Sendable {
                 DeclaredExchange(name: Exchange.deadLetters, type: "topic"),
             ] + ladder.rungs.map { DeclaredExchange(name: $0.name, type: "fanout") }
         queues = Self.workQueues + Self.queryQueues + ladder.rungs.map(Self.queue)
+        queueNames = Set(queues.map(\.name))
         bindings =
             Self.serviceBindings
             + ladder.rungs.map { Binding(exchange: $0.name, destination: $0.name, routingKey: "") }
@@ -135,7 +137,7 @@ public struct Topology: Sendable {
     /// Whether `name` is a queue of ours.
     public func owns(queue name: String) -> Bool {
         // The streams that store dead letters get their names at run time.
-        queues.contains { $0.name == name } || name.hasPrefix(QueueName.deadLetterStore + ".")
+        queueNames.contains(name) || name.hasPrefix(QueueName.deadLetterStore + ".")
     }
 }
 

@@ -11,7 +11,11 @@ extension FieldTable {
     static var fieldNames: [String] {
         // Each message needs them. In this generic context, a key path or `flatMap` would look types up at each call.
         var names: [String] = []
-        for field in fields { names.append(contentsOf: field.names) }
+        names.reserveCapacity(16)
+        for field in fields {
+            names.append(field.name)
+            if let partner = field.partner { names.append(partner) }
+        }
         return names
     }
 
@@ -24,7 +28,7 @@ extension FieldTable {
     /// The names in an object that have no effect.
     static func ignoredNames(in object: JSON.Object) -> [String] {
         var fields = Fields(object, named: fieldNames)
-        _ = Self(&fields)
+        if Self.fields.contains(where: { $0.isLenient }) { _ = Self(&fields) }
         return fields.unknown
     }
 
@@ -60,15 +64,14 @@ public struct MessageField<Message>: Sendable {
 
     let name: String
     /// The name of the field that comes together with it.
-    private var partner: String?
+    private(set) var partner: String?
+    /// Whether an invalid value is ignored.
+    private(set) var isLenient = false
     let property: any PartialKeyPath<Message> & Sendable
     private(set) var read: @Sendable (inout Fields, inout Message) -> Void
     let write: @Sendable (Message, inout KeyedEncodingContainer<FieldName>) throws -> Void
     /// The text by which its value is compared; nil if it is missing.
     let compared: @Sendable (Message) -> String?
-
-    /// The names under which it is read.
-    var names: [String] { partner.map { [name, $0] } ?? [name] }
 
     /// A field that may be missing or null.
     init<Value: Encodable>(_ name: String, _ property: Property<Value?>, _ rule: Rule<Value>) {
@@ -82,6 +85,7 @@ public struct MessageField<Message>: Sendable {
     /// An optional field whose invalid value is ignored.
     init<Value: Encodable>(_ name: String, lenient property: Property<Value?>, _ rule: Rule<Value>) {
         self.init(name, property, rule)
+        isLenient = true
         read = { if let value = $0.lenient(name, rule) { $1[keyPath: property] = value } }
     }
 

@@ -70,7 +70,7 @@ struct TextCache {
 
         @unsafe mutating func text(_ bytes: amqp_bytes_t) -> String {
             let bytes = unsafe UnsafeRawBufferPointer(start: bytes.bytes, count: bytes.len)
-            if unsafe !latest.utf8.elementsEqual(bytes) { latest = unsafe WireText.text(bytes) }
+            if !latest.withUTF8({ unsafe $0.elementsEqual(bytes) }) { latest = unsafe WireText.text(bytes) }
             return latest
         }
     }

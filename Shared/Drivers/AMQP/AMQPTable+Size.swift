@@ -27,7 +27,7 @@ extension AMQPMessage {
 
 extension AMQPTable {
     /// Bytes on the wire, without the table's length.
-    var encodedSize: Int { reduce(0) { $0 + 1 + $1.key.utf8.count + $1.value.encodedSize } }
+    package var encodedSize: Int { reduce(0) { $0 + 1 + $1.key.utf8.count + $1.value.encodedSize } }
 }
 
 extension AMQPValue {

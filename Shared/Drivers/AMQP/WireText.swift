@@ -35,7 +35,8 @@ enum WireText {
 
     /// The original bytes of a text that was not UTF-8; `nil` for nearly all.
     static func bytes(_ text: String) -> [UInt8]? {
-        guard text.utf8.contains(lead) else { return nil }
+        var text = text
+        guard text.withUTF8({ unsafe $0.contains(lead) }) else { return nil }
         return text.unicodeScalars.flatMap { scalar in
             scalar.value >= first ? [UInt8(truncatingIfNeeded: scalar.value)] : Array(String(scalar).utf8)
         }

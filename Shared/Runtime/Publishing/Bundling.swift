@@ -37,13 +37,15 @@ extension AMQPDelivery {
     /// The events of a bundle as separate deliveries. Any other message is returned unchanged.
     var events: [AMQPDelivery] {
         guard exchange == Exchange.eventBundles else { return [self] }
+        var shared = message
+        for name in ["traceparent", "tracestate"] { shared.headers[name] = nil }
         let messages = Bundle.parts(of: message.body)?.map { part in
-            var event = message
+            var event = shared
             event.body = part.body
             event.messageID = part.messageID
             event.correlationID = part.correlationID
-            event.headers["traceparent"] = part.traceparent.map { .text($0) }
-            event.headers["tracestate"] = part.tracestate.map { .text($0) }
+            if let parent = part.traceparent { event.headers["traceparent"] = .text(parent) }
+            if let state = part.tracestate { event.headers["tracestate"] = .text(state) }
             return event
         }
         let key = RoutingKey.event(routingKey)

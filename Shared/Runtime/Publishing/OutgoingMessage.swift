@@ -28,13 +28,13 @@ public final class OutgoingMessage: Sendable {
 
     private init(
         to exchange: String, _ routingKey: String, isMandatory: Bool, isBundled: Bool, bodyForUs: [UInt8]? = nil,
-        next: (@Sendable () async -> Void)? = nil, _ message: AMQPMessage
+        next: (@Sendable () async -> Void)? = nil, _ message: consuming AMQPMessage
     ) {
         self.exchange = exchange
         self.routingKey = routingKey
         self.isMandatory = isMandatory
         self.isBundled = isBundled
-        self.bodyForUs = bodyForUs ?? message.body
+        if let bodyForUs { self.bodyForUs = bodyForUs } else { self.bodyForUs = message.body }
         self.next = next
         self.message = message
     }
@@ -89,7 +89,7 @@ public final class OutgoingMessage: Sendable {
         var message = AMQPMessage(
             json: JSON.encode(event), type: event.event, id: event.eventID, time: event.occurredAt.unixSeconds)
         message.correlationID = cause?.message.correlationID
-        message.headers["traceparent"] = cause?.traceparent
+        if let traceparent = cause?.traceparent { message.headers["traceparent"] = traceparent }
         return OutgoingMessage(
             to: exchange, event.event, isMandatory: false, isBundled: isForUs,
             bodyForUs: eventForUs.map { JSON.encode($0) }, message)
@@ -125,8 +125,15 @@ extension OutgoingMessage {
 public enum MessageID {
     /// 32 random hexadecimal digits.
     public static func random() -> String {
-        let digits = String(UInt128.random(in: .min ... .max), radix: 16)
-        return String(repeating: "0", count: 32 - digits.count) + digits
+        let bits = UInt128.random(in: .min ... .max)
+        // `String(bits, radix: 16)` takes ten times as long, and each reply needs an id.
+        return String(unsafeUninitializedCapacity: 32) { digits in
+            for index in 0..<32 {
+                let digit = UInt8(truncatingIfNeeded: bits >> (4 * index)) & 0xF
+                digits[index] = digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") + digit - 10
+            }
+            return 32
+        }
     }
 }
 

@@ -11,6 +11,9 @@ final class SubscriberTracker: Sendable {
     struct Kind: Hashable {
         let exchange: String
         let routingKey: String
+
+        /// Few kinds differ only in their exchange.
+        func hash(into hasher: inout Hasher) { hasher.combine(routingKey) }
     }
 
     /// What becomes of the messages of one call.
@@ -19,8 +22,10 @@ final class SubscriberTracker: Sendable {
         fileprivate(set) var first: [Publication] = []
         /// The message id of each kind's probe. The broker returns the probe if no queue is bound for it.
         fileprivate var probes: [Kind: String] = [:]
-        /// The events that wait for their kind's probe.
-        fileprivate var waiting: [(kind: Kind, event: OutgoingMessage)] = []
+        /// The kinds whose other events wait for the probe.
+        fileprivate var waitingKinds: [Kind] = []
+        /// Those events.
+        fileprivate var waiting: [OutgoingMessage] = []
 
         /// The kind that a returned probe stands for; `nil` if the message is no probe, which makes its return an
         /// error.
@@ -42,25 +47,45 @@ final class SubscriberTracker: Sendable {
     /// Plans how to publish messages.
     /// - Parameter appID: their `app_id`, unless they have one.
     func plan(_ messages: [OutgoingMessage], by appID: String) -> Plan {
-        let kinds = messages.map { Kind(exchange: $0.exchange, routingKey: $0.routingKey) }
-        let sizes = Dictionary(kinds.map { ($0, 1) }, uniquingKeysWith: +)
-        let unbound = unbound.withLock { $0 }
+        var groups: [Kind: Group] = [:]
+        let groupOfEach = messages.map { message in
+            let kind = Kind(exchange: message.exchange, routingKey: message.routingKey)
+            let group = groups[kind] ?? Group(kind, isUnbound: unbound.withLock { $0.contains(kind) })
+            if group.size == 0 { groups[kind] = group }
+            group.size += 1
+            return group
+        }
         var plan = Plan()
-        for (message, kind) in zip(messages, kinds) {
-            if message.isMandatory || sizes[kind, default: 0] < Self.minEventsForProbe {
+        for (message, group) in zip(messages, groupOfEach) {
+            if message.isMandatory || group.size < Self.minEventsForProbe {
                 plan.first.append(message.publication(by: appID))
-            } else if plan.probes[kind] == nil, message.message.messageID != nil {
+            } else if !group.hasProbe, message.message.messageID != nil {
                 // The id must be the one that is sent, since a long one is cut.
                 let probe = message.publication(by: appID, isProbe: true)
-                plan.probes[kind] = probe.message.messageID
+                plan.probes[group.kind] = probe.message.messageID
                 plan.first.append(probe)
-            } else if unbound.contains(kind) {
-                plan.waiting.append((kind, message))
+                group.hasProbe = true
+                if group.isUnbound { plan.waitingKinds.append(group.kind) }
+            } else if group.isUnbound {
+                plan.waiting.append(message)
             } else {
                 plan.first.append(message.publication(by: appID))
             }
         }
         return plan
+    }
+
+    /// What the messages of one kind in a call share, so that each message needs only one lookup.
+    private final class Group {
+        let kind: Kind
+        let isUnbound: Bool
+        var size = 0
+        var hasProbe = false
+
+        init(_ kind: Kind, isUnbound: Bool) {
+            self.kind = kind
+            self.isUnbound = isUnbound
+        }
     }
 
     /// Records which kinds have no subscriber.
@@ -73,6 +98,7 @@ final class SubscriberTracker: Sendable {
             if unbound.count > Self.maxUnboundKinds { unbound = [] }
             unbound.formUnion(quiet)
         }
-        return plan.waiting.filter { !quiet.contains($0.kind) }.map(\.event)
+        if quiet.isSuperset(of: plan.waitingKinds) { return [] }
+        return plan.waiting.filter { !quiet.contains(Kind(exchange: $0.exchange, routingKey: $0.routingKey)) }
     }
 }

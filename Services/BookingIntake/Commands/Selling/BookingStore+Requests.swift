@@ -63,7 +63,7 @@ extension BookingStore {
         let acceptances =
             try await isOneStatement
             ? inStatements(lockWait: lockWait, accept) : inTransaction(lockWait: lockWait, accept)
-        if let highest = acceptances.bookings.values.lazy.map(\.number).max() { witness.saw(booking: highest) }
+        if let highest = acceptances.bookings.values.lazy.map(\.booking.number).max() { witness.saw(booking: highest) }
         return acceptances
     }
 

@@ -17,11 +17,11 @@ struct Prices: Sendable {
     private func handle(_ batch: [ReceivedEvent<BookingPriced>], lockWait: Duration) async throws -> [Verdict?] {
         let settled = try await store.settle(batch.map(\.message), lockWait: lockWait)
         counters.confirmed(settled.confirmed.compactMap { settled.bookings[$0] })
-        let groups = Set(settled.bookings.values.compactMap(\.partyID))
+        let groups = Set(settled.bookings.values.compactMap(\.booking.partyID))
         var groupReplies = groups.isEmpty ? [] : try await store.replies(toGroups: groups, causedBy: batch[0].delivery)
         let isAnyUnknown = batch.contains { settled.bookings[$0.message.bookingNumber] == nil }
         let gaps = isAnyUnknown ? try await store.gaps() : []
-        var inOutbox = settled.bookings.values.filter { $0.status != .pending }.map(\.number)
+        var inOutbox = settled.bookings.values.filter { $0.status != .pending }.map(\.booking.number)
         return batch.map { event -> Verdict in
             let (priced, delivery) = (event.message, event.delivery)
             if gaps.contains(where: { ($0.first...$0.last).contains(priced.bookingNumber) }) {

@@ -50,21 +50,22 @@ extension BookingStore {
     /// - Parameter isSingle: whether to use the faster form for one request.
     fileprivate static func insertion(_ bookings: [NewBooking], isSingle: Bool) -> PostgresStatement {
         let requests = bookings.map(\.request)
+        // The key paths of dynamic members would be resolved at run time, so their columns use closures.
         let contents = requests.map(\.contents)
         var stored = [
             InputColumn("request_id", "text", .texts(requests.map(\.requestID))),
             InputColumn("content_hash", "bigint", .ints(requests.map(\.contentHash))),
-            InputColumn("passenger_age", "smallint", .ints(contents.map(\.passengerAge))),
+            InputColumn("passenger_age", "smallint", .ints(contents.map { $0.passengerAge })),
             InputColumn("customer", "text", .texts(contents.map(\.customer))),
-            InputColumn("destination", "text", .texts(contents.map(\.destination))),
-            InputColumn("has_pet", "boolean", .bools(contents.map(\.hasPet))),
-            InputColumn("has_promotion", "boolean", .bools(contents.map(\.hasPromotion))),
+            InputColumn("destination", "text", .texts(contents.map { $0.destination })),
+            InputColumn("has_pet", "boolean", .bools(contents.map { $0.hasPet })),
+            InputColumn("has_promotion", "boolean", .bools(contents.map { $0.hasPromotion })),
             InputColumn("problems", "jsonb", .texts(requests.map(\.problems).map(StoredProblems.json))),
             InputColumn("publisher", "text", .texts(bookings.map(\.publisher))),
             InputColumn("group_id", "text", .texts(bookings.map(\.groupID))),
             InputColumn("has_askers", "boolean", .bools(bookings.map(\.hasReplyAddress))),
-            InputColumn("expires_ms", "bigint", .times(contents.map(\.expiresAt))),
-            InputColumn("promised_total", "bigint", .ints(contents.map(\.expectedTotal))),
+            InputColumn("expires_ms", "bigint", .times(contents.map { $0.expiresAt })),
+            InputColumn("promised_total", "bigint", .ints(contents.map { $0.expectedTotal })),
         ]
         stored += PassengerField.all.map { InputColumn($0.column, "text", .texts(contents.map($0.inRequest))) }
         return """

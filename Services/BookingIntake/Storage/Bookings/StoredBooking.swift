@@ -70,6 +70,8 @@ final class StoredBooking: Sendable {
     /// Nil also if the statement has not looked them up.
     let zones: FlightZones?
 
+    /// Inlining resolves the key path, which is slow at run time.
+    @inline(__always)
     subscript<Value>(dynamicMember property: KeyPath<Booking, Value>) -> Value { booking[keyPath: property] }
 
     /// Whether the destination was registered when the booking was stored.

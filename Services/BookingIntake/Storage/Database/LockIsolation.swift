@@ -29,11 +29,16 @@ final class LockIsolation: Sendable {
         _ batch: [Message], key: (Message) -> String,
         _ handle: ([Message], Duration) async throws -> [Result?]
     ) async throws -> [Result?] {
+        var othersWait = Self.usualWait
+        // Usually no row is locked, and the keys are not needed.
+        if !batch.isEmpty, lockedKeys.withLock({ $0.isEmpty }) {
+            do { return try await handle(batch, Self.usualWait) } catch is LockTimeout { othersWait = Self.shortWait }
+        }
         let places = Dictionary(grouping: batch.indices) { key(batch[$0]) }
         let suspects = lockedKeys.withLock { locked in places.keys.filter(locked.contains) }
         var attempts = suspects.map { (keys: [$0], wait: Self.shortWait) }
         let others = Set(places.keys).subtracting(suspects)
-        if !others.isEmpty { attempts.append((Array(others), Self.usualWait)) }
+        if !others.isEmpty { attempts.append((Array(others), othersWait)) }
         var results = [Result?](repeating: nil, count: batch.count)
         while let (keys, wait) = attempts.popLast() {
             let part = keys.flatMap { places[$0] ?? [] }.sorted()
