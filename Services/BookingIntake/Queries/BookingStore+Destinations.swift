@@ -2,9 +2,11 @@ import CarameloContract
 import CarameloPostgres
 
 extension BookingStore {
-    /// A destination's fare and taxes; `nil` if it is not registered.
-    func destination(_ name: String) async throws -> Destination? {
-        try await destinations(where: "destination = \(name)").first
+    /// The registered destinations among `names`, by name.
+    func destinations(named names: [String]) async throws -> [String: Destination] {
+        if names.isEmpty { return [:] }
+        let found = try await destinations(where: "destination = ANY(\(names)::text[])")
+        return Dictionary(found.map { ($0.destination, $0) }) { first, _ in first }
     }
 
     /// Destinations by name; all of them by default.

@@ -1,9 +1,11 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloPostgres
 import CarameloRuntime
 import CarameloTime
 
-/// The handlers of the queries that read the database.
+/// The handlers of the queries that read the database. The queries that shops send most often are handled in batches,
+/// which share their round trips.
 struct Queries: Sendable {
     let store: BookingStore
     /// Has the time zone of the days in lists.
@@ -11,18 +13,24 @@ struct Queries: Sendable {
 
     var handlers: [Handler] {
         [
-            Handler(\.queryBooking, booking),
+            Handler(batches: \.queryBooking, currentBookings),
             Handler(\.queryBookings, bookings),
             Handler(\.queryTrip) { $0.reply(ifFound: try await store.trip($0.message, for: $0.publisher)) },
             Handler(\.querySales, sales),
             Handler(\.queryRevenue) { $0.reply(try await Ledger($0.message.ledger, clock).revenue(in: store)) },
             Handler(\.queryFind) { $0.reply(try await Search(store: store).page($0.message)) },
             Handler(\.queryHistory) { $0.reply(ifFound: try await store.history($0.message, for: $0.publisher)) },
-            Handler(\.queryQuote, quote),
-            Handler(\.queryDestination) { $0.reply(ifFound: try await store.destination($0.message.destination)) },
+            Handler(batches: \.queryQuote, quotes),
+            Handler(batches: \.queryDestination) { batch in
+                let destinations = try await store.destinations(named: batch.map(\.message.destination))
+                return batch.map { $0.reply(ifFound: destinations[$0.message.destination]) }
+            },
             Handler(\.queryDestinations, destinations),
-            Handler(\.queryFlight) { $0.reply(ifFound: try await store.flight($0.message.flightID)?.reply) },
-            Handler(\.queryFlights) { $0.reply(try await store.flights($0.message, clock)) },
+            Handler(batches: \.queryFlight) { batch in
+                let flights = try await store.flights(batch.map(\.message.flightID))
+                return batch.map { $0.reply(ifFound: flights[$0.message.flightID]?.reply) }
+            },
+            Handler(batches: \.queryFlights, FlightSearch(store: store, clock: clock).handle),
             Handler(\.queryPassengers) { $0.reply(ifFound: try await store.passengers($0.message)) },
             Handler(\.queryChanges) { $0.reply(try await store.auditLog($0.message)) },
             Handler(\.queryComments) { $0.reply(try await store.comments($0.message, clock)) },
@@ -35,8 +43,15 @@ struct Queries: Sendable {
         ]
     }
 
-    private func booking(_ query: Received<BookingQuery>) async throws -> Verdict {
-        let booking = try await store.booking(query.message.requestID)
+    private func currentBookings(_ batch: [Received<BookingQuery>]) async throws -> [Verdict] {
+        let found = try await store.bookings(where: "request_id = ANY(\(batch.map(\.message.requestID))::text[])")
+        let bookings = Dictionary(found.map { ($0.requestID, $0) }) { first, _ in first }
+        var verdicts: [Verdict] = []
+        for query in batch { verdicts.append(try await verdict(on: query, bookings[query.message.requestID])) }
+        return verdicts
+    }
+
+    private func verdict(on query: Received<BookingQuery>, _ booking: StoredBooking?) async throws -> Verdict {
         let isVisible = query.publisher == nil || booking?.publisher == query.publisher
         if isVisible, query.message.withTrip == true, let booking, case .decided(var outcome) = booking.reply {
             outcome.trip = try await store.tripMembers(of: booking, at: query.message.tripAt)
@@ -78,12 +93,21 @@ struct Queries: Sendable {
         return query.reply(answer)
     }
 
+    private func quotes(_ batch: [Received<QuoteRequest>]) async throws -> [Verdict] {
+        let destinations = try await store.destinations(named: batch.map(\.message.destination))
+        let flights = try await store.flights(batch.compactMap(\.message.flightID))
+        return batch.map {
+            quote($0, destinations[$0.message.destination], $0.message.flightID.flatMap { flights[$0] })
+        }
+    }
+
     /// Forwards a quote to pricing, with the current fare and taxes. A quote for a flight gets its reply here, because
     /// earlier versions of pricing would not say whether the flight can be booked.
-    private func quote(_ query: Received<QuoteRequest>) async throws -> Verdict {
+    private func quote(_ query: Received<QuoteRequest>, _ destination: Destination?, _ flight: SeatedFlight?) -> Verdict
+    {
         let request = query.message
-        guard let destination = try await store.destination(request.destination) else {
-            throw CommandReply.failed(.unknownDestination, "'\(request.destination)' is not registered")
+        guard let destination else {
+            return query.reply(CommandReply.failed(.unknownDestination, "'\(request.destination)' is not registered"))
         }
         let fared = QuoteFared(request, destination)
         guard let flightID = request.flightID else {
@@ -92,7 +116,6 @@ struct Queries: Sendable {
                 .between(services: RoutingKey.quoteFared, fared, causedBy: delivery, replyTo: delivery.message.replyTo)
             ])
         }
-        let flight = try await store.flight(flightID)
         let refusal = SeatDemand(destination: request.destination).refusal(by: flight)
         let fare = refusal == .wrongDestination ? nil : flight?.fare
         let price = fare?.price(hasPet: request.hasPet, hasPromotion: request.hasPromotion) ?? fared.price

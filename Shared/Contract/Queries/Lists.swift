@@ -191,4 +191,11 @@ public enum Page {
         }
         return count
     }
+
+    /// Encodes a reply with as many lines as fit a page. If all fit, each line is encoded only once.
+    /// - Parameter reply: makes the reply from the first lines.
+    package static func encode<Line: Encodable>(_ lines: [Line], as reply: ([Line]) -> some Encodable) -> [UInt8] {
+        let whole = JSON.encode(reply(lines))
+        return whole.count <= size ? whole : JSON.encode(reply(Array(lines.prefix(count(of: lines)))))
+    }
 }

@@ -17,6 +17,9 @@ package struct Received<Message: Sendable>: Sendable {
     /// The verdict that only sends a reply.
     package func reply(_ body: some Encodable) -> Verdict { .done(replies: Reply.to(delivery, body)) }
 
+    /// The same for a reply that is already encoded.
+    package func reply(json: [UInt8]) -> Verdict { .done(replies: Reply.to(delivery, json: json)) }
+
     /// The same, with `not_found` for nil.
     package func reply(ifFound body: (some Encodable)?) -> Verdict {
         body.map { reply($0) } ?? reply(CommandReply.failed(.notFound, "there is none of that name"))

@@ -19,13 +19,20 @@ public struct Reply: Sendable {
     /// The reply to a message; none if it has no `reply_to`.
     /// - Parameter asked: the query's original routing key, if it was forwarded under another.
     public static func to(_ query: Delivery, _ answer: some Encodable, asked: String? = nil) -> [Reply] {
+        to(query, json: JSON.encode(answer), refusal: (answer as? CommandReply)?.rawCode, asked: asked)
+    }
+
+    /// The same for a body that is already encoded, or that is encoded only if there is a `reply_to`.
+    static func to(
+        _ query: Delivery, json: @autoclosure () -> [UInt8], refusal: String? = nil, asked: String? = nil
+    ) -> [Reply] {
         guard let address = query.message.replyTo, !address.isEmpty else { return [] }
         // Publishers ask by keys with their name.
         let type = asked ?? RouteTable.find(query.routingKey)?.route.key ?? query.routingKey
         var reply = Reply(
             to: address, correlationID: query.message.correlationID, traceparent: query.traceparent,
-            type: type + ".answer", body: JSON.encode(answer))
-        reply.refusal = (answer as? CommandReply)?.rawCode
+            type: type + ".answer", body: json())
+        reply.refusal = refusal
         return [reply]
     }
 

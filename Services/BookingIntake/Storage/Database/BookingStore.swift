@@ -68,6 +68,16 @@ struct BookingStore: Sendable {
         try await checkingAvailability { try await pool.with { connection in try await connection.run(statement) } }
     }
 
+    /// Runs statements in one round trip. Each statement sees what was committed before it began.
+    /// - Throws: as ``inTransaction(lockWait:_:)``.
+    func run(together statements: [PostgresStatement]) async throws -> [PostgresRows] {
+        try await inStatements { connection throws(PostgresError) in
+            try statements.map { connection.enqueue($0) }.map { statement throws(PostgresError) in
+                try connection.rows(of: statement)
+            }
+        }
+    }
+
     private func checkingAvailability<T>(lockWait: Duration? = nil, _ body: () async throws -> T) async throws -> T {
         do {
             return try await inEpoch(body)

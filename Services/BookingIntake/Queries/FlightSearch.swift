@@ -1,0 +1,91 @@
+import CarameloContract
+import CarameloPostgres
+import CarameloRuntime
+import CarameloTime
+
+/// `query.flights`: pages of flights, by departure. A batch of searches needs two round trips to the database, and one
+/// statement for each combination of filters.
+struct FlightSearch: Sendable {
+    let store: BookingStore
+    /// Has the time zone of the days in a search, unless the origin has a zone.
+    let clock: LocalClock
+
+    /// A query with its place in the batch, and with its days as times.
+    private struct Search {
+        let place: Int
+        let query: FlightsQuery
+        let time: Range<Timestamp>?
+        let after: FlightCursor?
+
+        /// Which filters the search has.
+        var filters: [Bool] {
+            [query.origin != nil, query.destination != nil, time != nil, after != nil, query.seats != nil]
+        }
+    }
+
+    func handle(_ batch: [Received<FlightsQuery>]) async throws -> [Verdict] {
+        let queries = batch.map(\.message)
+        let origins = try await store.destinations(named: queries.compactMap { $0.days == nil ? nil : $0.origin })
+        let searches = queries.enumerated().map { place, query in
+            let clock = clock.ofPlace(in: query.origin.flatMap { origins[$0]?.timeZone })
+            return Search(
+                place: place, query: query, time: query.days.map(clock.time),
+                after: query.after.flatMap { FlightCursor($0) })
+        }
+        let statements = Dictionary(grouping: searches, by: \.filters).values.map(Self.statement)
+        var found = [[PostgresRow]](repeating: [], count: batch.count)
+        for row in try await store.run(together: statements).joined() { found[try row.int("place")].append(row) }
+        return try zip(batch, found).map { query, rows in query.reply(json: try Self.page(of: rows)) }
+    }
+
+    /// Selects one flight more than a page can have for each search, to find out whether another page follows.
+    /// - Parameter searches: have the same filters, so that the statement's plan can use the matching index.
+    private static func statement(for searches: [Search]) -> PostgresStatement {
+        let inputs = [
+            InputColumn("place", "int", .ints(searches.map(\.place))),
+            InputColumn("origin", "text", .texts(searches.map(\.query.origin))),
+            InputColumn("destination", "text", .texts(searches.map(\.query.destination))),
+            InputColumn("from_ms", "bigint", .times(searches.map(\.time?.lowerBound))),
+            InputColumn("until_ms", "bigint", .times(searches.map(\.time?.upperBound))),
+            InputColumn("after_ms", "bigint", .times(searches.map(\.after?.departsAt))),
+            InputColumn("after_id", "text", .texts(searches.map(\.after?.flightID))),
+            InputColumn("seats", "int", .ints(searches.map(\.query.seats))),
+        ]
+        let limit = BookingStore.maxPageSize + 1
+        let flights = SeatedFlight.select(
+            where: "\(filter(of: searches[0])) ORDER BY f.departs_at, f.flight_id LIMIT \(constant: limit)")
+        return """
+            SELECT r.place, found.* FROM \(inputs.allRows), LATERAL (\(flights)) found
+            ORDER BY r.place, found.departs_ms, found.flight_id
+            """
+    }
+
+    /// The condition for a flight `f` and a search `r`.
+    private static func filter(of search: Search) -> PostgresStatement {
+        var filter: PostgresStatement = "true"
+        if search.query.origin != nil { filter = "\(filter) AND f.origin = r.origin" }
+        if search.query.destination != nil { filter = "\(filter) AND f.destination = r.destination" }
+        if search.time != nil {
+            filter = """
+                \(filter) AND f.departs_at >= \(timeOf: "r.from_ms") AND f.departs_at < \(timeOf: "r.until_ms")
+                """
+        }
+        if search.after != nil {
+            filter = "\(filter) AND (f.departs_at, f.flight_id) > (\(timeOf: "r.after_ms"), r.after_id)"
+        }
+        if search.query.seats != nil {
+            filter = """
+                \(filter) AND f.departs_at > now() AND f.cancelled_at IS NULL AND (f.sale_ends_at <= now()) IS NOT TRUE
+                    AND f.seats - f.seats_taken - \(SeatedFlight.heldSeats) >= r.seats
+                """
+        }
+        return filter
+    }
+
+    private static func page(of rows: [PostgresRow]) throws -> [UInt8] {
+        Page.encode(try rows.prefix(BookingStore.maxPageSize).map { try SeatedFlight($0).reply }) { page in
+            FlightList(
+                flights: page, next: page.count < rows.count ? page.last.map { FlightCursor(after: $0).text } : nil)
+        }
+    }
+}
