@@ -51,8 +51,8 @@ struct Handlers: Sendable {
                 batches: QueueName.prices, reading: BookingPriced.init(bodyOf:), thread: .ownPublisher,
                 begin: store.warmUpForPrices, handle: prices.handle),
             Subscription(QueueName.replays, handlers: handlers, batchLimit: 1),
-            // The batch size is 1, so that a slow search delays no other query.
-            Subscription(QueueName.searches, handlers: handlers, logins: logins, batchLimit: 1),
+            // The batch size is 1, so that a slow search delays no other reply. Turns need a prefetch.
+            Subscription(QueueName.searches, handlers: handlers, logins: logins, batchLimit: 1, prefetch: 32),
             Subscription(QueueName.groups, handlers: handlers, store: inbox, logins: logins),
         ] + CommandInbox.queues.map { Subscription(inOrder: $0, store: inbox, logins: logins) }
             + others.map { Subscription($0, handlers: handlers, logins: logins) }

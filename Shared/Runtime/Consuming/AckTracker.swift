@@ -33,12 +33,20 @@ struct AckTracker {
     /// - Returns: the tag up to which messages can be acknowledged; `nil` while an earlier one is still being handled.
     mutating func finish(_ places: [Int]) -> UInt64? {
         // Messages usually finish in order, and then nothing needs to be stored.
-        for place in places { if place == low + 1 { low = place } else { ahead.insert(place) } }
+        for place in places where place > low { if place == low + 1 { low = place } else { ahead.insert(place) } }
         while ahead.remove(low + 1) != nil { low += 1 }
         let done = open.prefix { $0.last <= low }
         size -= done.reduce(0) { $0 + $1.size }
         defer { open.removeFirst(done.count) }
         return done.last?.tag
+    }
+
+    /// Records all places as done, including those that are still being handled.
+    /// - Returns: as ``finish(_:)``.
+    mutating func finishAll() -> UInt64? {
+        low = high
+        ahead = []
+        return finish([])
     }
 
     /// Takes the messages that are done while an earlier one is still being handled.

@@ -68,6 +68,7 @@ struct ConsumeRole: ConnectionRole {
         let now = ContinuousClock.now
         for consumer in consumers { consumer.dispatch(at: now) }
         if now - lastAcknowledged >= .milliseconds(Self.ackDelayMilliseconds) { try advance(on: &connection) }
+        try readAhead(on: &connection)
         if let last = deletions.values.max(), .now - last > TopologyDeclaration.redeclareDelay {
             try topology.declare(on: &connection, channel: Self.topologyChannel)
             for index in deletions.keys { try start(consumers[index], on: &connection) }
@@ -108,7 +109,14 @@ struct ConsumeRole: ConnectionRole {
                 hasHandled: consumer.buffer.hasFinished, isShuttingDown: consumer.buffer.isClosed, at: .now)
             try perform(actions, for: consumer, on: &connection)
         }
+        try readAhead(on: &connection)
         try acknowledge(on: &connection)
+    }
+
+    private mutating func readAhead(on connection: inout AMQPConnection) throws(AMQPError) {
+        for consumer in consumers where consumer.canReadAhead {
+            try perform(consumer.machine.readAhead(), for: consumer, on: &connection)
+        }
     }
 
     /// Acknowledges the handled messages of all queues.

@@ -12,6 +12,9 @@ final class Consumer {
     /// The deliveries that have been read but are not in the buffer yet.
     private(set) var arrived: [Delivery] = []
 
+    /// Reading ahead pauses when no batch has ended for so long.
+    private static let maxStall = Duration.milliseconds(500)
+
     init(subscription: Subscription, buffer: DeliveryBuffer, workload: Workload, channel: UInt16) {
         self.subscription = subscription
         self.buffer = buffer
@@ -51,6 +54,11 @@ final class Consumer {
         guard !arrived.isEmpty, !machine.isCollectingFirstBatch(at: now) else { return }
         buffer.put(arrived)
         arrived.removeAll(keepingCapacity: true)
+    }
+
+    /// Whether to take more queries than the prefetch allows. A replica whose workers are stuck leaves them to others.
+    var canReadAhead: Bool {
+        subscription.takesTurns && !machine.acks.isEmpty && buffer.hasRoom && workload.stall() < Self.maxStall
     }
 
     /// Discards the deliveries of a closed channel. The broker will redeliver them.

@@ -6,7 +6,7 @@ struct ConsumerOptions {
 
     var minPrefetch: UInt16
     var maxPrefetch: UInt16
-    /// `nil` for queries, which replicas share equally because each query is handled alone.
+    /// `nil` for queries, which replicas share equally because a client waits for each reply.
     var priority: Int64?
     var needsLease: Bool
     /// Set if each message is a batch. A slow message must then neither use up the prefetch nor cause the redelivery of

@@ -160,6 +160,13 @@ struct ConsumerStateMachine {
 
     // MARK: Prefetch
 
+    /// The replica can hold more queries. Once half of the prefetch is used, its queries are acknowledged before they
+    /// are handled, so that the broker sends the queries behind them. A redelivered query would be dropped anyway.
+    mutating func readAhead() -> [Action] {
+        guard state == .consuming, 2 * acks.count >= prefetch.size, let tag = acks.finishAll() else { return [] }
+        return [.acknowledge(tag: tag, multiple: true)]
+    }
+
     /// Grows the prefetch if it is used up although workers make progress, and shrinks it if it is hardly used.
     /// - Parameter hasHandled: whether handled messages await their acknowledgement.
     mutating func adaptPrefetch(hasHandled: Bool, isShuttingDown: Bool, at now: Instant) -> [Action] {

@@ -33,7 +33,7 @@ struct Consumers: Service, CustomStringConvertible {
         self.plan = plan
         self.service = service
         self.opening = opening
-        buffers = plan.subscriptions.map { _ in DeliveryBuffer() }
+        buffers = plan.subscriptions.map { DeliveryBuffer(takesTurns: $0.takesTurns) }
         workloads = plan.subscriptions.map { _ in Workload() }
         publisher = Publisher("publish", service: service)
         ownPublishers = plan.subscriptions.map { subscription in
@@ -71,9 +71,10 @@ struct Consumers: Service, CustomStringConvertible {
             group.addTask { await quarantine.run() }
             group.addTask { await plan.jobs(access).run(logger: service.logger) }
             group.addTask { await drainOnShutdown() }
-            async let replies: Void = replier.run()
+            async let replies: Void = withTaskExecutorPreference(replier.connection.thread) { await replier.run() }
             await work()
             await plan.finish(access)
+            await requeueWaitingQueries()
             await requeueBundleRemainders()
             replier.finish()
             await replies
@@ -156,10 +157,24 @@ struct Consumers: Service, CustomStringConvertible {
         }
     }
 
+    /// Gives copies of the waiting queries to the other replicas. The consumers stop first, or they would get copies too.
+    private func requeueWaitingQueries() async {
+        let waiting = await connection.perform { role, connection throws(AMQPError) in
+            var waiting: [Delivery] = []
+            for consumer in role.consumers where consumer.subscription.takesTurns && consumer.buffer.first != nil {
+                waiting += consumer.buffer.all + consumer.arrived
+                try role.withdraw(consumer, on: &connection)
+            }
+            return waiting
+        }
+        let copies = (waiting ?? []).filter(\.isFreshQuery).map(\.forOwnQueue)
+        if !copies.isEmpty { try? await publisher.publish(copies) }
+    }
+
     /// Requeues the unhandled events of partly handled bundles, one message each. Redelivering the whole bundle would
     /// repeat the handled events.
     private func requeueBundleRemainders() async {
-        for buffer in buffers {
+        for (buffer, subscription) in zip(buffers, plan.subscriptions) where !subscription.takesTurns {
             let rest = buffer.takeRest()
             let messages = rest.map { Quarantine.isDue($0) ? $0.quarantined(starts: 1) : $0.forOwnQueue }
             if !rest.isEmpty, (try? await publisher.publish(messages)) != nil { _ = buffer.finish(rest) }

@@ -11,7 +11,7 @@ public final class Delivery: Sendable {
     /// The routing key it was first published with. Retries don't change it.
     public let routingKey: String
     /// What the broker delivered.
-    let delivery: AMQPDelivery
+    @usableFromInline let delivery: AMQPDelivery
     /// Whether the broker may have delivered it before.
     public let isRedelivered: Bool
     /// How many attempts have failed before.
@@ -55,7 +55,7 @@ public final class Delivery: Sendable {
         exchange = headers[FailureHeader.exchange]?.text ?? delivery.exchange
         routingKey = headers[FailureHeader.routingKey]?.text ?? delivery.routingKey
         starts = headers[FailureHeader.starts].count
-        replay = Topology.isGuarded(queue) ? headers[FailureHeader.replay]?.text : nil
+        replay = headers[FailureHeader.replay]?.text.flatMap { Topology.isGuarded(queue) ? $0 : nil }
         let count = delivery.message.headers["x-delivery-count"]?.int ?? 1
         returns = delivery.isRedelivered ? max(1, count) : 0
         isRepeat = isRedelivered || attempts > 0 || starts > 0 || replay != nil
@@ -87,8 +87,8 @@ public final class Delivery: Sendable {
     public var withoutReply: Delivery {
         Delivery(self, isRepeat: isRepeat, span: span, as: delivery.changed { $0.replyTo = nil })
     }
-    /// The message.
-    public var message: AMQPMessage { delivery.message }
+    /// The message. Inlining spares a caller that reads one property a copy of all properties.
+    @inlinable public var message: AMQPMessage { delivery.message }
     /// Whether it came through the default exchange, as retries and replays do.
     public var isFromOurselves: Bool { delivery.exchange.isEmpty }
     /// The delivery tag, which all events of a bundle share.
@@ -102,10 +102,14 @@ public final class Delivery: Sendable {
     /// Who published it: the login if it is known, otherwise the program's name.
     public var publisher: String { login ?? Self.publisher(message.appID) }
 
+    /// The publisher whose turn the message takes. A name in the routing key comes first: the broker has checked it.
+    package var turnOwner: String { RouteTable.find(routingKey)?.publisher.map(Self.publisher) ?? publisher }
+
     /// The publisher's login, as verified by the broker; `nil` if it is unknown. Retries keep it in a header.
     public var login: String? {
         let kept = isFromOurselves ? message.headers[FailureHeader.userID]?.text : nil
-        return [message.userID, kept].compactMap(\.self).first { !$0.isEmpty }.map(Self.publisher)
+        let login = message.userID?.isEmpty == false ? message.userID : kept
+        return login?.isEmpty == false ? Self.publisher(login) : nil
     }
 
     /// A name that is safe in a routing key: 1 to 64 of the characters allowed in a `request_id`, without dots.

@@ -3,7 +3,7 @@ import CarameloLocking
 /// The messages of one subscription that wait for a worker, and those that wait for their acknowledgement.
 final class DeliveryBuffer: Sendable {
     private struct State {
-        var deliveries: [Delivery] = []
+        var deliveries: WaitingDeliveries
         var waiting: [CheckedContinuation<Void, Never>] = []
         var isClosed = false
         /// The prefetch; `nil` while the queue is not consumed.
@@ -18,13 +18,23 @@ final class DeliveryBuffer: Sendable {
         var waitingThere: Int?
         var retriesReturn: ContinuousClock.Instant?
     }
-    private let state = Locked(State())
+    private let state: Locked<State>
+    private let takesTurns: Bool
+
+    /// The most queries of one queue that a replica reads ahead, and the size of their bodies and headers.
+    static let readAheadLimits = (count: 3_000, bytes: 2 << 20)
+
+    /// - Parameter takesTurns: see ``Subscription/takesTurns``.
+    init(takesTurns: Bool = false) {
+        self.takesTurns = takesTurns
+        state = Locked(State(deliveries: WaitingDeliveries(takesTurns: takesTurns)))
+    }
 
     /// Adds messages that have arrived together.
     func put(_ deliveries: [Delivery]) {
         let task = state.withLock { state -> CheckedContinuation<Void, Never>? in
-            guard !state.isClosed else { return nil }
-            state.deliveries += deliveries
+            guard !state.isClosed || takesTurns else { return nil }
+            state.deliveries.append(deliveries)
             return state.waiting.popLast()
         }
         task?.resume()
@@ -35,8 +45,7 @@ final class DeliveryBuffer: Sendable {
     func take(_ limit: Int) async -> [Delivery]? {
         while true {
             let (batch, isClosed, next) = state.withLock { state in
-                let batch = state.isClosed ? [] : Array(state.deliveries.prefix(limit))
-                state.deliveries.removeFirst(batch.count)
+                let batch = state.isClosed ? [] : state.deliveries.take(limit)
                 state.last = batch.last ?? state.last
                 return (batch, state.isClosed, state.deliveries.isEmpty ? nil : state.waiting.popLast())
             }
@@ -54,13 +63,8 @@ final class DeliveryBuffer: Sendable {
         }
     }
 
-    /// Takes the remaining events of a partly handled bundle, once the buffer is closed.
-    func takeRest() -> [Delivery] {
-        state.withLock { state in
-            defer { state.deliveries = [] }
-            return state.deliveries
-        }
-    }
+    /// Takes the messages that ``close()`` has kept.
+    func takeRest() -> [Delivery] { state.withLock { $0.deliveries.takeAll() } }
 
     /// Marks messages as handled.
     /// - Returns: whether they should be acknowledged now: otherwise the prefetch is soon used up.
@@ -96,26 +100,36 @@ final class DeliveryBuffer: Sendable {
     /// Discards the waiting messages of a closed channel. The broker will redeliver them.
     func clear() {
         state.withLock { state in
-            state.deliveries = []
+            _ = state.deliveries.takeAll()
             state.prefetch = nil
             state.term = nil
             state.waitingThere = nil
         }
     }
 
-    /// Makes every `take` return `nil`, now and later. Waiting messages are discarded, except the rest of a partly
-    /// handled bundle: the broker would redeliver the whole bundle.
+    /// Makes every `take` return `nil`, now and later. Waiting messages are discarded, unless they need a copy in their
+    /// queue: the broker would redeliver the whole of a partly handled bundle, and no query that was read ahead.
     func close() {
         let tasks = state.withLock { state in
             state.isClosed = true
             let begun = state.last
-            state.deliveries = Array(state.deliveries.prefix { $0.tag == begun?.tag && $0.epoch == begun?.epoch })
+            let kept = state.deliveries.takeAll().filter {
+                takesTurns || $0.tag == begun?.tag && $0.epoch == begun?.epoch
+            }
+            state.deliveries.append(kept)
             defer { state.waiting = [] }
             return state.waiting
         }
         for task in tasks { task.resume() }
     }
 
+    /// Whether more queries may be read ahead.
+    var hasRoom: Bool {
+        let limits = Self.readAheadLimits
+        return state.withLock {
+            !$0.isClosed && $0.deliveries.count < limits.count && $0.deliveries.bytes < limits.bytes
+        }
+    }
     /// Whether the service is shutting down.
     var isClosed: Bool { state.withLock { $0.isClosed } }
     /// Whether the queue is consumed.
@@ -125,8 +139,8 @@ final class DeliveryBuffer: Sendable {
     /// Whether handled messages wait for their acknowledgement.
     var hasFinished: Bool { state.withLock { !$0.finished.isEmpty } }
     /// The messages that wait for a worker.
-    var all: [Delivery] { state.withLock { $0.deliveries } }
-    /// The message that has waited longest.
+    var all: [Delivery] { state.withLock { $0.deliveries.all } }
+    /// The message that is handled next.
     var first: Delivery? { state.withLock { $0.deliveries.first } }
     /// How many messages were ready in the queue at the last check; `nil` before the first.
     var waiting: Int? { state.withLock { $0.waitingThere } }

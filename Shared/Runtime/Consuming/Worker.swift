@@ -34,6 +34,8 @@ struct Worker: Sendable {
             let start = ContinuousClock.now
             do {
                 try await process(batch)
+                // Otherwise a backlog of queries would become a backlog of replies, where nobody takes turns.
+                if subscription.takesTurns { await replier.waitForRoom() }
                 if subscription.rest > .zero, batch.count < subscription.batchLimit {
                     try await Task.sleep(until: start + subscription.rest, clock: .continuous)
                 }
@@ -79,7 +81,7 @@ struct Worker: Sendable {
                 noteReturn(of: delivery, after: verdict)
                 messages += trace?.conclude(index, verdict, next) ?? next
             }
-            try await publisher.publish(messages)
+            if !messages.isEmpty { try await publisher.publish(messages) }
             CrashPoints.pass(.confirmed)
             trace?.confirm()
             finish(batch)

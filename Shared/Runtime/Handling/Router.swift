@@ -92,5 +92,5 @@ extension Subscription {
 }
 
 extension Route {
-    fileprivate func leads(to queue: String) -> Bool { queues.contains(queue) || named?.queue == queue }
+    func leads(to queue: String) -> Bool { queues.contains(queue) || named?.queue == queue }
 }

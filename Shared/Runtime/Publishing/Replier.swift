@@ -9,6 +9,8 @@ public final class Replier: Sendable {
     private let service: ServiceContext
     private let waiting = Locked(WaitingReplies())
     private let arrived = Signal()
+    /// The tasks in ``waitForRoom()``. Taken after the lock of `waiting`.
+    private let heldBack = Locked<[CheckedContinuation<Void, Never>]>([])
 
     init(service: ServiceContext) {
         self.service = service
@@ -32,10 +34,20 @@ public final class Replier: Sendable {
         }
     }
 
+    /// Waits while many replies are queued, until the next of them are being sent.
+    func waitForRoom() async {
+        await withCheckedContinuation { task in
+            waiting.withLock { waiting in
+                if waiting.isCrowded { heldBack.withLock { $0.append(task) } } else { task.resume() }
+            }
+        }
+    }
+
     /// Sends queued replies until ``finish()``.
     func run() async {
         for await _ in arrived.rings {
             while let batch = waiting.withLock({ $0.nextBatch() }) {
+                for task in heldBack.withLock({ exchange(&$0, with: []) }) { task.resume() }
                 await publish(batch.map { Self.publication(of: $0, by: service.name) })
             }
         }

@@ -8,6 +8,9 @@ struct WaitingReplies {
     private var replies: [Reply] = []
     private var bytes = 0
 
+    /// Whether so much waits that no more queries should be handled for now.
+    var isCrowded: Bool { replies.count >= Self.batchSize || bytes >= 256 << 10 }
+
     /// - Returns: false if there is no room for it.
     mutating func add(_ reply: Reply) -> Bool {
         guard replies.count < Self.limits.replies, bytes + reply.body.count <= Self.limits.bytes else { return false }

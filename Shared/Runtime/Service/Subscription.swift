@@ -32,6 +32,9 @@ public struct Subscription: Sendable {
     let thread: HandlerThread
     /// Whether its messages are queries: dropped when too old, never retried, never dead letters.
     let isQuery: Bool
+    /// Whether the replica reads a backlog of queries ahead, and serves their publishers in turn. It does not if the
+    /// queue also has commands, or if the subscription prefetches nothing.
+    let takesTurns: Bool
     /// Called on the handler's thread before the first message.
     let begin: (@Sendable () async -> Void)?
     /// Set if one replica at a time consumes the queue: see ``SingleConsumer``.
@@ -40,6 +43,9 @@ public struct Subscription: Sendable {
     var needsDependency = true
     /// Returns a verdict for each message of a batch, in order.
     package let handle: @Sendable ([Delivery]) async throws -> [Verdict]
+
+    /// The replies of a batch are sent together, so each query waits for the other queries in its batch.
+    private static let maxQueryBatch = 32
 
     /// Handles messages in batches.
     /// - Parameters:
@@ -64,7 +70,6 @@ public struct Subscription: Sendable {
         self.rest = rest
         self.thread = thread
         isQuery = Topology.isForQueries(queue)
-        self.batchLimit = batchLimit
         self.begin = begin
         self.handle = handle
         let ahead = batchLimit == 1 ? workers : 2 * workers * batchLimit
@@ -74,6 +79,9 @@ public struct Subscription: Sendable {
         // The prefetch of queries is fixed, because a query that is requeued in a resize would be dropped.
         self.prefetch = isQuery ? minPrefetch : most
         self.workers = workers
+        let hasCommands = RouteTable.all.contains { $0.kind == .command && $0.leads(to: queue) }
+        takesTurns = isQuery && !hasCommands && minPrefetch > workers
+        self.batchLimit = takesTurns ? min(batchLimit, Self.maxQueryBatch) : batchLimit
     }
 
     /// Handles messages one after the other, without decoding them.

@@ -32,9 +32,8 @@ struct InboxLabel: Sendable {
 
 extension InboxLabel {
     init(_ command: InboxCommand, _ delivery: Delivery) {
-        let name = RouteTable.find(delivery.routingKey)?.publisher.map(Delivery.publisher)
         let footprint = command.footprint
-        self.init(publisher: name ?? delivery.publisher, subject: footprint.changes.first)
+        self.init(publisher: delivery.turnOwner, subject: footprint.changes.first)
         let affected = footprint.changes + footprint.creates
         if affected.count > 1 || footprint.followsSchedules {
             affects = String(decoding: JSON.encode(affected.map(\.key)), as: UTF8.self)

@@ -1,0 +1,53 @@
+import CarameloAMQP
+
+/// The deliveries that wait for a worker, in the order in which they will be handled.
+///
+/// Publishers can take turns. Each of a publisher's deliveries then belongs to a later *round* than the one before, and
+/// the rounds are handled in order. A publisher without waiting deliveries joins the current round.
+struct WaitingDeliveries {
+    private let takesTurns: Bool
+    private var entries: [(round: Int, delivery: Delivery)] = []
+    /// The round of each publisher's last waiting delivery.
+    private var lastRounds: [String: Int] = [:]
+    /// The size of the bodies and headers; counted only if publishers take turns.
+    private(set) var bytes = 0
+
+    init(takesTurns: Bool) { self.takesTurns = takesTurns }
+
+    var count: Int { entries.count }
+    var isEmpty: Bool { entries.isEmpty }
+    var first: Delivery? { entries.first?.delivery }
+    var all: [Delivery] { entries.map(\.delivery) }
+
+    mutating func append(_ deliveries: [Delivery]) {
+        if takesTurns { deliveries.forEach { insert($0) } } else { entries += deliveries.map { (0, $0) } }
+    }
+
+    private mutating func insert(_ delivery: Delivery) {
+        let publisher = delivery.turnOwner
+        let current = entries.first?.round ?? 0
+        let round = lastRounds[publisher].map { $0 + 1 } ?? current
+        lastRounds[publisher] = round
+        entries.insert((round, delivery), at: entries.lastIndex { $0.round <= round }.map { $0 + 1 } ?? 0)
+        bytes += delivery.size
+    }
+
+    /// Removes and returns the next deliveries, up to `limit`.
+    mutating func take(_ limit: Int) -> [Delivery] {
+        let batch = entries.prefix(limit).map(\.delivery)
+        entries.removeFirst(batch.count)
+        if takesTurns {
+            bytes -= batch.reduce(0) { $0 + $1.size }
+            let current = entries.first?.round ?? .max
+            lastRounds = lastRounds.filter { $0.value >= current }
+        }
+        return batch
+    }
+
+    /// Removes and returns all deliveries.
+    mutating func takeAll() -> [Delivery] { take(count) }
+}
+
+extension Delivery {
+    fileprivate var size: Int { body.count + message.headers.encodedSize }
+}
