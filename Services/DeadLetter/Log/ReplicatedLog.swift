@@ -168,6 +168,8 @@ actor ReplicatedLog {
 
     /// Reconnects, switches to the next generation after a compaction, and trims the journals.
     func maintain(at now: SuspendingClock.Instant = .now) async {
+        // A run that was already due would reconnect after ``stop()``.
+        if Task.isCancelled { return }
         let broker = service.settings.broker
         try? connected(mayConnect: true) { connection in
             guard let old = try withState({ $0.end == nil ? nil : $0.generation }) else { return }
