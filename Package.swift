@@ -1,8 +1,8 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// `./dev` and CI treat warnings as errors. Other builds don't, so that a new deprecation in a dependency can't break
-/// the build of a release.
+/// CI treats warnings as errors. Other builds don't, so that a new compiler or a new deprecation in a dependency can't
+/// break a user's build.
 let warnings: [SwiftSetting] =
     Context.environment["CARAMELO_WARNINGS_AS_ERRORS"] == nil ? [] : [.treatAllWarnings(as: .error)]
 /// The settings of every target.
@@ -99,7 +99,7 @@ let package = Package(
     dependencies: [
         // A request can end servers built on earlier versions (CVE-2026-28980).
         .package(url: "https://github.com/apple/swift-nio", from: "2.100.0"),
-        .package(url: "https://github.com/apple/swift-log", from: "1.6.0"),
+        .package(url: "https://github.com/apple/swift-log", from: "1.11.0"),
         .package(url: "https://github.com/apple/swift-metrics", from: "2.5.0"),
         .package(url: "https://github.com/apple/swift-distributed-tracing", from: "1.6.0"),
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.5.0"),
@@ -310,6 +310,6 @@ if Context.environment["CARAMELO_BROKEN_CONSUMERS"] != nil {
 // Without optimisation these loops over bytes would take most of the services' time in a whole run of the tests.
 if Context.environment["CARAMELO_OPTIMISED_BYTES"] != nil {
     for target in package.targets where ["CarameloContract", "CarameloAMQP", "CarameloPostgres"].contains(target.name) {
-        target.swiftSettings?.append(.unsafeFlags(["-O"]))
+        target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
     }
 }

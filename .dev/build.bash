@@ -7,10 +7,12 @@ readonly QUICKLY=(
     -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
 )
 
-# The compiler is faster with huge pages. Every SwiftPM command gets the same variables, because SwiftPM recompiles
-# all manifests when the environment changes.
+# Runs SwiftPM: swiftpm build|package ARGUMENT...
+# Every command gets the same variables, so that the demo, the tests and the tools share one build. The compiler is faster
+# with huge pages. The scripts rely on the folders of the native build system, which is not the default from Swift 6.4 on.
 swiftpm() {
-    CARAMELO_WARNINGS_AS_ERRORS=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 swift "$@"
+    CARAMELO_OPTIMISED_BYTES=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 \
+        swift "$1" --build-system native "${@:2}"
 }
 
 # Installs Debian's packages, including the packages $@. Before the first build it fetches Swift's at the same time:
@@ -30,13 +32,13 @@ setup_and_fetch() {
     running=''
 }
 
-# Runs `swift build` with the arguments; shows its progress every ten seconds, and its messages only if it fails.
+# Runs `swift build` with the arguments. Shows its progress, the warnings about this project, and any errors.
 compile() {
     local log=$local/build.log
     mkdir -p "$local"
     [[ $* == *"-c release"* ]] || set -- "$@" "${QUICKLY[@]}"
-    if swiftpm build "$@" 2>&1 | tee "$log" |
-        awk '/^\[[0-9]+\// && systime() >= next_time { print "  " $0; fflush(); next_time = systime() + 10 }'; then
+    if with_progress 30 "$log" swiftpm build "$@"; then
+        grep -F ': warning: ' "$log" | grep -F -e "$root/Services/" -e "$root/Shared/" -e "$root/Tests/" | sort -u | head || true
         return
     fi
     grep -m 10 -A 8 'error:' "$log" >&2 || tail -n 40 "$log" >&2

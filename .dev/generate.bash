@@ -8,8 +8,7 @@ generate_command() {
     read_flags generate '' "$@"
     setup python3-yaml python3-venv
     step "Building the table of routes"
-    # With the settings of `./dev test`, so that neither command makes the other recompile the contract.
-    CARAMELO_OPTIMISED_BYTES=1 run compile --product caramelo-routes
+    run compile --product caramelo-routes
     step "Generating"
     for table in "${CONTRACT_TABLES[@]}"; do
         file=Shared/AsyncAPI/$table.json

@@ -20,7 +20,7 @@ build_packaged_programs() {
 
 build_package() {
     rm -rf "$local/package"
-    env -u CARAMELO_OPTIMISED_BYTES "$root/dev" package
+    "$root/dev" package
 }
 
 # Tests the programs in a folder with the C libraries of a Debian release: test_shipped FOLDER RELEASE

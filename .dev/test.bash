@@ -36,7 +36,6 @@ test_command() {
     fi
     if [[ -n $all ]]; then export CARAMELO_TEST_ALL=1; else export CARAMELO_SMALL_BROKER=1; fi
     export CARAMELO_TEST_SERVERS=$servers CARAMELO_TEST_FOLDER=$folder CARAMELO_TEST_BINARIES=$root/.build/debug
-    export CARAMELO_OPTIMISED_BYTES=1
 
     use_memory "$folder"
     take_folder "$folder"

@@ -18,7 +18,7 @@ COPY . .
 RUN --mount=type=cache,target=/source/.build,sharing=locked \
     set -eu; mkdir -p /stage/bin /stage/lib; \
     for product in booking-intake pricing candy-accounting stats notifier dead-letter assistant bookings caramelo-chaos; do \
-        swift build -c release --product "$product" -Xlinker -s; \
+        swift build --build-system native -c release --product "$product" -Xlinker -s; \
         cp ".build/release/$product" /stage/bin/; \
     done; \
     sh Services/check-exports /stage/bin/*; \

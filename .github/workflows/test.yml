@@ -56,6 +56,7 @@ jobs:
           init-shell: none
       - env:
           GROUP: ${{ matrix.group }}
+          CARAMELO_WARNINGS_AS_ERRORS: 1
           # With the newest servers, as .ci/run; Compose has its own.
           SERVERS: ${{ matrix.group != 'containers' && '--servers=forky' || '' }}
         run: ./dev test --no-skips ${SERVERS:+"$SERVERS"} "$GROUP"
