@@ -52,8 +52,14 @@ package enum TestEnvironment {
     package static let folder = value("FOLDER")
     /// The servers that the tests share.
     package static let shared = Servers(
-        amqpPort: value("AMQP_PORT"), adminPort: value("ADMIN_PORT"), postgresPort: value("POSTGRES_PORT"),
-        redisPort: value("REDIS_PORT"))
+        amqpPort: port("AMQP"), adminPort: port("ADMIN"), postgresPort: port("POSTGRES"), redisPort: port("REDIS"))
+
+    /// Without the server the port is 0, to which no client can connect. An empty port would select the default port, and
+    /// so a developer's own server.
+    private static func port(_ server: String) -> String {
+        let port = value(server + "_PORT")
+        return port.isEmpty ? "0" : port
+    }
 
     /// A number that no test has had, not in another process either. It names a database, and chooses one in Redis.
     package static func newNumber() -> Int {
