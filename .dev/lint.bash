@@ -22,6 +22,7 @@ lint_command() {
 lint() {
     local status=0 file shell python
     swift format lint --strict --parallel --recursive "${SOURCES[@]}" || status=1
+    has_no_mutex || status=1
     # Sourced files are checked with the scripts that source them.
     mapfile -t shell < <(scripts_for '(ba)?sh')
     shellcheck --external-sources --source-path=SCRIPTDIR:Tests/Tools/Servers "${shell[@]}" || status=1
@@ -35,6 +36,13 @@ lint() {
     done
     Tests/Checks/Links/check || status=1
     return "$status"
+}
+
+# The optimizer can break Mutex in asynchronous code; see Locked.swift. The tools are built as releases too.
+has_no_mutex() {
+    grep -rnw Mutex --include='*.swift' --exclude=Locked.swift --exclude-dir=.build Services Shared Tests/Tools || return 0
+    say "Error: use Locked instead of Mutex"
+    return 1
 }
 
 # Prints the files whose first line names the interpreter $1, a regular expression.

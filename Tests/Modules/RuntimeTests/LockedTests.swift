@@ -1,6 +1,4 @@
 import CarameloLocking
-import CarameloSupport
-import Foundation
 import Testing
 
 @Suite("Locks")
@@ -20,20 +18,5 @@ struct LockedTests {
             }
         }
         #expect(Self.count.withLock { $0 } == 8_000)
-    }
-
-    @Test(
-        "code that is optimized uses Locked, because the compiler can break Mutex there",
-        arguments: ["Services", "Shared", "Tests/Tools"])
-    func noMutex(in folder: String) throws {
-        let root = projectFile(folder)
-        let files = try FileManager.default.subpathsOfDirectory(atPath: root.path).filter {
-            $0.hasSuffix(".swift") && $0 != "Locking/Locked.swift" && !$0.contains(".build/")
-        }
-        #expect(!files.isEmpty)
-        for file in files {
-            let source = try String(contentsOf: root.appending(path: file), encoding: .utf8)
-            #expect(source.range(of: "Mutex") == nil, "\(file)")
-        }
     }
 }
