@@ -296,6 +296,13 @@ if Context.environment["CARAMELO_WITHOUT_TESTS"] != nil {
     package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true && $0.name != "caramelo-demo" }
 }
 
+// The group `quick` builds only the tests that it runs.
+if Context.environment["CARAMELO_QUICK_TESTS_ONLY"] != nil {
+    let others = ["caramelo-bench", "BenchTests", "ClusterTests", "PostgresTests", "RedisTests", "SMTPTests"]
+    package.targets.removeAll { others.contains($0.name) }
+    package.targets.first { $0.name == "IntegrationTests" }?.exclude = ["Faults", "Letters", "Services", "Statistics"]
+}
+
 // Consumers that break a promise, for the proof that the chaos command notices; nobody else builds them.
 if Context.environment["CARAMELO_BROKEN_CONSUMERS"] != nil {
     let runtime: [Target.Dependency] = ["CarameloRuntime", "CarameloContract", "CarameloTime", log, metrics, arguments]

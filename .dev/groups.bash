@@ -1,4 +1,5 @@
-# The groups of tests. Each is a function group_NAME that starts what it needs, and runs by itself.
+# The groups of tests. Each is a function group_NAME that starts what it needs, and runs by itself. Its packages and
+# programs are in needs.bash.
 
 # Name, when continuous integration runs it (at each change, or at night), and what it has.
 list_groups() {
@@ -8,14 +9,15 @@ demo             change  ./dev demo
 services         change  the other tests of the services: import, mail, traces, language models, users of the broker
 letters          change  dead letters: replays, the store, power cuts, moves, the doctor
 statistics       change  the statistics in Redis: rebuilds, restores, history
-faults           change  alarms, TLS, failovers, quarantine, lost consumers; 80 s of faults; routine operations; a rollout; alerts
+faults           change  database clients, alarms, TLS, failovers, quarantine; 80 s of faults; routine operations; a rollout; alerts
 examples         change  the contract against running services, the examples in each language, permissions, indexes
 broker           change  the commands that set up and check the broker, and manage publishers
 pages            change  both pages in a browser
 releases         change  what the releases promise: commands, examples, the library's interface, stored data
 chart            change  chart, manifests, alerts and dashboards, also with the values of each release
 kubernetes       change  the chart in a real cluster
-tools            change  the benchmark, and whether the chaos command notices broken consumers
+tools            change  the benchmark; `swift test` without servers; whether the chaos command notices broken consumers
+optimised        change  bad input and 20 s of faults for the release build
 chaos            night   600 s of all faults; the alerts in all outages
 cluster          night   three nodes of RabbitMQ: restarted in turn, killed, cut off and without power
 updates          night   rollouts at up to 1,000 commands a second; from the previous release and back
@@ -33,9 +35,6 @@ END
 
 group_names() { list_groups | cut -d ' ' -f 1; }
 
-# The Debian packages that only one group needs.
-declare -rA GROUP_PACKAGES=([pages]=chromium [package]=debootstrap [shipped]=patchelf)
-
 # `./dev test --filter`
 group_filtered() { with_shared_servers part "Testing" swift_test "$@"; }
 
@@ -52,23 +51,31 @@ group_quick() {
 }
 
 test_parts_and_services() {
-    part "Testing the parts" swift_test --quiet --skip '^(Integration|Cluster|SMTP)Tests\.|WholeSystemTests|^BenchTests\.BenchTests'
-    # These tests count connections. Beside tests that occupy all threads, libcurl could close a connection as idle.
-    part "Testing the SMTP client" swift_test --quiet --filter '^SMTPTests\.'
+    part "Testing the parts" swift_test --quiet \
+        --skip '^(Integration|Cluster|SMTP|Postgres|Redis|Bench)Tests\.|WholeSystemTests|^DeadLetterTests\.JournalTests'
     part "Testing the services, and sending random commands" swift_test --filter "$(tests_in Quick)" --filter WholeSystemTests
 }
 
 group_demo() { part "Running the demo" env -u CARAMELO_SMALL_BROKER "$root/dev" demo; }
 
-group_services() { with_shared_servers part "Testing the services" swift_test --filter "$(tests_in Services)"; }
+group_services() { with_shared_servers test_mail_and_services; }
 
-group_letters() { with_shared_servers part "Testing dead letters" swift_test --filter "$(tests_in Letters)"; }
+test_mail_and_services() {
+    # These tests count connections. Beside tests that occupy all threads, libcurl could close a connection as idle.
+    part "Testing the SMTP client" swift_test --quiet --filter '^SMTPTests\.'
+    part "Testing the services" swift_test --filter "$(tests_in Services)"
+}
+
+group_letters() {
+    with_shared_servers part "Testing dead letters" swift_test --filter "$(tests_in Letters)" \
+        --filter '^DeadLetterTests\.JournalTests'
+}
 
 group_statistics() { with_shared_servers part "Testing the statistics" swift_test --filter "$(tests_in Statistics)"; }
 
 group_faults() {
     local folder=$CARAMELO_TEST_FOLDER/chaos
-    with_shared_servers part "Testing the services under faults" swift_test --filter "$(tests_in Faults)" || return
+    with_shared_servers test_drivers_and_faults || return
     # Each kind of server and all replicas of a service are killed within a minute; the other faults need a longer run.
     part "Breaking everything for 60 s" break_everything "$folder" --seconds 60 --rate 150 --faults \
         kill,kill-all,gaps,connections-closed,rabbitmq-killed,postgres-killed,postgres-restarted,redis-killed,redis-wiped
@@ -81,6 +88,11 @@ group_faults() {
         --require-flight
     part "Checking the alerts with Prometheus" Tests/Checks/Alerts/check
     part "Replacing every replica under load" break_everything "$folder" --rollout sigterm --rounds 1 --rate 100 --seconds 240
+}
+
+test_drivers_and_faults() {
+    part "Testing the PostgreSQL and Redis clients" swift_test --quiet --filter '^(Postgres|Redis)Tests\.'
+    part "Testing the services under faults" swift_test --filter "$(tests_in Faults)"
 }
 
 group_examples() {
@@ -121,8 +133,19 @@ group_chart() { part "Checking the chart with its manifests, alerts and dashboar
 group_kubernetes() { KUBECONFIG='' part "Installing the chart in Kubernetes" Tests/Checks/Kubernetes/check "$@"; }
 
 group_tools() {
-    with_shared_servers part "Testing the benchmark" swift_test --filter '^BenchTests\.BenchTests' || return
+    part "Running the tests as \`swift test\` does without servers" test_without_servers
+    with_shared_servers part "Testing the benchmark" swift_test --filter '^BenchTests\.' || return
     part "Checking that the chaos command finds the faults of broken consumers" Tests/Fakes/Broken/check "$CARAMELO_TEST_FOLDER"
+}
+
+test_without_servers() {
+    env -i PATH="$PATH" "$CARAMELO_TEST_BINARIES/carameloPackageTests.xctest" --testing-library swift-testing --quiet
+}
+
+group_optimised() {
+    part "Building the release programs" build_release_programs "$local/optimised"
+    test_programs "$local/optimised" "the release build"
+    rm -rf "$local/optimised"
 }
 
 # --- At night --------------------------------------------------------------------------------------------------------

@@ -10,7 +10,7 @@ break_everything() {
 
 chaos_command() {
     local folder=$local/chaos-run configuration=${CARAMELO_CONFIGURATION:-debug} status=0
-    setup faketime iproute2 fuse3 libfuse3-dev
+    setup "${CHAOS[@]}"
     step "Building ($configuration)"
     run compile -c "$configuration"
     if has_option '--help|-h|--amqp-url' "$@"; then

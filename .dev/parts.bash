@@ -1,19 +1,26 @@
 # What the groups of tests are made of.
 
+readonly LEFT_OUT='^(skipped|unsupported): '
+
 # Runs a part of a group, and records what failed or was skipped: part TITLE COMMAND...
 # A check that skips something prints "skipped: WHAT: WHY" if the missing tool can be installed, or "unsupported: WHAT:
-# WHY" if this machine can't run it.
+# WHY" if this machine can't run it. The output of a part that has run is added to the group's log.
 part() {
     local log=$CARAMELO_TEST_FOLDER/part-$BASHPID.log status=0
     step "$1"
     run logged "$log" "${@:2}" || status=$?
-    grep -E '^(skipped|unsupported): ' "$log" >>"$skips" || true
-    ((status != 0)) || return 0
+    grep -E "$LEFT_OUT" "$log" >>"$skips" || true
+    if [[ ! -s $log ]] || grep -qvE "$LEFT_OUT" "$log"; then step "$1" | cat - "$log" >>"$test_logs/$current_group.log"; fi
+    if ((status == 0)); then
+        [[ -n $verbose ]] || grep -E 'Test run with |^Valid: ' "$log" | sed 's/^/  /' || true
+        return 0
+    fi
+    [[ -n $verbose ]] || tail -n 200 "$log"
     say "failed: $current_group: $1" "$(grep -E -m 30 '✘|FAILED|[Ee]rror:' "$log" || tail -n 20 "$log")" >>"$failures"
 }
 
 logged() {
-    "${@:2}" 2>&1 | tee "$1"
+    if [[ -n $verbose ]]; then "${@:2}" 2>&1 | tee "$1"; else with_progress 60 "$@"; fi
 }
 
 # Fails, and says so for the last lines, if this is not root: has_root WHAT
@@ -56,7 +63,9 @@ with_shared_servers() {
     # A restart makes other tests fail only now and then.
     [[ $(cat "$folder"/run/{rabbitmq,postgres,redis}) == "$processes" ]] ||
         say "failed: $current_group: a test has restarted a shared server; it needs PrivateServers" >>"$failures"
-    if [[ -e $folder/times.log ]]; then say "The longest tests:" "$(sort -rn "$folder/times.log" | sed -n 1,5p)"; fi
+    if [[ -e $folder/times.log ]]; then
+        say "The longest tests:" "$(sort -rn "$folder/times.log" | sed -n 1,5p)" >>"$test_logs/$current_group.log"
+    fi
     "$servers" stop "$folder"
 }
 

@@ -7,16 +7,13 @@ readonly PACKAGES=("${LIBRARIES[@]}" rabbitmq-server postgresql redis-server jq 
 readonly LINTERS=(shellcheck mypy pyflakes3)
 # Debian testing lacks it at times; the examples in Java are not tested then.
 readonly JAVA_CLIENT=librabbitmq-client-java
-readonly TEST_PACKAGES=(
-    "${LINTERS[@]}" procps iproute2 iptables faketime fuse3 libfuse3-dev openssl pgbouncer prometheus amqp-tools
-    python3-aiosmtpd python3-yaml python3-jsonschema python3-pika python3-websocket python3-venv
-    python3-aio-pika python3-psycopg2 golang-github-lib-pq-dev libpostgresql-jdbc-java
-    golang-go golang-github-rabbitmq-amqp091-go-dev default-jdk-headless "$JAVA_CLIENT" libslf4j-java libgoogle-gson-java
-)
 
 setup_command() {
-    read_flags setup '' "$@"
-    setup "${TEST_PACKAGES[@]}"
+    local all='' groups=(demo quick) packages
+    read_flags setup all "$@"
+    if [[ -n $all ]]; then mapfile -t groups < <(group_names); fi
+    mapfile -t packages < <(packages_for "${groups[@]}")
+    setup "${packages[@]}"
 }
 
 require_swift() {

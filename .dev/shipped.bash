@@ -6,10 +6,8 @@ readonly SHIPPED_TESTS='^IntegrationTests\.(BadInputTests|MessagePropertyTests|E
 build_release_programs() {
     local product
     mkdir -p "$1"
-    for product in "${SERVICES[@]}" bookings; do
-        compile -c release --product "$product"
-        ln -sf "$root/.build/release/$product" "$1"
-    done
+    CARAMELO_WITHOUT_TESTS=1 compile -c release
+    for product in "${SERVICES[@]}" bookings; do ln -sf "$root/.build/release/$product" "$1"; done
 }
 
 # Builds the Debian package, unpacks it, and links to its programs from folder $1.
@@ -26,13 +24,17 @@ build_package() {
 # Tests the programs in a folder with the C libraries of a Debian release: test_shipped FOLDER RELEASE
 test_shipped() {
     local title="the ${1##*/} programs with the libraries of $2"
-    local -x CARAMELO_TEST_BINARIES=$1-$2
     step "Preparing $title"
-    Tests/Tools/Servers/with-libraries "$2" "$CARAMELO_TEST_BINARIES" "$1"/* || return
-    ln -s "$root"/.build/debug/{carameloPackageTests.xctest,caramelo-chaos} "$CARAMELO_TEST_BINARIES"
-    with_shared_servers part "Sending bad input to $title" swift_test --filter "$SHIPPED_TESTS" || return
+    Tests/Tools/Servers/with-libraries "$2" "$1-$2" "$1"/* || return
+    test_programs "$1-$2" "$title"
+}
+
+# Sends bad input to the programs in a folder, and breaks them: test_programs FOLDER TITLE
+test_programs() {
+    local -x CARAMELO_TEST_BINARIES=$1
+    ln -sf "$root"/.build/debug/{carameloPackageTests.xctest,caramelo-chaos} "$1"
+    with_shared_servers part "Sending bad input to $2" swift_test --filter "$SHIPPED_TESTS" || return
     # Without the fault `gaps`, which needs debug builds.
-    part "Breaking $title" env CARAMELO_TEST_FOLDER="$CARAMELO_TEST_FOLDER/${1##*/}-$2" \
-        "$CARAMELO_TEST_BINARIES/caramelo-chaos" --seconds 20 --rate 100 \
+    part "Breaking $2" env CARAMELO_TEST_FOLDER="$CARAMELO_TEST_FOLDER/${1##*/}" "$1/caramelo-chaos" --seconds 20 --rate 100 \
         --faults kill,kill-all,connections-closed,postgres-restarted,redis-restarted,listener-refuses
 }

@@ -1,14 +1,15 @@
 # `./dev test`: builds, runs groups of tests one after the other, and sums up. A failure does not stop what follows.
 
-readonly failures=$local/failures.log skips=$local/skips.log
+readonly failures=$local/failures.log skips=$local/skips.log test_logs=$local/test-logs
 
 test_command() {
-    local folder=$local/test groups=() filters=() all='' no_skips='' group
+    local folder=$local/test groups=() filters=() all='' no_skips='' verbose='' group
     while (($#)); do
         case $1 in
             --list) list_groups && return ;;
             --all) all=1 ;;
             --no-skips) no_skips=1 ;;
+            --verbose) verbose=1 ;;
             --filter | --servers)
                 (($# > 1)) || wrong_usage "$1 needs a value"
                 set -- "$1=$2" "${@:3}"
@@ -30,7 +31,7 @@ test_command() {
     done
     if ((${#filters[@]})); then
         ((${#groups[@]} == 0)) || wrong_usage "--filter chooses among all Swift tests: leave the group out"
-        groups=(filtered)
+        groups=(filtered) verbose=1
     elif ((${#groups[@]} == 0)); then
         if [[ -n $all ]]; then mapfile -t groups < <(group_names); else groups=(quick); fi
     fi
@@ -41,7 +42,8 @@ test_command() {
     take_folder "$folder"
     : >"$failures"
     : >"$skips"
-    rm -rf "$local/test-logs"
+    rm -rf "$test_logs"
+    mkdir "$test_logs"
     # The image is built by Docker, with a Swift of its own.
     if [[ ${groups[*]} != containers ]]; then prepare_tests "${groups[@]}"; fi
     for group in "${groups[@]}"; do run_group "$group" "${filters[@]}"; done
@@ -50,22 +52,20 @@ test_command() {
 
 # Installs and builds what the groups $@ need.
 prepare_tests() {
-    local packages=("${TEST_PACKAGES[@]}") group
-    for group in "$@"; do
-        read -ra packages <<<"${packages[*]} ${GROUP_PACKAGES[$group]:-}"
-        if [[ $group == tools || $group == chaos ]]; then export CARAMELO_BROKEN_CONSUMERS=1; fi
-    done
+    local packages
+    mapfile -t packages < <(packages_for "$@")
+    if [[ " $* " == *' tools '* || " $* " == *' chaos '* ]]; then export CARAMELO_BROKEN_CONSUMERS=1; fi
     # Root is asked for no password, so what the compiler doesn't need can be installed while it runs.
     if ((EUID == 0)); then install_missing "${LIBRARIES[@]}"; else setup "${packages[@]}"; fi
     step "Building"
-    run install_and_compile "${packages[@]}"
+    run install_and_compile "$@"
 }
 
 install_and_compile() {
     local installer
-    setup "$@" &
+    setup "${packages[@]}" &
     installer=$!
-    compile --build-tests
+    compile_for "$@"
     wait "$installer"
 }
 
@@ -74,7 +74,8 @@ run_group() {
     local current_group=$1 before start=$SECONDS
     before=$(wc -l <"$failures")
     run "group_${1//-/_}" "${@:2}" || say "failed: $1 ended early" >>"$failures"
-    if (($(wc -l <"$failures") > before)); then keep_logs "$CARAMELO_TEST_FOLDER" "$local/test-logs/$1"; fi
+    [[ -e $test_logs/$1.log ]] || say "not run: $1: none of its tests has run" >>"$skips"
+    if (($(wc -l <"$failures") > before)); then keep_logs "$CARAMELO_TEST_FOLDER" "$test_logs/$1"; fi
     empty_folder "$CARAMELO_TEST_FOLDER"
     step "$1 took $(((SECONDS - start) / 60)) min $(((SECONDS - start) % 60)) s"
 }
@@ -83,7 +84,7 @@ run_group() {
 sum_up() {
     local verdict="The tests passed" status=0 colour=$green
     if [[ -s $skips ]]; then verdict+=", but some were left out"; fi
-    if [[ -n $1 ]] && grep -q '^skipped: ' "$skips"; then
+    if [[ -n $1 ]] && grep -qE '^(skipped|not run): ' "$skips"; then
         verdict="The tests failed, because some were skipped" status=1
     fi
     if [[ -s $failures ]]; then verdict="The tests failed" status=1; fi

@@ -1,4 +1,5 @@
 # One job for each group of `./dev test --list`. The long groups run at night, or when somebody starts the workflow.
+# The groups `kubernetes*` are left out: they need cgroups v1, which GitHub's runners lack.
 name: Test
 
 on:
@@ -27,7 +28,7 @@ jobs:
         env:
           WHEN: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'change' || 'change|night' }}
         run: |
-          names=$(./dev test --list | awk -v when="$WHEN" '$2 ~ when { print $1 }' | jq -cnR '[inputs]')
+          names=$(./dev test --list | awk -v when="$WHEN" '$2 ~ when && $1 !~ /^kubernetes/ { print $1 }' | jq -cnR '[inputs]')
           echo "names=$names" >>"$GITHUB_OUTPUT"
 
   test:
@@ -50,7 +51,7 @@ jobs:
           # The checks of the releases read their commits.
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
-      - if: matrix.group == 'chart' || startsWith(matrix.group, 'kubernetes')
+      - if: matrix.group == 'chart'
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
