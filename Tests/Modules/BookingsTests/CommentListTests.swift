@@ -10,7 +10,7 @@ import Testing
     private func comments(_ text: String, _ options: String...) async throws -> [BookingComment] {
         let path = try SampleList.save(Array(text.utf8))
         defer { try? FileManager.default.removeItem(atPath: path) }
-        let file = try ImportFile(path)
+        let file = try ImportFile.quiet(path)
         let rules = try CarameloBookings.Comment.parse(["--file", path] + options).rules()
         var reading = try await ListReading(file, ListReview(file: file, rules: rules).inScript(), isLast: true)
         var comments: [BookingComment] = []

@@ -20,7 +20,7 @@ struct SampleList {
         let path = try Self.save(bytes)
         defer { try? FileManager.default.removeItem(atPath: path) }
         let command = try Import.parse(options + ["--dry-run", "--yes", path])
-        let check = await ImportCheck(command, try ImportFile(path), nil)
+        let check = await ImportCheck(command, try ImportFile.quiet(path), nil)
         list = try await check.review(command.rules())
         var rows = try await check.rows(of: list, isLast: true)
         while let found = try await rows.next() { items += found }
@@ -92,5 +92,14 @@ struct SampleList {
         await state.valid(state.take(items))
         await state.finish()
         return (await state.tally, try String(contentsOfFile: path, encoding: .utf8))
+    }
+}
+
+extension ImportFile {
+    /// A file whose notes do not appear in the output of the tests.
+    static func quiet(_ path: String) throws -> ImportFile {
+        let file = try ImportFile(path)
+        file.printNotes = { _ in }
+        return file
     }
 }

@@ -19,7 +19,7 @@ extension TimetableSuite {
         let path = try SampleList.save(bytes)
         defer { try? FileManager.default.removeItem(atPath: path) }
         let options = try TimetableOptions.parse(["--file", path] + arguments)
-        let file = try await TimetableFile(ImportFile(path), options)
+        let file = try await TimetableFile(ImportFile.quiet(path), options)
         try file.checkCurrency()
         var plan = TimetablePlan(
             file, flights: Dictionary(uniqueKeysWithValues: flights.map { ($0.flightID, $0) }),

@@ -33,6 +33,8 @@ final class ImportFile: @unchecked Sendable {
     /// All that has come from a pipe; nil for a regular file, and once it is not needed any more.
     private var kept: [[UInt8]]?
     private var waited = Duration.zero
+    /// Prints a line with notes about the file.
+    var printNotes: (String) -> Void = { Output.error.line($0) }
 
     /// Whether enough of a pipe was seen to judge it. Its writer may never end.
     var hasShownEnough: Bool { size == nil && (offset >= Self.previewSize || waited >= Self.previewWait) }
@@ -62,7 +64,7 @@ final class ImportFile: @unchecked Sendable {
         guard !notes.isEmpty else { return }
         // A progress bar may be in this line.
         let start = Output.error.isTerminal ? "\r\u{1b}[K" : ""
-        Output.error.line("\(start)bookings: \(name.printable): \(notes.joined(separator: "; ").printable)")
+        printNotes("\(start)bookings: \(name.printable): \(notes.joined(separator: "; ").printable)")
     }
 
     /// Goes back to the start.
