@@ -68,13 +68,16 @@ sell_flights() {
     demo_heading "3. The family books a return trip"
     "${sale[@]}" trip || return
 
-    demo_heading "4. A service crashes during a rush on the last seats"
+    demo_heading "4. The family changes the date of its return"
+    "${sale[@]}" change || return
+
+    demo_heading "5. A service crashes during a rush on the last seats"
     survive_crash "$folder" "${sale[@]}" rush || return
 
-    demo_heading "5. The airline cancels the flight"
+    demo_heading "6. The airline cancels the flight"
     show_bookings flight cancel CM101 --move-to CM103 --yes || return
 
-    demo_heading "6. The verdict"
+    demo_heading "7. The verdict"
     "${sale[@]}" verdict || return
 
     say ""

@@ -6,6 +6,8 @@ struct Records {
     struct Payment: Codable {
         let requestID, email, flightID: String
         let amount: Int
+        /// Whether an exchange has credited the amount.
+        var isCredited = false
     }
 
     /// A mail as `.dev/mailbox` has received and decoded it.
@@ -13,7 +15,8 @@ struct Records {
         let id, to, subject, text: String
         let attachments: [String]
 
-        var isConfirmation: Bool { subject.contains("confirmed") }
+        var isExchange: Bool { text.contains("Your trip is changed") }
+        var isConfirmation: Bool { subject.contains("confirmed") && !isExchange }
     }
 
     let folder: String
@@ -26,14 +29,14 @@ struct Records {
 
     func save(_ payments: [Payment]) throws { try JSONEncoder().encode(payments).write(to: paymentsFile) }
 
-    /// Waits for the first confirmation to an address.
-    func confirmation(to address: String) async throws -> Mail {
+    /// Waits for the first matching mail to an address.
+    func mail(to address: String, where isWanted: (Mail) -> Bool) async throws -> Mail {
         let end = ContinuousClock.now + Sale.timeout
         while ContinuousClock.now < end {
-            if let mail = try mails().first(where: { $0.to == address && $0.isConfirmation }) { return mail }
+            if let mail = try mails().first(where: { $0.to == address && isWanted($0) }) { return mail }
             try await Task.sleep(for: .milliseconds(100))
         }
-        throw SaleFailure("the confirmation to \(address) did not arrive")
+        throw SaleFailure("the mail to \(address) did not arrive")
     }
 
     /// The mails so far. Delivery is at least once, so duplicates are left out.

@@ -36,7 +36,7 @@ final class Rush: Sendable {
         }
         try records.save(records.payments() + payments)
         // Once the flight is cancelled, notifier would replace an unsent confirmation with the later news.
-        for payment in payments { _ = try await records.confirmation(to: payment.email) }
+        for payment in payments { _ = try await records.mail(to: payment.email, where: \.isConfirmation) }
         let refused = Self.buyers - payments.count
         Output.standard.line("\(payments.count) buyers are confirmed. \(refused) are told flight_full before they pay.")
     }

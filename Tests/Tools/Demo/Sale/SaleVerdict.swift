@@ -3,7 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 
-/// Compares the bookings, flights, mails and statistics with the timetable and the shop's payments.
+/// Compares the bookings, flights, mails, ledger and statistics with the timetable and the shop's payments.
 struct SaleVerdict {
     /// A statement of the verdict, with the evidence against it.
     private struct Claim {
@@ -23,6 +23,13 @@ struct SaleVerdict {
     /// The number of passengers for whom the replacement flight has no seat.
     private var stranded: Int { timetable.outbound.seats - timetable.replacement.seats }
 
+    /// The number of bookings that the family has exchanged.
+    private var exchanged: Int { payments.count(where: \.isCredited) }
+    /// What the shop keeps: its charges, less the credits of the exchange and the refunds of the stranded passengers.
+    private var takings: Int {
+        payments.filter { !$0.isCredited }.reduce(0) { $0 + $1.amount } - stranded * timetable.outbound.total
+    }
+
     init(shop: Shop, timetable: Timetable, records: Records) throws {
         self.shop = shop
         self.timetable = timetable
@@ -38,7 +45,7 @@ struct SaleVerdict {
         var delayed: [Claim]
         repeat {
             try await Task.sleep(for: .milliseconds(200))
-            delayed = [try mails(bookings), try await statistics()]
+            delayed = [try mails(bookings), try await ledger(bookings), try await statistics()]
         } while !delayed.allSatisfy(\.differences.isEmpty) && ContinuousClock.now < end
         claims += delayed
 
@@ -78,7 +85,7 @@ struct SaleVerdict {
         var seated: [String] = []
         let expected = [
             (timetable.outbound.id, 0, 0), (timetable.replacement.id, moved, family),
-            (timetable.inbound.id, family, family),
+            (timetable.inbound.id, 0, 0), (timetable.laterInbound.id, family, family),
         ]
         for (id, taken, relatives) in expected {
             let flight = try await shop.ask(FlightQuery(flightID: id))
@@ -91,7 +98,7 @@ struct SaleVerdict {
         }
         claim.expect(
             "passengers", seated.sorted(), bookings.filter { $0.status == .confirmed }.map(\.requestID).sorted())
-        claim.expect("cancelled bookings", bookings.count { $0.status == .cancelled }, stranded)
+        claim.expect("cancelled bookings", bookings.count { $0.status == .cancelled }, stranded + exchanged)
         return claim
     }
 
@@ -105,21 +112,38 @@ struct SaleVerdict {
         claim.expect("recipients", inboxes.keys.sorted(), customers.keys.sorted())
         for (address, paid) in customers.sorted(by: { $0.key < $1.key }) {
             let inbox = inboxes[address] ?? []
-            let news = paid.contains { cancelled.contains($0.requestID) } ? "cancelled" : timetable.replacement.id
-            let isTold = inbox.contains { !$0.isConfirmation && $0.text.contains(news) }
+            let news =
+                paid.contains { !$0.isCredited && cancelled.contains($0.requestID) }
+                ? "cancelled" : timetable.replacement.id
+            let isTold = inbox.contains { !$0.isConfirmation && !$0.isExchange && $0.text.contains(news) }
             claim.expect("confirmations to \(address)", inbox.count(where: \.isConfirmation), 1)
             claim.expect("a mail to \(address) says \"\(news)\"", isTold, true)
         }
         return claim
     }
 
+    private func ledger(_ bookings: [BookingLine]) async throws -> Claim {
+        let rows = try await shop.ask(SalesQuery()).sales
+        let cancelled = Set(bookings.filter { $0.status == .cancelled }.map(\.requestID))
+        var claim = Claim(
+            text:
+                "The ledger has a row for each payment and each refund, and their sum is \(Currency.cop.write(takings))."
+        )
+        for payment in payments {
+            let amounts = rows.filter { $0.requestID == payment.requestID }.map(\.totalPrice)
+            let refunds = cancelled.contains(payment.requestID) ? [-payment.amount] : []
+            claim.expect("rows of \(payment.requestID)", amounts, [payment.amount] + refunds)
+        }
+        claim.expect("sum", rows.reduce(0) { $0 + $1.totalPrice }, takings)
+        return claim
+    }
+
     private func statistics() async throws -> Claim {
         let report = try await shop.ask(ReportQuery())
-        let revenue = payments.reduce(0) { $0 + $1.amount } - stranded * timetable.outbound.total
-        var claim = Claim(text: "The statistics show the sum of all payments, less \(stranded) cancelled bookings.")
-        claim.expect("total_collected", report.totalCollected, revenue)
-        claim.expect("bookings_confirmed", report.bookingsConfirmed, payments.count - stranded)
-        claim.expect("bookings_cancelled", report.bookingsCancelled, stranded)
+        var claim = Claim(text: "The statistics show the same sum.")
+        claim.expect("total_collected", report.totalCollected, takings)
+        claim.expect("bookings_confirmed", report.bookingsConfirmed, payments.count - stranded - exchanged)
+        claim.expect("bookings_cancelled", report.bookingsCancelled, stranded + exchanged)
         claim.expect("customers", report.customers ?? 0, Set(payments.map(\.email)).count)
         // The family's child gets three candies on each flight.
         claim.expect("candies", report.candies.count, 6)

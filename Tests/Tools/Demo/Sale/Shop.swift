@@ -13,11 +13,16 @@ struct Shop {
 
     /// - Returns: nil if a flight is full.
     func hold(_ order: Order) async throws -> HoldAnswer? {
-        let legs = order.flights.map { SeatHold.Leg(flightID: $0.id, seats: order.passengers.count) }
-        switch try await client.ask(SeatHold(holdID: order.id, flights: legs), timeout: Sale.timeout) {
+        try await hold(order.id, seats: order.passengers.count, on: order.flights)
+    }
+
+    /// - Returns: nil if a flight is full.
+    func hold(_ id: String, seats: Int, on flights: [Timetable.Entry]) async throws -> HoldAnswer? {
+        let legs = flights.map { SeatHold.Leg(flightID: $0.id, seats: seats) }
+        switch try await client.ask(SeatHold(holdID: id, flights: legs), timeout: Sale.timeout) {
         case .answered(let hold): return hold
         case .failed(let refusal) where refusal.rawCode == "flight_full": return nil
-        case .failed(let refusal): throw SaleFailure("the hold \(order.id) was refused: \(refusal.detail ?? "")")
+        case .failed(let refusal): throw SaleFailure("the hold \(id) was refused: \(refusal.detail ?? "")")
         }
     }
 
@@ -41,7 +46,12 @@ struct Shop {
                 payments.append(.init(requestID: id, email: order.email, flightID: flight.id, amount: amount))
             }
         }
-        try await send(requests, groupID: order.id)
+        let answer = try await client.request(
+            BookingGroup(groupID: order.id, requests: requests), timeout: Sale.timeout
+        ).get()
+        guard answer.bookings.allSatisfy({ $0.status == .confirmed }) else {
+            throw SaleFailure("held seats were not booked: \(answer.bookings)")
+        }
         return payments
     }
 
@@ -51,21 +61,5 @@ struct Shop {
         case .answered(let reply): return reply
         case .failed(let refusal): throw SaleFailure("\(Query.routingKey) was refused: \(refusal.detail ?? "")")
         }
-    }
-
-    private func send(_ requests: [BookingRequest], groupID: String) async throws {
-        let bodies = requests.map { JSON.encode($0) }
-        let reply: [UInt8]
-        if requests.count == 1 {
-            reply = try await client.request(bodies[0], requestID: requests[0].requestID, timeout: Sale.timeout)
-            if (try? JSON.decode(BookingOutcome.self, from: reply))?.status == .confirmed { return }
-        } else {
-            let members = bodies.map { String(decoding: $0, as: UTF8.self) }.joined(separator: ",")
-            let group = #"{"group_id": "\#(groupID)", "requests": [\#(members)]}"#
-            reply = try await client.requestGroup(Array(group.utf8), timeout: Sale.timeout)
-            let answer = try? JSON.decode(GroupAnswer.self, from: reply)
-            if answer?.bookings.allSatisfy({ $0.status == .confirmed }) == true { return }
-        }
-        throw SaleFailure("held seats were not booked: \(String(decoding: reply, as: UTF8.self))")
     }
 }

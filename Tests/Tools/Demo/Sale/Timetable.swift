@@ -20,6 +20,8 @@ struct Timetable {
     /// The flight to which its passengers move. It has too few seats for all of them.
     let replacement: Entry
     let inbound: Entry
+    /// The flight for which the family exchanges its return flight.
+    let laterInbound: Entry
 
     init(day: Day) {
         outbound = Entry(
@@ -31,9 +33,12 @@ struct Timetable {
         inbound = Entry(
             id: "CM102", origin: "Cartagena", destination: "Bogotá", day: day.advanced(by: 7), departure: "18:00",
             arrival: "19:30", seats: 24, fare: 230_000, tax: 11_500)
+        laterInbound = Entry(
+            id: "CM104", origin: "Cartagena", destination: "Bogotá", day: day.advanced(by: 8), departure: "18:00",
+            arrival: "19:30", seats: 24, fare: 250_000, tax: 12_500)
     }
 
-    var flights: [Entry] { [outbound, replacement, inbound] }
+    var flights: [Entry] { [outbound, replacement, inbound, laterInbound] }
 
     /// The file for `bookings flight schedule --file`.
     var csv: String {
