@@ -11,7 +11,7 @@
 # It needs Docker Compose 2.23.1 or newer. Variables in .env replace images. docs/operating/servers.md lists the
 # supported versions, and docs/operating/move-servers.md explains how to move the data of older servers.
 x-service: &service
-  image: ${CARAMELO_IMAGE:-caramelo:0.5.0}
+  image: ${CARAMELO_IMAGE:-caramelo:0.6.0}
   restart: unless-stopped
   read_only: true
   cap_drop: [ALL]

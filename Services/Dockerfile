@@ -37,7 +37,7 @@ RUN apt-get update \
 COPY --from=build /stage/lib/ /usr/local/lib/
 COPY --from=build /stage/bin/ /usr/local/bin/
 COPY --from=build /stage/copyright /usr/share/doc/caramelo/
-ARG VERSION=0.5.0
+ARG VERSION=0.6.0
 RUN --mount=type=bind,from=build,source=/source,target=/source \
     --mount=type=bind,from=build,source=/stage,target=/stage \
     ldconfig \

@@ -6,7 +6,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -103,7 +103,7 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -124,7 +124,7 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -170,7 +170,7 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -243,7 +243,7 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -289,7 +289,7 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -335,7 +335,7 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -358,7 +358,7 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/instance: caramelo
@@ -374,7 +374,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
 spec:
   selector:
     matchLabels:
@@ -408,7 +408,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
 spec:
   groups:
     - name: caramelo.outcomes
@@ -717,7 +717,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     grafana_dashboard: '1'
 data:
   caramelo-business.json: |
@@ -1177,7 +1177,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     grafana_dashboard: '1'
 data:
   caramelo-pipeline.json: |
@@ -1617,7 +1617,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     grafana_dashboard: '1'
 data:
   caramelo-publishers.json: |
@@ -1841,7 +1841,7 @@ metadata:
     app.kubernetes.io/instance: caramelo
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.5.0
+    app.kubernetes.io/version: 0.6.0
     grafana_dashboard: '1'
 data:
   caramelo-reliability.json: |

@@ -6,8 +6,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -26,8 +26,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -49,8 +49,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -64,8 +64,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -236,8 +236,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -265,8 +265,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -280,8 +280,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -467,8 +467,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -490,8 +490,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -505,8 +505,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -667,8 +667,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -747,8 +747,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -763,8 +763,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-0.5.0
-            app.kubernetes.io/version: 0.5.0
+            helm.sh/chart: caramelo-0.6.0
+            app.kubernetes.io/version: 0.6.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -785,7 +785,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: chaos
-              image: caramelo:0.5.0
+              image: caramelo:0.6.0
               imagePullPolicy: IfNotPresent
               command:
                 - sh
@@ -825,8 +825,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -875,8 +875,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -917,8 +917,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -959,8 +959,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1001,8 +1001,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1043,8 +1043,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1093,8 +1093,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1126,8 +1126,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1196,8 +1196,8 @@ metadata:
   name: caramelo-redis
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1229,8 +1229,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1267,8 +1267,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1293,7 +1293,7 @@ spec:
       type: RuntimeDefault
   containers:
     - name: booking
-      image: caramelo:0.5.0
+      image: caramelo:0.6.0
       imagePullPolicy: IfNotPresent
       command:
         - sh
@@ -1349,8 +1349,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1373,7 +1373,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1394,7 +1394,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: booking-intake
-          image: caramelo:0.5.0
+          image: caramelo:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -1496,8 +1496,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1511,8 +1511,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1533,8 +1533,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1557,7 +1557,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1578,7 +1578,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: candy-accounting
-          image: caramelo:0.5.0
+          image: caramelo:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -1673,8 +1673,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1688,8 +1688,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1710,8 +1710,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1734,7 +1734,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1755,7 +1755,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: dead-letter
-          image: caramelo:0.5.0
+          image: caramelo:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -1850,8 +1850,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1865,8 +1865,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1887,8 +1887,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1911,7 +1911,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1932,7 +1932,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: notifier
-          image: caramelo:0.5.0
+          image: caramelo:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -2027,8 +2027,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2042,8 +2042,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2064,8 +2064,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2088,7 +2088,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2109,7 +2109,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: pricing
-          image: caramelo:0.5.0
+          image: caramelo:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -2204,8 +2204,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2219,8 +2219,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2241,8 +2241,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2265,7 +2265,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2286,7 +2286,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: stats
-          image: caramelo:0.5.0
+          image: caramelo:0.6.0
           imagePullPolicy: IfNotPresent
           args:
             - sh
@@ -2388,8 +2388,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2403,8 +2403,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo

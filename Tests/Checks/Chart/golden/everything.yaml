@@ -6,8 +6,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -47,8 +47,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -146,8 +146,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -169,8 +169,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -210,8 +210,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -251,8 +251,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -292,8 +292,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -333,8 +333,8 @@ metadata:
   name: caramelo-management
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -351,8 +351,8 @@ metadata:
   name: caramelo-bundled
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -371,8 +371,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -394,8 +394,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -409,8 +409,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -584,8 +584,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -613,8 +613,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -628,8 +628,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -817,8 +817,8 @@ metadata:
   name: caramelo-check-volume
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -897,8 +897,8 @@ metadata:
   name: caramelo-chaos
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -913,8 +913,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-0.5.0
-            app.kubernetes.io/version: 0.5.0
+            helm.sh/chart: caramelo-0.6.0
+            app.kubernetes.io/version: 0.6.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1010,8 +1010,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1025,8 +1025,8 @@ spec:
   jobTemplate:
     metadata:
       labels:
-        helm.sh/chart: caramelo-0.5.0
-        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: caramelo-0.6.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -1039,8 +1039,8 @@ spec:
       template:
         metadata:
           labels:
-            helm.sh/chart: caramelo-0.5.0
-            app.kubernetes.io/version: 0.5.0
+            helm.sh/chart: caramelo-0.6.0
+            app.kubernetes.io/version: 0.6.0
             app.kubernetes.io/managed-by: Helm
             app.kubernetes.io/part-of: caramelo
             app.kubernetes.io/name: caramelo
@@ -1136,8 +1136,8 @@ metadata:
   name: caramelo-doctor
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1179,8 +1179,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: caramelo-0.6.0
     release: prometheus
 spec:
   groups:
@@ -1215,8 +1215,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: caramelo-0.6.0
     release: prometheus
 spec:
   selector:
@@ -1253,8 +1253,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: caramelo-0.6.0
     release: prometheus
 spec:
   groups:
@@ -1565,8 +1565,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: caramelo
     app.kubernetes.io/part-of: caramelo
-    app.kubernetes.io/version: 0.5.0
-    helm.sh/chart: caramelo-0.5.0
+    app.kubernetes.io/version: 0.6.0
+    helm.sh/chart: caramelo-0.6.0
     release: prometheus
 spec:
   selector:
@@ -1594,8 +1594,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1646,8 +1646,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1710,8 +1710,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1760,8 +1760,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1816,8 +1816,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1871,8 +1871,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1921,8 +1921,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -1978,8 +1978,8 @@ metadata:
   name: caramelo-postgresql
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2011,8 +2011,8 @@ metadata:
   name: caramelo-rabbitmq
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2105,8 +2105,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2143,8 +2143,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2166,8 +2166,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2199,8 +2199,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2222,8 +2222,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2252,8 +2252,8 @@ metadata:
   name: caramelo-stunnel
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2280,8 +2280,8 @@ metadata:
   name: caramelo-test
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2396,8 +2396,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2421,7 +2421,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2587,8 +2587,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2602,8 +2602,8 @@ metadata:
   name: caramelo-assistant
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2624,8 +2624,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2649,7 +2649,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -2801,8 +2801,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2816,8 +2816,8 @@ metadata:
   name: caramelo-booking-intake
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2838,8 +2838,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -2863,7 +2863,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3022,8 +3022,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3037,8 +3037,8 @@ metadata:
   name: caramelo-candy-accounting
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3059,8 +3059,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3083,7 +3083,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3249,8 +3249,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3264,8 +3264,8 @@ metadata:
   name: caramelo-dead-letter
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3286,8 +3286,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3311,7 +3311,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3475,8 +3475,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3490,8 +3490,8 @@ metadata:
   name: caramelo-notifier
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3512,8 +3512,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3537,7 +3537,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3694,8 +3694,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3709,8 +3709,8 @@ metadata:
   name: caramelo-pricing
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3731,8 +3731,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -3756,7 +3756,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/version: 0.5.0
+        app.kubernetes.io/version: 0.6.0
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/part-of: caramelo
         app.kubernetes.io/name: caramelo
@@ -3989,8 +3989,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
@@ -4004,8 +4004,8 @@ metadata:
   name: caramelo-stats
   namespace: caramelo
   labels:
-    helm.sh/chart: caramelo-0.5.0
-    app.kubernetes.io/version: 0.5.0
+    helm.sh/chart: caramelo-0.6.0
+    app.kubernetes.io/version: 0.6.0
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/part-of: caramelo
     app.kubernetes.io/name: caramelo
