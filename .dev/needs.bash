@@ -18,7 +18,7 @@ packages_for() {
         case $group in
             quick) say "${LINTERS[@]}" "${CONTRACT[@]}" "${MAIL[@]}" ;;
             demo) say python3-aiosmtpd ;;
-            services) say "${MAIL[@]}" prometheus python3-venv ;;
+            services) say "${MAIL[@]}" faketime prometheus python3-venv ;;
             letters) say "${POWER_CUTS[@]}" ;;
             statistics | optimised | containers) ;;
             faults) say "${MAIL[@]}" faketime pgbouncer prometheus python3-pika python3-yaml ;;
@@ -28,7 +28,8 @@ packages_for() {
             pages) say chromium python3-pika python3-websocket ;;
             chart) say prometheus python3-pika python3-venv python3-yaml ;;
             kubernetes*) say "${MAIL[@]}" iproute2 iptables prometheus python3-venv python3-yaml ;;
-            tools | cluster | updates) say "${CHAOS[@]}" ;;
+            tools) say "${CHAOS[@]}" "${MAIL[@]}" ;;
+            cluster | updates) say "${CHAOS[@]}" ;;
             chaos) say "${CHAOS[@]}" prometheus python3-pika python3-yaml ;;
             users | servers | filtered) say "${INTEGRATION[@]}" python3-pika ;;
             package) say debootstrap ;;
@@ -36,7 +37,7 @@ packages_for() {
             *) say "the group $group is missing in .dev/needs.bash" >&2 && return 1 ;;
         esac
     done
-    say procps
+    say python3 procps
 }
 
 # Compiles what the groups $@ need.
