@@ -27,6 +27,12 @@ hold() {
         --content-type=application/json --body="{\"hold_id\": \"$1\", \"flights\": [{\"flight_id\": \"$2\", \"seats\": $3}]}"
 }
 
+# Prints the URL of the management API with the login of AMQP_URL.
+admin_login() {
+    local login=${AMQP_URL#*://}
+    echo "${ADMIN_URL%%://*}://${login%%@*}@${ADMIN_URL#*://}"
+}
+
 # Prints the same sales for each of the last 70 days, so that forecasts and advice are alike on any day.
 recent_history() {
     local days
