@@ -31,10 +31,12 @@ struct Subscription {
 
     init(
         _ queue: String, handlers: [Handler], store: (any MessageStore)? = nil, logins: (any KnownLogins)? = nil,
-        batchLimit: Int = 256, thread: HandlerThread = .own, begin: (@Sendable () async -> Void)? = nil
+        batchLimit: Int = 256, prefetch: Int? = nil, thread: HandlerThread = .own,
+        begin: (@Sendable () async -> Void)? = nil
     ) {
         let right = CarameloRuntime.Subscription(
-            queue, handlers: handlers, store: store, logins: logins, batchLimit: batchLimit, thread: thread,
+            queue, handlers: handlers, store: store, logins: logins, batchLimit: batchLimit, prefetch: prefetch,
+            thread: thread,
             begin: begin)
         guard queue == QueueName.requests else {
             real = right
