@@ -55,7 +55,7 @@ struct CalendarEntryTests {
         #expect(entry.fileName == "AV-1-7.ics")
     }
 
-    @Test("arrive unchanged beside the text", .enabled(if: MailServer.isThere, serverIsMissing))
+    @Test("arrive unchanged beside the text", .enabled(if: canUseServer, serverIsMissing))
     func attached() async throws {
         let server = try MailServer()
         defer { server.stop() }

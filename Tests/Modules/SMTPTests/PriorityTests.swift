@@ -4,7 +4,7 @@ import Testing
 
 @testable import CarameloSMTP
 
-@Suite("Mails that wait for a connection", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Mails that wait for a connection", .enabled(if: canUseServer, serverIsMissing))
 struct PriorityTests {
     private typealias Sending = Task<SMTPResult, any Error>
 

@@ -104,7 +104,7 @@ struct RefusalTests {
 
     @Test(
         "of a client without a domain don't last where it gets a name",
-        .enabled(if: MailServer.isThere, serverIsMissing))
+        .enabled(if: canUseServer, serverIsMissing))
     func clientName() async throws {
         let server = try MailServer(#"{"needs_domain": true}"#)
         defer { server.stop() }

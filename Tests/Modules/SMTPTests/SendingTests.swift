@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloSMTP
 
-@Suite("Sending", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Sending", .enabled(if: canUseServer, serverIsMissing))
 struct SendingTests {
     @Test("A mail arrives as it was meant")
     func arrives() async throws {

@@ -40,7 +40,7 @@ struct SilenceRuleTests {
     }
 }
 
-@Suite("Whether a client can reach its server", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Whether a client can reach its server", .enabled(if: canUseServer, serverIsMissing))
 struct ReachTests {
     private func passes(_ client: SMTPClient) async -> Bool { (try? await client.probe()) != nil }
 

@@ -3,8 +3,11 @@ import Testing
 
 @testable import CarameloSMTP
 
+/// Whether the tests with a mail server run. The client's own timeouts would expire while the tests of all other modules
+/// occupy the threads, so these tests run only when they are selected.
+let canUseServer = MailServer.isThere && CommandLine.arguments.contains { $0.hasPrefix("--filter") }
 /// Shown for the suites that are skipped.
-let serverIsMissing = Comment(rawValue: MailServer.hint)
+let serverIsMissing = Comment(rawValue: MailServer.hint + ", and a run of its own: swift test --filter SMTPTests")
 
 /// A connection to a server of the tests.
 /// - Parameters:

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CarameloSMTP
 
-@Suite("A server that throttles", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("A server that throttles", .enabled(if: canUseServer, serverIsMissing))
 struct ThrottlingTests {
     private let patient = SMTPTimeouts(patience: .seconds(100), queueWait: .seconds(300))
 

@@ -4,7 +4,7 @@ import Testing
 @testable import CarameloSMTP
 
 /// The timeouts of RFC 5321, with a second of 30 ms: 9 s for most replies, and 18 s for the last.
-@Suite("Time for a server", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Time for a server", .enabled(if: canUseServer, serverIsMissing))
 struct TimeoutTests {
     private let short = SMTPTimeouts(second: .milliseconds(30))
 
@@ -57,7 +57,7 @@ struct TimeoutTests {
     }
 }
 
-@Suite("Several mails at a time", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Several mails at a time", .enabled(if: canUseServer, serverIsMissing))
 struct ClientTests {
     /// Sends a mail to each, all at once.
     private func send(to addresses: [String], _ client: SMTPClient) async throws -> [SMTPResult] {

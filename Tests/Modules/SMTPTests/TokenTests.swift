@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Logins by OAuth")
 struct TokenTests {
-    @Test("use the token that the file has now", .enabled(if: MailServer.isThere, serverIsMissing))
+    @Test("use the token that the file has now", .enabled(if: canUseServer, serverIsMissing))
     func renewal() async throws {
         let server = try MailServer(#"{"token": ["me@example.com", "second"], "starttls": "required"}"#)
         defer { server.stop() }
@@ -29,7 +29,7 @@ struct TokenTests {
         #expect(received.map(\.login) == ["me@example.com"] && received.allSatisfy(\.isEncrypted))
     }
 
-    @Test("close the connection of the previous token", .enabled(if: MailServer.isThere, serverIsMissing))
+    @Test("close the connection of the previous token", .enabled(if: canUseServer, serverIsMissing))
     func connections() async throws {
         let server = try MailServer(#"{"token": ["me", "1", "2", "3", "4"], "most_connections": 2}"#)
         defer { server.stop() }

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloSMTP
 
-@Suite("A server that is unavailable", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("A server that is unavailable", .enabled(if: canUseServer, serverIsMissing))
 struct UnavailableTests {
     @Test("No server listens")
     func nobody() async throws {
@@ -72,7 +72,7 @@ struct UnavailableTests {
     }
 }
 
-@Suite("Encryption and login", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Encryption and login", .enabled(if: canUseServer, serverIsMissing))
 struct EncryptionTests {
     @Test("smtps:// and STARTTLS, with a login", arguments: [true, false])
     func login(isImplicit: Bool) async throws {
