@@ -48,8 +48,10 @@ extension Notifications {
         {
             view.members[index].state = .mailed
         }
+        // A replayed event gets no retries, so it sends the mail itself after the expected wait.
+        let retries = delivery.isReplay && isOverdue(delivery) ? .max : delivery.attempts
         let plan = TripPlan(
-            for: present.requestID, in: view.members, retries: delivery.attempts, awaitsPrices: event.awaitsPrices)
+            for: present.requestID, in: view.members, retries: retries, awaitsPrices: event.awaitsPrices)
         switch plan {
         case .alreadyMailed: return leaveOut(event, delivery, present, because: "the trip's mail is already sent")
         case .wait(let reason): return wait(delivery, reason)
@@ -58,8 +60,12 @@ extension Notifications {
     }
 
     func wait(_ delivery: Delivery, _ reason: String) -> Verdict {
-        let isOverdue = delivery.attempts > 0 || delivery.timeWaited(for: .trip) ?? .zero > Self.expectedWait
-        return isOverdue ? .tryForDays(reason) : retryQueues.postpone(delivery, for: .trip)
+        isOverdue(delivery) ? .tryForDays(reason) : retryQueues.postpone(delivery, for: .trip)
+    }
+
+    private func isOverdue(_ delivery: Delivery) -> Bool {
+        let isRetry = delivery.attempts > 0 && !delivery.isReplay
+        return isRetry || delivery.timeWaited(for: .trip) ?? .zero > Self.expectedWait
     }
 
     /// Ends an event that needs no mail. If a replica had the event before, that replica may have sent an outdated

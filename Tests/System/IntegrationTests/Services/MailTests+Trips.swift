@@ -1,3 +1,4 @@
+import CarameloAMQP
 import CarameloClient
 import CarameloContract
 import CarameloMailServer
@@ -42,6 +43,41 @@ extension MailTests {
             let entries = confirmations.map { "\($0.to) \($0.calendarFiles.count)" }
             #expect(Set(entries) == ["family@example.com 49", "guest@example.com 1"])
             #expect(Set(confirmations.map(\.messageID)).count == 2)
+        }
+    }
+
+    @Test("confirm a whole trip when only the event of its second booking is replayed")
+    func replayedTrip() async throws {
+        let server = try MailServer()
+        defer { server.stop() }
+        try await TestSystem.with(["booking-intake", "pricing"], environment: environment(server)) { system in
+            try await system.command("flight schedule AV1 --destination Cali --departs 2100-01-01T14:00:00Z --seats 2")
+            var listener = try RawChannel(system.amqpURL)
+            try listener.listen("watch", to: "booking_outcomes", key: "#")
+            let requests = ["Ana", "Luis"].map { name in
+                BookingRequest(
+                    requestID: name, passengerName: name, passengerAge: 30, email: "family@example.com",
+                    destination: "Cali", flightID: "AV1")
+            }
+            let group = JSON.encode(Group(groupID: "trip", requests: requests))
+            _ = try await system.client.ask("booking.group", group, id: nil, timeout: .seconds(60))
+            let outcomes = try listener.take(2).map(\.message)
+            var replay = try #require(outcomes.first { String(decoding: $0.body, as: UTF8.self).contains("Luis") })
+
+            // The original events, in one or two bundles, never reach notifier.
+            var drain = try RawChannel(system.amqpURL)
+            try drain.consume("notifier.settled")
+            _ = try drain.take(2, within: 2)
+            drain.close()
+
+            replay.headers["caramelo-attempts"] = .int(1)
+            replay.headers["caramelo-replay"] = .text("replay")
+            try listener.publish(replay, to: "", key: "notifier.settled")
+            let notifier = try system.start("notifier")
+            try await eventually("a mail or a failure") {
+                try !server.report().mails.isEmpty || notifier.logged.contains("message failed")
+            }
+            #expect(try server.report().mails.map(\.calendarFiles.count) == [2])
         }
     }
 }
