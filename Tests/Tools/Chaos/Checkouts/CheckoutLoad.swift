@@ -14,6 +14,7 @@ final class CheckoutLoad: Sendable {
     private let start = ContinuousClock.now
     private let sent = Locked<[History.Entry]>([])
     private let finished = Locked<[Checkout]>([])
+    private let timer = StallTimer(Load.longTimeout)
 
     init(_ maker: RushMaker, _ clients: [BookingClient], beside load: Load) {
         self.maker = maker
@@ -131,12 +132,15 @@ final class CheckoutLoad: Sendable {
     }
 
     private func untilReply<Received>(to step: String, _ attempt: () async -> Received?) async throws -> Received {
-        let end = ContinuousClock.now + Load.longTimeout
+        let start = ContinuousClock.now
         repeat {
-            if let reply = await attempt() { return reply }
+            if let reply = await attempt() {
+                timer.noteProgress()
+                return reply
+            }
             try await Task.sleep(for: .milliseconds(200))
-        } while .now < end
-        throw TestFailure("\(step) had no reply within \(Load.longTimeout)")
+        } while !timer.hasExpired(since: start)
+        throw TestFailure("\(step) had no reply, and no checkout made progress for \(timer.limit)")
     }
 
     /// In nanoseconds.

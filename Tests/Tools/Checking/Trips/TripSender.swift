@@ -8,7 +8,7 @@ package final class TripSender: Sendable {
     private let chains: ChainSender
     private let observer: Observer
     private let isDisturbed: Bool
-    private let timeout: Duration
+    private let timer: StallTimer
     private let trips = Locked<[String: Trip]>([:])
 
     /// A round is sent again after this time without all its replies. The time doubles with each attempt, up to a limit.
@@ -16,14 +16,14 @@ package final class TripSender: Sendable {
 
     /// - Parameters:
     ///   - isDisturbed: there may be faults, after which the broker delivers commands again.
-    ///   - timeout: the time limit for each round.
+    ///   - timeout: the longest time in which no trip completes a round.
     package init(
         _ addresses: [AMQPAddress], _ translator: Translator, _ observer: Observer, isDisturbed: Bool, timeout: Duration
     ) {
         chains = ChainSender(addresses, translator)
         self.observer = observer
         self.isDisturbed = isDisturbed
-        self.timeout = timeout
+        timer = StallTimer(timeout)
     }
 
     /// The trips with the rounds that have begun.
@@ -32,7 +32,7 @@ package final class TripSender: Sendable {
     package func stop() { chains.stop() }
 
     /// Sends one round after the other.
-    /// - Throws: ``TestFailure`` if a round exceeds the time limit.
+    /// - Throws: ``TestFailure`` if a round is still incomplete at the timeout.
     @discardableResult
     package func perform(_ plan: Trip) async throws -> Trip {
         var trip = plan
@@ -41,33 +41,35 @@ package final class TripSender: Sendable {
             trip.rounds.append(round)
             trips.withLock { [trip] in $0[trip.id] = trip }
             trip.rounds[trip.rounds.count - 1] = try await perform(round, of: plan)
+            timer.noteProgress()
         }
         trips.withLock { [trip] in $0[trip.id] = trip }
         return trip
     }
 
     private func perform(_ plan: Trip.Round, of trip: Trip) async throws -> Trip.Round {
-        let deadline = ContinuousClock.now + timeout
+        let start = ContinuousClock.now
         let chain = Chain(trip.id, plan.links, isNamed: trip.isNamed)
         guard plan.links.contains(where: { !$0.command.requestIDs.isEmpty }) else {
-            return try await send(chain, until: deadline)
+            return try await send(chain, since: start)
         }
-        async let during = view(of: trip, after: .milliseconds(.random(in: 5...40)), until: deadline) { _ in true }
-        var round = try await send(chain, until: deadline)
+        async let during = view(of: trip, after: .milliseconds(.random(in: 5...40)), since: start) { _ in true }
+        var round = try await send(chain, since: start)
         round.during = try await during
-        round.after = try await view(of: trip, after: .zero, until: deadline, where: \.pending.isEmpty)
+        round.after = try await view(of: trip, after: .zero, since: start, where: \.pending.isEmpty)
         return round
     }
 
     /// Publishes a chain, with the same message ids each time, until every link has a reply.
-    private func send(_ chain: Chain, until deadline: ContinuousClock.Instant) async throws -> Trip.Round {
+    private func send(_ chain: Chain, since start: ContinuousClock.Instant) async throws -> Trip.Round {
         var round = Trip.Round(chain.links)
         var attempts: [Int] = []
         var patience = Self.patience.lowerBound
         var due = ContinuousClock.now
         while round.replies.count < chain.links.count {
-            guard .now < deadline else {
-                throw TestFailure("a command of \(chain.subject) had no reply within \(timeout)")
+            guard !timer.hasExpired(since: start) else {
+                throw TestFailure(
+                    "a command of \(chain.subject) had no reply, and no trip made progress for \(timer.limit)")
             }
             // ChainSender itself repeats what the broker has not confirmed.
             if due <= .now, attempts.last.map({ chains[$0].confirmed == chain.links.count }) ?? true {
@@ -83,14 +85,14 @@ package final class TripSender: Sendable {
     }
 
     private func view(
-        of trip: Trip, after delay: Duration, until deadline: ContinuousClock.Instant,
+        of trip: Trip, after delay: Duration, since start: ContinuousClock.Instant,
         where condition: (TripView) -> Bool
     ) async throws -> TripView {
         try await Task.sleep(for: delay)
         repeat {
             if let view = try? await observer.view(of: trip), condition(view) { return view }
             try await Task.sleep(for: .milliseconds(300))
-        } while .now < deadline
-        throw TestFailure("query.trip of \(trip.id) had no reply without pending bookings within \(timeout)")
+        } while !timer.hasExpired(since: start)
+        throw TestFailure("query.trip of \(trip.id) had no reply without pending bookings within \(timer.limit)")
     }
 }
