@@ -117,8 +117,11 @@ def definitions() -> dict:
             keys["dead-letters"] = ".*"
         elif "dead-letters" in facts["exchanges"]:
             keys["dead-letters"] = pattern(queue for queue in own if f"{queue}.quarantine" in queues)
+        # Checking that an exchange exists needs a permission too. The topic permission prevents publishing.
+        checked = facts.get("checks", [])
+        keys |= dict.fromkeys(checked, NOTHING)
         own_made = made.get(name, [])
-        user(name, pattern(own_made), pattern(exchanges_used + SEEN), pattern(consumed[name] + own_made), keys)
+        user(name, pattern(own_made), pattern(exchanges_used + checked + SEEN), pattern(consumed[name] + own_made), keys)
     user("upstream", OWN_QUEUE, pattern(["bookings"]), OWN_QUEUE, {"bookings": routes.permission("upstream")})
     # For the commands `bookings` and `dead-letter`.
     user("operator", OWN_QUEUE, r"^(bookings|dead-letter\.operations|dead-letters|amq\.gen-.*)$",

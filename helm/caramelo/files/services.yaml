@@ -6,6 +6,7 @@
 #   publishes  its routing keys on the exchange `bookings`
 #   exchanges  the other exchanges to which it publishes. amq.default carries replies, quarantined messages, and dead
 #              letters to and from their store; retry.* carries failed messages
+#   checks     the topic exchanges that its messages reach only through a binding; it may check that they exist
 booking-intake:
   queues: [booking-intake.requests, booking-intake.priced, booking-intake.records, booking-intake.groups,
            booking-intake.holds, booking-intake.mails]
@@ -15,6 +16,7 @@ booking-intake:
               # The events of other services, after a listener has refused them.
               booking.priced, candy.accounted, dead-letter.group.opened]
   exchanges: [amq.default, booking_notifications, customer_events, dead-letters, event_bundles, retry.*]
+  checks: [booking_outcomes]
 pricing:
   queues: [pricing.accepted]
   servers: []
