@@ -63,6 +63,20 @@ struct TripTests {
         }
     }
 
+    @Test("a booking may appear as confirmed only before a cancellation that was sent while it was pending")
+    func rememberedCancellation() {
+        var trip = trip(.cancel(["t.1"]))
+        #expect(trip.markingUnsettled(in: booked) == booked)
+
+        let cancellation = trip.rounds.removeLast()
+        trip.rounds[1].links += cancellation.links
+        #expect(trip.markingUnsettled(in: booked).pending == ["t.1"])
+        #expect(trip.markingUnsettled(in: trip.finalState.view) == trip.finalState.view)
+        trip.rounds[1].during = trip.markingUnsettled(in: booked)
+        #expect(judge(trip, stored: trip.finalState.view).kinds == [])
+        #expect(judge(trip, stored: booked).kinds == [.lost])
+    }
+
     @Test("a party that does not fit keeps its seats")
     func fullFlight() {
         var move = trip(.change(ids, Details(flight: "S")))

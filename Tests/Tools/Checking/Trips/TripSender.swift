@@ -40,13 +40,14 @@ package final class TripSender: Sendable {
         for round in plan.rounds {
             trip.rounds.append(round)
             trips.withLock { [trip] in $0[trip.id] = trip }
-            trip.rounds[trip.rounds.count - 1] = try await perform(round, of: plan)
+            trip.rounds[trip.rounds.count - 1] = try await perform(round, of: trip)
             timer.noteProgress()
         }
         trips.withLock { [trip] in $0[trip.id] = trip }
         return trip
     }
 
+    /// - Parameter trip: its last round is `plan`.
     private func perform(_ plan: Trip.Round, of trip: Trip) async throws -> Trip.Round {
         let start = ContinuousClock.now
         let chain = Chain(trip.id, plan.links, isNamed: trip.isNamed)
@@ -90,9 +91,9 @@ package final class TripSender: Sendable {
     ) async throws -> TripView {
         try await Task.sleep(for: delay)
         repeat {
-            if let view = try? await observer.view(of: trip), condition(view) { return view }
+            if let view = try? await trip.markingUnsettled(in: observer.view(of: trip)), condition(view) { return view }
             try await Task.sleep(for: .milliseconds(300))
         } while !timer.hasExpired(since: start)
-        throw TestFailure("query.trip of \(trip.id) had no reply without pending bookings within \(timer.limit)")
+        throw TestFailure("query.trip of \(trip.id) had no reply without unsettled bookings within \(timer.limit)")
     }
 }

@@ -44,6 +44,22 @@ package struct Trip: Sendable, Hashable {
 
     /// The requests that must be stored, including those of rejected exchanges.
     package var requestIDs: [String] { finalState.sales.flatMap { $0.map(\.id) } }
+
+    /// Marks as pending the bookings that may be between their confirmation and a remembered cancellation, which are
+    /// two transactions. These are the bookings that the last round both requests and cancels.
+    package func markingUnsettled(in view: TripView) -> TripView {
+        var before = self
+        before.rounds = rounds.dropLast()
+        let earlier = before.finalState.view.members
+        var view = view
+        for (id, member) in finalState.view.members
+        where earlier[id] == nil && member.status == .cancelled && member.replacedBy == nil {
+            guard view.members[id]?.status == .confirmed else { continue }
+            view.members[id] = nil
+            view.pending.insert(id)
+        }
+        return view
+    }
 }
 
 /// The bookings of a trip at one moment, as `query.trip` returns them. An unknown trip has no members.
