@@ -77,10 +77,27 @@ crash_broker() { crash pod/broker-2; }
 
 # The machine also has replicas of the services. No connection to it is closed or refused.
 loses_broker() {
+    eventually consumes_requests_through broker-3
     matters broker-3
-    under_load 120 lose_node
-    control cluster_status --formatter json | jq -e '.running_nodes | sort == ["rabbit@broker-1", "rabbit@broker-2"]'
+    under_load 120 lose_node remove_lost_broker
     # A service also starts while a node of its URL is gone.
     in_cluster delete pod -l app.kubernetes.io/component=booking-intake --field-selector spec.nodeName=kube-1
     books
+}
+
+# consumes_requests_through BROKER: if no replica of booking-intake does, all replicas are sent to their next node.
+consumes_requests_through() {
+    local consumers
+    consumers=$(control list_consumers queue_name channel_pid | grep -P '^booking-intake\.requests\t') || return
+    if [[ $consumers == *"rabbit@$1"* ]]; then return; fi
+    control close_all_user_connections booking-intake "connect to the next node"
+    return 1
+}
+
+# The runbook's repair, after the whole load. The Job cancels some bookings that do not exist. These commands wait as
+# long as the broker counts the lost node's consumers, and the Job's health check reports them.
+remove_lost_broker() {
+    eventually has_logged 'All commands are sent'
+    control cluster_status --formatter json | jq -e '.running_nodes | sort == ["rabbit@broker-1", "rabbit@broker-2"]'
+    control forget_cluster_node rabbit@broker-3
 }
