@@ -56,7 +56,7 @@ func service(_ name: String, _ dependencies: [Target.Dependency] = [], hasFiles:
 /// What tests share, in `Tests/<path>`.
 func testing(_ path: String, _ dependencies: [Target.Dependency] = [], except files: [String] = []) -> Target {
     .target(
-        name: module(path), dependencies: dependencies + ["CarameloLocking"], path: "Tests/" + path, exclude: files,
+        name: module(path), dependencies: dependencies + ["CarameloLocking"], path: path, exclude: files,
         swiftSettings: strict)
 }
 
@@ -65,7 +65,7 @@ func tool(
     _ name: String, in folder: String, _ dependencies: [Target.Dependency], except files: [String] = []
 ) -> Target {
     .executableTarget(
-        name: name, dependencies: dependencies + ["CarameloLocking"], path: "Tests/" + folder, exclude: files,
+        name: name, dependencies: dependencies + ["CarameloLocking"], path: folder, exclude: files,
         swiftSettings: strict)
 }
 
@@ -202,37 +202,37 @@ let package = Package(
                 "CarameloManagement", "CarameloTime", "CarameloWorkbook", arguments, signals,
             ], path: "Services/Bookings", swiftSettings: strict),
 
-        testing("Fakes/MailServer", ["CarameloSupport"], except: ["server.py"]),
+        testing("Tests/Fakes/MailServer", ["CarameloSupport"], except: ["server.py"]),
         testing(
-            "Support",
+            "Tests/Support",
             [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloContract",
                 "CarameloCGlibc", "CarameloHTTP", "CarameloPostgres", "CarameloRuntime", arguments, signals,
             ], except: ["moving_address.py", "extra-server"]),
-        testing("Tools/Model"),
+        testing("Services/Chaos/Model"),
         testing(
-            "Tools/Checking",
+            "Services/Chaos/Checking",
             ["CarameloAMQP", "CarameloClient", "CarameloContract", "CarameloModel", "CarameloSupport"]),
 
         tool(
-            "caramelo-demo", in: "Tools/Demo",
+            "caramelo-demo", in: "Shared/Tools/Demo",
             ["CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloContract", arguments]),
         tool(
-            "caramelo-chaos", in: "Tools/Chaos",
+            "caramelo-chaos", in: "Services/Chaos/Command",
             [
                 "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
                 "CarameloHealth", "CarameloLanguages", "CarameloModel", "CarameloPostgres", "CarameloRuntime",
                 "CarameloSupport", arguments,
             ]),
         tool(
-            "caramelo-bench", in: "Tools/Bench",
+            "caramelo-bench", in: "Shared/Tools/Bench",
             [
                 "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
                 "CarameloRuntime", "CarameloSupport", arguments,
                 .product(name: "Histogram", package: "hdrhistogram-swift"),
             ]),
-        tool("caramelo-routes", in: "Tools/Routes", ["CarameloContract"]),
-        tool("poison-consumer", in: "Fakes/Poison", ["CarameloContract", "CarameloRuntime", log]),
+        tool("caramelo-routes", in: "Shared/Tools/Routes", ["CarameloContract"]),
+        tool("poison-consumer", in: "Tests/Fakes/Poison", ["CarameloContract", "CarameloRuntime", log]),
 
         tests("Connections", ["CarameloAMQP", "CarameloPostgres", "CarameloRedis", "CarameloSMTP", "CarameloSupport"]),
         tests("Contract", ["CarameloClient", "CarameloSupport"]),
@@ -293,7 +293,8 @@ let package = Package(
 
 // Whoever only runs the system needs no programs for tests and measurements but the demo's.
 if Context.environment["CARAMELO_WITHOUT_TESTS"] != nil {
-    package.targets.removeAll { $0.path?.hasPrefix("Tests/") == true && $0.name != "caramelo-demo" }
+    let folders = ["Tests/", "Services/Chaos/", "Shared/Tools/"]
+    package.targets.removeAll { folders.contains(where: ($0.path ?? "").hasPrefix) && $0.name != "caramelo-demo" }
 }
 
 // The group `quick` builds only the tests that it runs.
@@ -307,11 +308,11 @@ if Context.environment["CARAMELO_QUICK_TESTS_ONLY"] != nil {
 if Context.environment["CARAMELO_BROKEN_CONSUMERS"] != nil {
     let runtime: [Target.Dependency] = ["CarameloRuntime", "CarameloContract", "CarameloTime", log, metrics, arguments]
     let intake = tool(
-        "broken-intake", in: "Fakes/Broken/Intake",
+        "broken-intake", in: "Tests/Fakes/Broken/Intake",
         runtime + ["CarameloAMQP", "CarameloConnections", "CarameloPostgres", lifecycle],
         except: ["Service/Storage/Flights/SeatCounts.swift", "Service/Commands/Ordered/TripChangeCommand.swift"])
     intake.plugins = ["CarameloEmbedFiles"]
-    package.targets += [intake, tool("broken-stats", in: "Fakes/Broken/Stats", runtime + ["CarameloRedis"])]
+    package.targets += [intake, tool("broken-stats", in: "Tests/Fakes/Broken/Stats", runtime + ["CarameloRedis"])]
 }
 
 // Without optimisation these loops over bytes would take most of the services' time in a whole run of the tests.

@@ -123,7 +123,7 @@ empty_folder() {
         "$servers" stop "${file%/port}" --remove
     done
     for file in "$1"/*/network; do
-        if [[ -e $file ]]; then "$root/Tests/Tools/Servers/cluster" stop "${file%/network}"; fi
+        if [[ -e $file ]]; then "$root/Shared/Tools/Servers/cluster" stop "${file%/network}"; fi
     done
     rm -rf "${1:?}"/*
 }

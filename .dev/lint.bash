@@ -25,7 +25,7 @@ lint() {
     has_no_mutex || status=1
     # Sourced files are checked with the scripts that source them.
     mapfile -t shell < <(scripts_for '(ba)?sh')
-    shellcheck --external-sources --source-path=SCRIPTDIR:Tests/Tools/Servers "${shell[@]}" || status=1
+    shellcheck --external-sources --source-path=SCRIPTDIR:Shared/Tools/Servers "${shell[@]}" || status=1
     mapfile -t python < <({ find "${SOURCES[@]}" .dev -name '*.py' && scripts_for 'python3?'; } | sort -u)
     pyflakes3 "${python[@]}" || status=1
     # One by one, since each script is a program of its own.
@@ -40,7 +40,7 @@ lint() {
 
 # The optimizer can break Mutex in asynchronous code; see Locked.swift. The tools are built as releases too.
 has_no_mutex() {
-    grep -rnw Mutex --include='*.swift' --exclude=Locked.swift --exclude-dir=.build Services Shared Tests/Tools || return 0
+    grep -rnw Mutex --include='*.swift' --exclude=Locked.swift --exclude-dir=.build Services Shared || return 0
     say "Error: use Locked instead of Mutex"
     return 1
 }

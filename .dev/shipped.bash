@@ -25,7 +25,7 @@ build_package() {
 test_shipped() {
     local title="the ${1##*/} programs with the libraries of $2"
     step "Preparing $title"
-    Tests/Tools/Servers/with-libraries "$2" "$1-$2" "$1"/* || return
+    Shared/Tools/Servers/with-libraries "$2" "$1-$2" "$1"/* || return
     test_programs "$1-$2" "$title"
 }
 

@@ -15,7 +15,7 @@ import output
 
 SERVICE = output.ROOT / "Services/BookingIntake"
 DATABASE = SERVICE / "Storage/Database"
-SERVERS = output.ROOT / "Tests/Tools/Servers/servers"
+SERVERS = output.ROOT / "Shared/Tools/Servers/servers"
 INTRODUCTION = """<!-- Generated from the migrations by ./dev generate. Edit the sources, not this file. -->
 
 # Database schema

@@ -46,7 +46,7 @@ package struct ProcessTable: Sendable {
         return usage
     }
 
-    /// The names and process ids of the servers in a folder of `Tests/Tools/Servers/servers`.
+    /// The names and process ids of the servers in a folder of `Shared/Tools/Servers/servers`.
     package static func servers(in folder: String) -> [(name: String, processes: [Int32])] {
         [("RabbitMQ", "rabbitmq"), ("PostgreSQL", "postgres"), ("Redis", "redis")].map { title, name in
             let record = (try? String(contentsOfFile: folder + "/run/" + name, encoding: .utf8)) ?? ""

@@ -48,7 +48,7 @@ class Deployment(contextlib.ExitStack):
             self.start(name)
 
     def servers(self, action, *arguments):
-        subprocess.run([ROOT / "Tests/Tools/Servers/servers", action, self.folder / "servers", *arguments], check=True,
+        subprocess.run([ROOT / "Shared/Tools/Servers/servers", action, self.folder / "servers", *arguments], check=True,
                        env={**os.environ, "CARAMELO_BROKER_METRICS_PORT": str(self.metrics_port)}, stdout=subprocess.DEVNULL)
 
     def manage(self, method, path, body=None):
