@@ -2,7 +2,7 @@ import CarameloContract
 
 extension BookingOutcome {
     /// Sets the amounts of a price and their currency.
-    public mutating func setPrice(_ price: Price) {
+    package mutating func setPrice(_ price: Price) {
         baseFare = price.baseFare
         discount = price.discount
         tax = price.tax

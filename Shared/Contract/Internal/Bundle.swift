@@ -16,7 +16,7 @@ public enum Bundle {
         /// The event: a JSON object.
         public let body: [UInt8]
 
-        /// - Parameters: as the properties of the same names say.
+        /// Creates an entry from an event and the properties of its message.
         public init(
             messageID: String?, correlationID: String?, traceparent: String?, tracestate: String?, body: [UInt8]
         ) {

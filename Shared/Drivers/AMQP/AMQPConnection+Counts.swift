@@ -9,7 +9,7 @@ extension AMQPConnection {
 
     /// Returns a queue's numbers of ready messages and of consumers; `nil` if its leader seems not to reply. If both
     /// numbers are zero, the queue may also have no leader.
-    public mutating func look(
+    package mutating func look(
         at queue: String, channel: UInt16
     ) throws(AMQPError) -> (messages: Int, consumers: Int)? {
         let start = ContinuousClock.now

@@ -49,7 +49,7 @@ extension AMQPConnection {
     /// - Parameters:
     ///   - appID: the `app_id`, if the message has none.
     ///   - isHeld: whether it may wait for further messages, until ``flush()``.
-    public mutating func publish(
+    package mutating func publish(
         _ message: AMQPMessage, to exchange: String, routingKey: String, by appID: String? = nil, isMandatory: Bool,
         isHeld: Bool = false, channel: UInt16
     ) throws(AMQPError) {
@@ -86,7 +86,7 @@ extension AMQPConnection {
     }
 
     /// Sends the held messages. Call it before any other method.
-    public mutating func flush() throws(AMQPError) {
+    package mutating func flush() throws(AMQPError) {
         guard writeBuffer.used > 0 else { return }
         guard writeBuffer.empty(into: socket) else {
             throw AMQPError(.connectionLost, "publishing: the connection takes nothing")

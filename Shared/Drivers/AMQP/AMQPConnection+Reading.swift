@@ -35,7 +35,7 @@ extension AMQPConnection {
 
     /// The next frame's contents; `nil` if nothing more has arrived. Also sends heartbeats when due.
     /// - Throws: ``AMQPError`` when the connection is lost or the broker closed it or one of its channels.
-    public mutating func next() throws(AMQPError) -> AMQPIncoming? {
+    package mutating func next() throws(AMQPError) -> AMQPIncoming? {
         while true {
             var frame = unsafe amqp_frame_t()
             var none = timeval(tv_sec: 0, tv_usec: 0)
@@ -50,7 +50,7 @@ extension AMQPConnection {
     }
 
     /// Waits for the next frame's contents; `nil` if nothing arrives before `deadline`.
-    public mutating func next(before deadline: ContinuousClock.Instant) throws(AMQPError) -> AMQPIncoming? {
+    package mutating func next(before deadline: ContinuousClock.Instant) throws(AMQPError) -> AMQPIncoming? {
         while true {
             if let incoming = try next() { return incoming }
             let rest = (deadline - .now) / .milliseconds(1)

@@ -5,13 +5,12 @@ import Glibc
 /// An open connection to one RabbitMQ node.
 ///
 /// It is not thread-safe. No call waits longer than ``Limits/rpcSeconds``, or two heartbeats if the network is silent.
-@safe public struct AMQPConnection: ~Copyable {
-    /// Time limits.
-    public enum Limits {
+@safe package struct AMQPConnection: ~Copyable {
+    package enum Limits {
         /// Seconds to connect and log in, and for each synchronous method.
-        public static let rpcSeconds = 10
+        package static let rpcSeconds = 10
         /// Seconds between heartbeats. The connection counts as lost after two without a reply.
-        public static let heartbeatSeconds: Int32 = 10
+        package static let heartbeatSeconds: Int32 = 10
     }
 
     /// The frame size that we ask for, RabbitMQ's default; the broker may demand less.
@@ -37,7 +36,7 @@ import Glibc
     ///     time.
     /// - Throws: ``AMQPError`` if the node is unavailable, refuses the login, has no such vhost, or has an untrusted
     ///   certificate.
-    public init(to address: AMQPAddress, name: String, onlyReads: Bool = false) throws(AMQPError) {
+    package init(to address: AMQPAddress, name: String, onlyReads: Bool = false) throws(AMQPError) {
         let state = try unsafe Self.logIn(to: address, name: name)
         unsafe self.state = unsafe state
         if onlyReads {
@@ -100,20 +99,20 @@ import Glibc
     deinit { unsafe amqp_destroy_connection(state) }
 
     /// Closes the connection. The broker returns unacknowledged messages to their queues.
-    public consuming func close() { logOut() }
+    package consuming func close() { logOut() }
 
     /// Like ``close()``, for a connection that a class holds and so can't consume. The socket closes when the class is
     /// freed.
     package func logOut() { unsafe amqp_connection_close(state, AMQP_REPLY_SUCCESS) }
 
     /// The socket, for poll(2). Call ``next()`` until it returns `nil` before waiting for it.
-    public var socket: Int32 { unsafe amqp_get_sockfd(state) }
+    package var socket: Int32 { unsafe amqp_get_sockfd(state) }
     /// Whether ``next()`` has buffered frames, which were read while a synchronous method waited for its reply.
-    public var hasUnread: Bool { unsafe amqp_frames_enqueued(state) != 0 || amqp_data_in_buffer(state) != 0 }
+    package var hasUnread: Bool { unsafe amqp_frames_enqueued(state) != 0 || amqp_data_in_buffer(state) != 0 }
 
     /// Whether the socket has room. Without this check, a write could hang for ever if the broker is blocked or
     /// unreachable.
-    public var isWritable: Bool {
+    package var isWritable: Bool {
         var descriptor = pollfd(fd: socket, events: Int16(POLLOUT), revents: 0)
         return unsafe poll(&descriptor, 1, 0) != 0
     }
@@ -125,20 +124,19 @@ import Glibc
         if let error = unsafe AMQPError(amqp_get_rpc_reply(state), while: action()) { throw error }
     }
 
-    /// Opens a channel.
-    public func openChannel(_ channel: UInt16) throws(AMQPError) {
+    package func openChannel(_ channel: UInt16) throws(AMQPError) {
         unsafe amqp_channel_open(state, channel)
         try check("opening channel \(channel)")
     }
 
     /// Closes a channel: its unacknowledged messages go back to their queues.
-    public func closeChannel(_ channel: UInt16) throws(AMQPError) {
+    package func closeChannel(_ channel: UInt16) throws(AMQPError) {
         let reply = unsafe amqp_channel_close(state, channel, AMQP_REPLY_SUCCESS)
         if let error = unsafe AMQPError(reply, while: "closing channel \(channel)") { throw error }
     }
 
     /// Opens a channel again after the broker has closed it.
-    public func reopenChannel(_ channel: UInt16) throws(AMQPError) {
+    package func reopenChannel(_ channel: UInt16) throws(AMQPError) {
         var confirmation = amqp_channel_close_ok_t()
         let status = unsafe amqp_send_method(state, channel, AMQP_CHANNEL_CLOSE_OK_METHOD, &confirmation)
         guard status == 0 else { throw AMQPError(status: status, while: "closing channel \(channel)") }
@@ -148,7 +146,7 @@ import Glibc
     /// Declares a durable exchange.
     /// - Parameter isPassive: only check that the exchange exists (404 otherwise). From RabbitMQ 4.2.7 and 4.3.1 on,
     ///   the check needs some permission on the exchange (403 otherwise).
-    public mutating func declareExchange(
+    package mutating func declareExchange(
         _ name: String, type: String, isPassive: Bool = false, channel: UInt16
     ) throws(AMQPError) {
         arena.recycle()
@@ -163,7 +161,7 @@ import Glibc
     ///   - isPassive: as for exchanges.
     /// - Returns: its name, and the numbers of ready messages and of consumers.
     @discardableResult
-    public mutating func declareQueue(
+    package mutating func declareQueue(
         _ name: String, isDurable: Bool = true, isPassive: Bool = false, arguments: AMQPTable = [:], channel: UInt16
     ) throws(AMQPError) -> (name: String, messages: Int, consumers: Int) {
         arena.recycle()
@@ -178,14 +176,13 @@ import Glibc
     }
 
     /// Deletes a queue with its messages, if it exists.
-    public mutating func deleteQueue(_ name: String, channel: UInt16) throws(AMQPError) {
+    package mutating func deleteQueue(_ name: String, channel: UInt16) throws(AMQPError) {
         arena.recycle()
         unsafe amqp_queue_delete(state, channel, arena.bytes(name), 0, 0)
         try check("deleting the queue '\(name)'")
     }
 
-    /// Binds a queue to an exchange.
-    public mutating func bind(
+    package mutating func bind(
         queue: String, to exchange: String, routingKey: String, channel: UInt16
     ) throws(AMQPError) {
         arena.recycle()
@@ -194,8 +191,7 @@ import Glibc
         try check("binding '\(queue)' to '\(exchange)' by '\(routingKey)'")
     }
 
-    /// Binds an exchange to another exchange.
-    public mutating func bind(
+    package mutating func bind(
         exchange: String, to source: String, routingKey: String, channel: UInt16
     ) throws(AMQPError) {
         arena.recycle()
@@ -205,7 +201,7 @@ import Glibc
     }
 
     /// Switches publisher confirms on; delivery tags begin with 1.
-    public func selectConfirms(channel: UInt16) throws(AMQPError) {
+    package func selectConfirms(channel: UInt16) throws(AMQPError) {
         unsafe amqp_confirm_select(state, channel)
         try check("asking for publisher confirms")
     }
@@ -214,7 +210,7 @@ import Glibc
     /// - Parameter noAck: without acknowledgement, as direct reply-to demands.
     /// - Returns: the consumer's tag.
     @discardableResult
-    public mutating func consume(
+    package mutating func consume(
         _ queue: String, prefetch: UInt16, channel: UInt16, noAck: Bool = false, arguments: AMQPTable = [:]
     ) throws(AMQPError) -> String {
         if !noAck {
@@ -229,7 +225,7 @@ import Glibc
     }
 
     /// Ends a consumer. The messages that it has received can still be acknowledged.
-    public mutating func cancel(_ tag: String, channel: UInt16) throws(AMQPError) {
+    package mutating func cancel(_ tag: String, channel: UInt16) throws(AMQPError) {
         arena.recycle()
         unsafe amqp_basic_cancel(state, channel, arena.bytes(tag))
         try check("cancelling a consumer")
@@ -241,7 +237,7 @@ import Glibc
     ///
     /// Hold few such messages at a time. A quorum queue counts each as a consumer until it is acknowledged, and before
     /// RabbitMQ 4.1.1 a queue with more than 32 consumers can lose messages when it restarts or changes its leader.
-    public mutating func get(_ queue: String, channel: UInt16) throws(AMQPError) {
+    package mutating func get(_ queue: String, channel: UInt16) throws(AMQPError) {
         arena.recycle()
         var method = unsafe amqp_basic_get_t(ticket: 0, queue: arena.bytes(queue), no_ack: 0)
         let status = unsafe amqp_send_method(state, channel, AMQP_BASIC_GET_METHOD, &method)
@@ -249,7 +245,7 @@ import Glibc
     }
 
     /// Acknowledges a message (`multiple`: and all before it on the channel).
-    public func acknowledge(_ tag: UInt64, multiple: Bool, channel: UInt16) throws(AMQPError) {
+    package func acknowledge(_ tag: UInt64, multiple: Bool, channel: UInt16) throws(AMQPError) {
         let status = unsafe amqp_basic_ack(state, channel, tag, multiple ? 1 : 0)
         guard status == 0 else { throw AMQPError(status: status, while: "acknowledging") }
     }

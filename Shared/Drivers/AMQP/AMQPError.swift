@@ -18,7 +18,7 @@ public struct AMQPError: Error, Sendable, CustomStringConvertible {
     /// A text for people: what was attempted, and why it failed. It never contains a password or a body.
     public let description: String
 
-    /// - Parameters: as the properties of the same names say.
+    /// Creates an error with a description for logs and users.
     public init(_ code: Code, _ description: String) {
         self.code = code
         self.description = description

@@ -89,22 +89,16 @@ public struct AMQPMessage: Sendable, Equatable {
 }
 
 /// A delivered message. It is a class because copying so many properties for each step would be slow.
-public final class AMQPDelivery: Sendable {
-    /// The channel it came on.
-    public let channel: UInt16
-    /// Its delivery tag.
-    public let tag: UInt64
+@usableFromInline package final class AMQPDelivery: Sendable {
+    package let channel: UInt16
+    package let tag: UInt64
     /// Whether it may have been delivered before.
-    public let isRedelivered: Bool
-    /// The exchange it was published to.
-    public let exchange: String
-    /// The routing key it was published with.
-    public let routingKey: String
-    /// The message.
-    public let message: AMQPMessage
+    package let isRedelivered: Bool
+    package let exchange: String
+    package let routingKey: String
+    @usableFromInline package let message: AMQPMessage
 
-    /// - Parameters: as the properties of the same names say.
-    public init(
+    package init(
         channel: UInt16, tag: UInt64, isRedelivered: Bool, exchange: String, routingKey: String, message: AMQPMessage
     ) {
         self.channel = channel
@@ -117,7 +111,7 @@ public final class AMQPDelivery: Sendable {
 }
 
 /// Something that the broker sends unasked.
-public enum AMQPIncoming: Sendable {
+package enum AMQPIncoming: Sendable {
     /// A message for a consumer, or the reply to ``AMQPConnection/get(_:channel:)``.
     case delivery(AMQPDelivery)
     /// The queue asked by ``AMQPConnection/get(_:channel:)`` is empty.

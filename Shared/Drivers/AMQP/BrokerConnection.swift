@@ -1,12 +1,11 @@
 import CarameloConnections
 
 /// A connection to the broker that reconnects by itself. It runs on its own thread and holds the state of its role.
-public actor BrokerConnection<Role: ConnectionRole> {
+package actor BrokerConnection<Role: ConnectionRole> {
     /// The connection's thread. Tasks that often wait for the connection can run there, too.
-    public nonisolated let thread: ConnectionThread
+    package nonisolated let thread: ConnectionThread
     private let ownsThread: Bool
-    /// The thread.
-    public nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe thread.asUnownedSerialExecutor() }
+    package nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe thread.asUnownedSerialExecutor() }
 
     private let addresses: [AMQPAddress]
     private let name: String
@@ -16,7 +15,7 @@ public actor BrokerConnection<Role: ConnectionRole> {
     private var connection: AMQPConnection?
     private var isStarted = false
     /// Whether ``stop()`` was called.
-    public private(set) var isStopping = false
+    package private(set) var isStopping = false
     private var wasReady = false
     /// Tasks that wait until the connection is open and ready.
     private var waiting: [CheckedContinuation<Void, Never>] = []
@@ -32,7 +31,7 @@ public actor BrokerConnection<Role: ConnectionRole> {
     ///   - thread: another connection's thread, to share; `nil` for one of its own.
     ///   - maxBackoff: the maximum backoff between two attempts to connect.
     ///   - report: called with each change of the connection's state.
-    public init(
+    package init(
         _ name: String, to addresses: [AMQPAddress], role: sending Role, thread: ConnectionThread? = nil,
         maxBackoff: Duration = .seconds(30), report: @escaping @Sendable (ConnectionEvent) -> Void = { _ in }
     ) {
@@ -50,7 +49,7 @@ public actor BrokerConnection<Role: ConnectionRole> {
     // MARK: Its life
 
     /// Runs ``run()`` in a task of its own, unless that has been done.
-    public func start() {
+    package func start() {
         guard !isStarted else { return }
         isStarted = true
         Task { await run() }
@@ -58,7 +57,7 @@ public actor BrokerConnection<Role: ConnectionRole> {
 
     /// Keeps the connection open until ``stop()``. The first node is chosen at random, so that losing a node breaks
     /// only some connections.
-    public func run() async {
+    package func run() async {
         var node = Int.random(in: addresses.indices)
         var attempt = 0
         while !isStopping, !Task.isCancelled {
@@ -92,7 +91,7 @@ public actor BrokerConnection<Role: ConnectionRole> {
     }
 
     /// Closes the connection and ends ``run()``.
-    public func stop() {
+    package func stop() {
         isStopping = true
         thread.watch(nil, for: self)
         role.lose(nil)
@@ -104,7 +103,7 @@ public actor BrokerConnection<Role: ConnectionRole> {
     }
 
     /// Closes the connection, losing everything in flight. ``run()`` opens a new one.
-    public func end(because error: AMQPError) { if connection != nil { fail(error) } }
+    package func end(because error: AMQPError) { if connection != nil { fail(error) } }
 
     private func fail(_ error: AMQPError) {
         connection = nil
@@ -129,7 +128,7 @@ public actor BrokerConnection<Role: ConnectionRole> {
 
     /// Returns when the connection is open.
     /// - Throws: the last node's error, once each node has been tried.
-    public func connect() async throws(AMQPError) {
+    package func connect() async throws(AMQPError) {
         guard connection == nil else { return }
         if isStopping { throw AMQPError(.connectionLost, "the connection was closed") }
         start()
@@ -138,7 +137,7 @@ public actor BrokerConnection<Role: ConnectionRole> {
 
     /// Returns when the connection is open and its role is ready.
     /// - Throws: `CancellationError` after ``stop()``.
-    public func ready() async throws(CancellationError) {
+    package func ready() async throws(CancellationError) {
         while !isStopping, !isUsable {
             await withCheckedContinuation { if isStopping || isUsable { $0.resume() } else { waiting.append($0) } }
         }
@@ -152,7 +151,7 @@ public actor BrokerConnection<Role: ConnectionRole> {
     /// Runs `body` with the role and the connection. An error ends the connection.
     /// - Returns: `nil` if there is no connection, or `body` failed.
     @discardableResult
-    public func perform<T: Sendable>(
+    package func perform<T: Sendable>(
         _ body: @Sendable (inout Role, inout AMQPConnection) throws(AMQPError) -> T
     ) -> T? {
         guard var current = connection.take() else { return nil }
@@ -169,7 +168,7 @@ public actor BrokerConnection<Role: ConnectionRole> {
     }
 
     /// Like ``perform(_:)``, but without waiting for it. Calls keep their order.
-    public nonisolated func performLater(
+    package nonisolated func performLater(
         _ body: @escaping @Sendable (inout Role, inout AMQPConnection) throws(AMQPError) -> Void
     ) {
         Task(executorPreference: thread) { await self.perform(body) }
@@ -217,10 +216,10 @@ public actor BrokerConnection<Role: ConnectionRole> {
 }
 
 /// Delays between attempts to reach a server.
-public enum Backoff {
+package enum Backoff {
     /// Exponential backoff from 0.5 s to 30 s. Up to half is taken off as jitter, so that replicas don't reconnect at
     /// once.
-    public static func delay(_ attempt: Int) -> Duration {
+    package static func delay(_ attempt: Int) -> Duration {
         let maxMilliseconds = min(30_000, 500 << min(attempt, 10))
         return .milliseconds(Int.random(in: maxMilliseconds / 2...maxMilliseconds))
     }

@@ -3,7 +3,7 @@
 /// Some confirms never come. If a channel was opened while a cluster's queue had no leader, its messages are refused or
 /// hang until the lost node is back (measured with RabbitMQ 3.10.8). The timeout doubles with each attempt, so that a
 /// slow broker is not flooded with duplicates.
-public struct ConfirmTimeout: Sendable {
+package struct ConfirmTimeout: Sendable {
     private static let minTimeout = Duration.seconds(6)
     private static let maxTimeout = Duration.seconds(96)
 
@@ -11,18 +11,18 @@ public struct ConfirmTimeout: Sendable {
     private var start = ContinuousClock.now
 
     /// Begins with the shortest time, 6 s.
-    public init() {}
+    package init() {}
 
     /// Called when a confirm arrives.
-    public mutating func restore() { limit = Self.minTimeout }
+    package mutating func restore() { limit = Self.minTimeout }
 
     /// Restarts the timeout at the end of an alarm, during which no confirm could come.
-    public mutating func begin() { start = .now }
+    package mutating func begin() { start = .now }
 
     /// Checks whether the oldest unconfirmed message has waited too long.
     /// - Parameter published: when it was published.
     /// - Throws: ``AMQPError`` with the code `timedOut` if it has.
-    public mutating func check(_ published: ContinuousClock.Instant) throws(AMQPError) {
+    package mutating func check(_ published: ContinuousClock.Instant) throws(AMQPError) {
         guard ContinuousClock.now - max(published, start) > limit else { return }
         let waited = limit.components.seconds
         limit = min(limit * 2, Self.maxTimeout)

@@ -1,6 +1,6 @@
 /// What a ``BrokerConnection`` is used for. The role sets up each new connection and handles what arrives, on the
 /// connection's thread.
-public protocol ConnectionRole: SendableMetatype {
+package protocol ConnectionRole: SendableMetatype {
     /// Sets up a new connection.
     mutating func open(on connection: inout AMQPConnection) throws(AMQPError)
     /// Takes one thing that the broker has sent.
@@ -20,17 +20,14 @@ public protocol ConnectionRole: SendableMetatype {
 
 extension ConnectionRole {
     /// Two seconds, which heartbeats need.
-    public var maxIdleMilliseconds: Int32 { 2_000 }
-    /// Always.
-    public var isReady: Bool { true }
-    /// Nothing is published.
-    public static var onlyReads: Bool { true }
-    /// Nothing to do.
-    public mutating func pause(on _: inout AMQPConnection) {}
+    package var maxIdleMilliseconds: Int32 { 2_000 }
+    package var isReady: Bool { true }
+    package static var onlyReads: Bool { true }
+    package mutating func pause(on _: inout AMQPConnection) {}
 }
 
 /// What becomes of a ``BrokerConnection``.
-public enum ConnectionEvent: Sendable {
+package enum ConnectionEvent: Sendable {
     /// It is open, to this node.
     case connected(AMQPAddress)
     /// It is open, and work may go on.

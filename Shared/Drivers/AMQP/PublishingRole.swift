@@ -1,9 +1,7 @@
 /// Publishes messages and tells when the broker has confirmed each.
-public struct PublishingRole: ConnectionRole {
-    /// The channel on which it publishes.
-    public static let channel: UInt16 = 1
-    /// It publishes.
-    public static let onlyReads = false
+package struct PublishingRole: ConnectionRole {
+    package static let channel: UInt16 = 1
+    package static let onlyReads = false
     private static let minChannelAge = Duration.seconds(10)
 
     /// A message that awaits its confirm.
@@ -25,12 +23,12 @@ public struct PublishingRole: ConnectionRole {
     private var confirmTimeout = ConfirmTimeout()
     private var renewedAt = ContinuousClock.now
     /// Whether the broker takes messages: it has no alarm.
-    public private(set) var isReady = true
+    package private(set) var isReady = true
 
     /// - Parameters:
     ///   - setUp: what is to be done on ``channel`` before anything is published.
     ///   - deliver: takes what is consumed on that channel, such as replies.
-    public init(
+    package init(
         setUp: @escaping @Sendable (inout AMQPConnection) throws(AMQPError) -> Void = { _ in },
         deliver: @escaping @Sendable (AMQPMessage) -> Void = { _ in }
     ) {
@@ -39,7 +37,7 @@ public struct PublishingRole: ConnectionRole {
     }
 
     /// Opens the channel and asks for confirms.
-    public mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
+    package mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
         try connection.openChannel(Self.channel)
         try setUp(&connection)
         try connection.selectConfirms(channel: Self.channel)
@@ -59,7 +57,7 @@ public struct PublishingRole: ConnectionRole {
     }
 
     /// Publishes messages as soon as there is room, and reports their results to `round`.
-    public mutating func publish(_ round: PublishingRound, on connection: inout AMQPConnection) throws(AMQPError) {
+    package mutating func publish(_ round: PublishingRound, on connection: inout AMQPConnection) throws(AMQPError) {
         // Recorded before the first byte is sent, so that a failure reports all of them.
         for index in round.messages.indices { entries.append(Entry(round: round, index: index)) }
         try send(on: &connection)
@@ -87,7 +85,7 @@ public struct PublishingRole: ConnectionRole {
     }
 
     /// Notes confirms and returns.
-    public mutating func receive(
+    package mutating func receive(
         _ incoming: AMQPIncoming, on connection: inout AMQPConnection
     ) throws(AMQPError) {
         switch incoming {
@@ -144,13 +142,13 @@ public struct PublishingRole: ConnectionRole {
     }
 
     /// Ends the connection when a confirm is overdue.
-    public mutating func pause(on _: inout AMQPConnection) throws(AMQPError) {
+    package mutating func pause(on _: inout AMQPConnection) throws(AMQPError) {
         guard isReady, head < entries.count else { return }
         try confirmTimeout.check(entries[head].round.start)
     }
 
     /// Reports all unconfirmed messages as lost: the broker may have them or not.
-    public mutating func lose(_ error: AMQPError?) {
+    package mutating func lose(_ error: AMQPError?) {
         let lost = entries[head...]
         entries = []
         head = 0

@@ -1,16 +1,13 @@
 /// A message, and where it is published to.
-public struct Publication: Sendable {
+package struct Publication: Sendable {
     /// The exchange; empty for the default exchange, which routes to the queue that the routing key names.
-    public let exchange: String
-    /// The routing key.
-    public let routingKey: String
+    package let exchange: String
+    package let routingKey: String
     /// Whether the broker returns the message when no queue is bound for it.
-    public let isMandatory: Bool
-    /// The message.
-    public let message: AMQPMessage
+    package let isMandatory: Bool
+    package let message: AMQPMessage
 
-    /// - Parameters: as the properties of the same names say.
-    public init(_ message: AMQPMessage, to exchange: String, routingKey: String, isMandatory: Bool = true) {
+    package init(_ message: AMQPMessage, to exchange: String, routingKey: String, isMandatory: Bool = true) {
         self.exchange = exchange
         self.routingKey = routingKey
         self.isMandatory = isMandatory
@@ -19,9 +16,8 @@ public struct Publication: Sendable {
 }
 
 /// A message that the broker did not confirm.
-public struct Unconfirmed: Sendable {
-    /// Why it was not confirmed.
-    public enum Reason: Sendable, CustomStringConvertible {
+package struct Unconfirmed: Sendable {
+    package enum Reason: Sendable, CustomStringConvertible {
         /// The connection was lost before the confirm. The broker may or may not have the message.
         case lost(AMQPError?)
         /// The broker refused it, such as for a queue without a leader.
@@ -29,8 +25,7 @@ public struct Unconfirmed: Sendable {
         /// No queue is bound for it.
         case returned(String)
 
-        /// For people.
-        public var description: String {
+        package var description: String {
             switch self {
             case .lost: "the connection was lost"
             case .refused: "the broker refused it"
@@ -39,14 +34,12 @@ public struct Unconfirmed: Sendable {
         }
     }
 
-    /// Its place among those published together.
-    public let index: Int
-    /// Why it was not confirmed.
-    public let reason: Reason
+    package let index: Int
+    package let reason: Reason
 }
 
 /// Messages published together. @unchecked because it is used on the connection's thread only.
-public final class PublishingRound: @unchecked Sendable {
+package final class PublishingRound: @unchecked Sendable {
     let messages: [Publication]
     let start = ContinuousClock.now
     private var missing: Int
@@ -90,7 +83,7 @@ extension BrokerConnection<PublishingRole> {
     ///   - recover: returns what to publish instead of the unconfirmed messages. It gets the number of earlier failed
     ///     rounds, and may wait or throw.
     /// - Throws: what `recover` throws; `CancellationError` when the connection is stopped.
-    public func publishUntilConfirmed(
+    package func publishUntilConfirmed(
         _ messages: [Publication], onSent: @Sendable () -> Void = {},
         recover: @Sendable ([(message: Publication, reason: Unconfirmed.Reason)], Int) async throws -> [Publication]
     ) async throws {
@@ -119,7 +112,7 @@ extension BrokerConnection<PublishingRole> {
     /// Publishes messages once, when the connection is ready.
     /// - Returns: those that were not confirmed.
     /// - Throws: `CancellationError` when the connection is stopped.
-    public func publish(
+    package func publish(
         _ messages: [Publication], onSent: @Sendable () -> Void = {}
     ) async throws(CancellationError) -> [Unconfirmed] {
         try await ready()

@@ -8,9 +8,9 @@ import Glibc
 /// this executor too, to use a connection without changing threads.
 ///
 /// It is @unchecked because the mutex guards the shared state, and the rest is set before the thread starts.
-public final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Sendable {
+package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Sendable {
     /// A socket to wait for, and an action for when it is readable.
-    public struct Watch: Sendable {
+    package struct Watch: Sendable {
         let socket: Int32
         let interval: Int32
         let onReady: @Sendable () -> Void
@@ -20,7 +20,7 @@ public final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Se
         ///   - interval: milliseconds after which `onReady` is called even if nothing arrived, however busy the thread
         ///     is. Heartbeats and timeouts depend on it.
         ///   - onReady: called on the thread when any watched socket is readable or the interval is over.
-        public init(socket: Int32, interval: Int32, onReady: @escaping @Sendable () -> Void) {
+        package init(socket: Int32, interval: Int32, onReady: @escaping @Sendable () -> Void) {
             self.socket = socket
             self.interval = interval
             self.onReady = onReady
@@ -41,7 +41,7 @@ public final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Se
 
     /// Starts the thread.
     /// - Parameter name: shown by tools such as `top -H`; at most 15 bytes are kept.
-    public init(name: String) {
+    package init(name: String) {
         var ends: [Int32] = [-1, -1]
         let failedPipe = pipe(&ends)
         precondition(failedPipe == 0, "cannot make a pipe (errno \(errno))")
@@ -94,20 +94,20 @@ public final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Se
     }
 
     /// Replaces the socket that is watched for `watcher`; `nil` ends the watch.
-    public func watch(_ watch: Watch?, for watcher: AnyObject) {
+    package func watch(_ watch: Watch?, for watcher: AnyObject) {
         let id = ObjectIdentifier(watcher)
         state.withLock { $0.watches[id] = watch }
         wake()
     }
 
     /// Ends the thread after the jobs that are already queued. Call it from the actor's `deinit`.
-    public func stop() {
+    package func stop() {
         state.withLock { $0.isStopped = true }
         wake()
     }
 
     /// Queues a job of the actor (called by the Swift runtime).
-    public func enqueue(_ job: consuming ExecutorJob) {
+    package func enqueue(_ job: consuming ExecutorJob) {
         // The runtime doesn't retain an executor. Once queued, the job may run and release the last actor, which ends
         // the thread and frees this object before `wake` has returned.
         let retained = Unmanaged.passRetained(self)
@@ -118,12 +118,12 @@ public final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked Se
     }
 
     /// Traps unless the caller is on this thread (called by the Swift runtime for `assumeIsolated`).
-    public func checkIsolated() {
+    package func checkIsolated() {
         precondition(isCurrent, "called off the connection's thread")
     }
 
     /// The thread of the caller, if it is one of these.
-    public static var current: ConnectionThread? {
+    package static var current: ConnectionThread? {
         guard let thread = pthread_getspecific(key) else { return nil }
         return Unmanaged<ConnectionThread>.fromOpaque(thread).takeUnretainedValue()
     }

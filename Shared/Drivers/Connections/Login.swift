@@ -1,9 +1,8 @@
 /// The part of a URL before its host: `user[:password]@`, not decoded.
-public struct Login: Sendable {
-    /// The user's name.
-    public let user: Substring
+package struct Login: Sendable {
+    package let user: Substring
     /// The password; nil without a colon.
-    public let password: Substring?
+    package let password: Substring?
 
     /// Splits off the login, which ends with the last `@` before the path and the options.
     ///
@@ -14,7 +13,7 @@ public struct Login: Sendable {
     ///   - usualPort: the default port of such servers; nil if their paths can't contain an `@`.
     ///   - isPostgres: whether libpq's rules apply: a password may contain `?` and `#`, and options may contain an `@`.
     /// - Throws: ``ServerURL/Invalid``, which names the characters that must be escaped.
-    public static func takenOff(
+    package static func takenOff(
         _ text: Substring, usualPort: Int?, isPostgres: Bool = false
     ) throws(ServerURL.Invalid) -> (login: Login?, rest: Substring) {
         let ends = isPostgres ? "/" : "/?#"
@@ -47,7 +46,7 @@ public struct Login: Sendable {
     }
 
     /// Advice on how to escape the characters in `text` that could end a host.
-    public static func advice(for text: Substring) -> String {
+    package static func advice(for text: Substring) -> String {
         let found = [("/", "%2F"), ("?", "%3F"), ("#", "%23")].filter { text.contains($0.0) }
         let first = found.first.map { "a \($0.0) in user or password is written as \($0.1)" } ?? ""
         return first + found.dropFirst().map { ", a \($0.0) as \($0.1)" }.joined()

@@ -119,7 +119,7 @@ public struct ServerURL: Sendable {
 
 extension String {
     /// The text without line breaks at its end, which files and `echo` leave there.
-    public var withoutFinalLineBreaks: String {
+    package var withoutFinalLineBreaks: String {
         String(self[..<(lastIndex { !$0.isNewline }.map(index(after:)) ?? startIndex)])
     }
 }

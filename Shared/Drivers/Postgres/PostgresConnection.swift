@@ -6,7 +6,7 @@ import Metrics
 /// It connects on first use, and reconnects on the next use after a loss. The default timeouts are 5 s to connect to
 /// each address of the server and 30 s for each statement. After a timeout the connection is closed. Cancelling a task
 /// does not interrupt its statement.
-public actor PostgresConnection {
+package actor PostgresConnection {
     let thread: ConnectionThread
     /// Whether its thread is not shared.
     let ownsThread: Bool
@@ -49,7 +49,7 @@ public actor PostgresConnection {
     ///   - files: for TLS, unless the URL names others.
     ///   - statementLimit: the timeout for a statement.
     ///   - connectSeconds: the timeout for connecting to an address.
-    public init(
+    package init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(), statementLimit: Duration = .seconds(30),
         connectSeconds: Int = 5
     ) {
@@ -76,8 +76,7 @@ public actor PostgresConnection {
 
     deinit { if ownsThread { thread.stop() } }
 
-    /// The connection's thread.
-    public nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe thread.asUnownedSerialExecutor() }
+    package nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe thread.asUnownedSerialExecutor() }
 
     /// Runs `body` on the connection's thread, in one transaction that is rolled back if `body` throws.
     ///
@@ -86,7 +85,7 @@ public actor PostgresConnection {
     /// Unless `body` is a single `try …`, it must say what it throws: `{ db throws(PostgresError) in … }`.
     /// - Throws: the error of `body`, or the failure to begin or to commit. If `isUnavailable` is true, the
     ///   transaction may have been committed nevertheless.
-    public func transaction<T: Sendable>(
+    package func transaction<T: Sendable>(
         _ body: @Sendable (isolated PostgresConnection) throws(PostgresError) -> T
     ) async throws(PostgresError) -> T {
         try retrying { () throws(PostgresError) in try once(body) }
@@ -95,7 +94,7 @@ public actor PostgresConnection {
     /// Runs `body` on the connection's thread in autocommit mode: each statement is a transaction of its own. That
     /// saves the round trip of COMMIT.
     /// - Throws: the error of `body`.
-    public func statements<T: Sendable>(
+    package func statements<T: Sendable>(
         _ body: @Sendable (isolated PostgresConnection) throws(PostgresError) -> T
     ) throws(PostgresError) -> T {
         defer { queued = [] }
@@ -109,13 +108,13 @@ public actor PostgresConnection {
     /// It is prepared at its first use on each connection, so `sql` should be constant. Services use ``run(_:)``, which
     /// numbers the parameters and keeps values out of the text.
     /// - Throws: when the server refuses the statement, and for a lost or silent connection.
-    public func query(_ sql: String, _ parameters: [PostgresParameter] = []) throws(PostgresError) -> PostgresRows {
+    package func query(_ sql: String, _ parameters: [PostgresParameter] = []) throws(PostgresError) -> PostgresRows {
         try rows(of: enqueue(QueuedStatement(sql, parameters)))
     }
 
     /// The rows of a statement that ``enqueue(_:)`` has queued. Sends the queued statements if necessary.
     /// - Throws: the first error of these statements.
-    public func rows(of statement: QueuedStatement) throws(PostgresError) -> PostgresRows {
+    package func rows(of statement: QueuedStatement) throws(PostgresError) -> PostgresRows {
         if statement.rows == nil { try sendQueued() }
         guard let rows = statement.rows else { throw PostgresError(.unexpectedResult, "the statement has failed") }
         return rows
@@ -130,7 +129,7 @@ public actor PostgresConnection {
     /// Runs several statements without parameters, separated by `;`, in one transaction unless they say otherwise
     /// (for migrations). They share the timeout of one statement.
     /// - Throws: the error of the first statement that failed.
-    public func execute(script: String) throws(PostgresError) {
+    package func execute(script: String) throws(PostgresError) {
         try sendQueued()
         let timer = timer(of: script)
         _ = try using { (link) throws(PostgresError) in
@@ -139,7 +138,7 @@ public actor PostgresConnection {
     }
 
     /// Closes the connection; the next use opens it again.
-    public func close() {
+    package func close() {
         link = nil
         known = [:]
     }

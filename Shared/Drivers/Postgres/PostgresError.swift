@@ -1,7 +1,6 @@
 /// A failure of PostgreSQL or of the connection to it.
-public struct PostgresError: Error, Sendable, CustomStringConvertible {
-    /// The kind of failure.
-    public enum Code: Sendable, Equatable {
+package struct PostgresError: Error, Sendable, CustomStringConvertible {
+    package enum Code: Sendable, Equatable {
         /// There is no connection, or it was lost. A `COMMIT` on its way may have taken effect.
         case connectionLost
         /// No response, or no free connection, in time. A statement on its way may still take effect.
@@ -12,10 +11,9 @@ public struct PostgresError: Error, Sendable, CustomStringConvertible {
         case unexpectedResult
     }
 
-    /// The kind of failure.
-    public let code: Code
+    package let code: Code
     /// The message of the server or the client library. In class 22 (a value was refused) it may quote the value.
-    public let message: String
+    package let message: String
 
     init(_ code: Code, _ message: String) {
         self.code = code
@@ -23,7 +21,7 @@ public struct PostgresError: Error, Sendable, CustomStringConvertible {
     }
 
     /// The kind and the message for logs, without any value of a statement.
-    public var description: String {
+    package var description: String {
         switch code {
         case .connectionLost: "PostgreSQL is unavailable: \(message)"
         case .timedOut: "PostgreSQL took too long: \(message)"
@@ -35,7 +33,7 @@ public struct PostgresError: Error, Sendable, CustomStringConvertible {
 
     /// Whether the server is at fault, so that the same statement may succeed later. It may be unreachable, starting,
     /// stopping, read-only, out of resources, too slow or locked for too long, or refuse the login or a table.
-    public var isUnavailable: Bool {
+    package var isUnavailable: Bool {
         switch code {
         case .connectionLost, .timedOut: true
         case .server(let state):
@@ -47,12 +45,12 @@ public struct PostgresError: Error, Sendable, CustomStringConvertible {
 
     /// Whether the statement can be retried at once, after a deadlock or a conflict between transactions.
     /// `transaction` and `query` have done so many times before they throw this.
-    public var isRepeatable: Bool {
+    package var isRepeatable: Bool {
         code == .server(sqlState: "40001") || code == .server(sqlState: "40P01")
     }
 
     /// Whether the statement has waited for a lock for longer than `lock_timeout`.
-    public var isLockTimeout: Bool { code == .server(sqlState: "55P03") }
+    package var isLockTimeout: Bool { code == .server(sqlState: "55P03") }
 
     /// Whether the server is read-only: after a failover the address may lead to another one.
     var isReadOnly: Bool { code == .server(sqlState: "25006") }

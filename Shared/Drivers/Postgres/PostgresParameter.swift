@@ -1,6 +1,6 @@
 /// A value for `$1`, `$2`, … of a statement. All are sent as text, so the SQL must name a type that is not evident
 /// (`$1::text[]`, `$2::jsonb`).
-public enum PostgresParameter: Sendable, Equatable {
+package enum PostgresParameter: Sendable, Equatable {
     /// Text, and other types that are written as text: `jsonb`, `timestamptz`, `uuid`, ….
     case text(String?)
     case int(Int?)
@@ -14,17 +14,14 @@ public enum PostgresParameter: Sendable, Equatable {
 }
 
 extension PostgresParameter: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, ExpressibleByBooleanLiteral {
-    /// Text.
-    public init(stringLiteral value: String) { self = .text(value) }
-    /// An integer.
-    public init(integerLiteral value: Int) { self = .int(value) }
-    /// A boolean.
-    public init(booleanLiteral value: Bool) { self = .bool(value) }
+    package init(stringLiteral value: String) { self = .text(value) }
+    package init(integerLiteral value: Int) { self = .int(value) }
+    package init(booleanLiteral value: Bool) { self = .bool(value) }
 }
 
 extension PostgresParameter {
     /// The first value of an array, or null if it is empty. It is for a statement that takes a single row.
-    public var only: PostgresParameter {
+    package var only: PostgresParameter {
         switch self {
         case .text, .int, .bool: self
         case .texts(let values): .text(values.first ?? nil)

@@ -3,7 +3,7 @@ import CarameloLocking
 import Metrics
 
 /// Connections to one database, opened when they are needed.
-public final class PostgresPool: Sendable {
+package final class PostgresPool: Sendable {
     private struct Waiter {
         let id: Int
         let continuation: CheckedContinuation<PostgresConnection, any Error>
@@ -34,7 +34,7 @@ public final class PostgresPool: Sendable {
     ///   - applicationName: the name that the server shows for these connections.
     ///   - files: for TLS, unless the URL names others.
     ///   - size: the maximum number of connections, at least 1.
-    public convenience init(
+    package convenience init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(), size: Int
     ) {
         self.init(url: url, applicationName: applicationName, files: files, size: size, waitLimit: .seconds(30))
@@ -53,7 +53,7 @@ public final class PostgresPool: Sendable {
     /// Lends a connection to `body`, which must not keep it. The task that has waited longest gets the next one.
     /// - Throws: what `body` throws; `PostgresError` with `.timedOut` when no connection became free within 30 s;
     ///   `CancellationError` when the task was cancelled while it waited for one.
-    public nonisolated(nonsending) func with<T>(
+    package nonisolated(nonsending) func with<T>(
         _ body: nonisolated(nonsending) (PostgresConnection) async throws -> T
     ) async throws -> T {
         let connection = try await take()
@@ -63,7 +63,7 @@ public final class PostgresPool: Sendable {
     }
 
     /// Runs `body` in a transaction on a connection of the pool; see `PostgresConnection.transaction` and `with`.
-    public nonisolated(nonsending) func transaction<T: Sendable>(
+    package nonisolated(nonsending) func transaction<T: Sendable>(
         _ body: @Sendable (isolated PostgresConnection) throws(PostgresError) -> T
     ) async throws -> T {
         try await with { connection in try await connection.transaction(body) }

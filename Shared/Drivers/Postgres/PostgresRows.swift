@@ -1,20 +1,17 @@
 /// The rows that a statement returned.
-public struct PostgresRows: RandomAccessCollection, Sendable {
+package struct PostgresRows: RandomAccessCollection, Sendable {
     private let result: PostgresResult
     /// The number of rows that the statement returned, inserted, updated or deleted.
-    public let affected: Int
+    package let affected: Int
 
     init(_ result: PostgresResult) {
         self.result = result
         affected = result.affected
     }
 
-    /// Always 0.
-    public var startIndex: Int { 0 }
-    /// The number of rows.
-    public var endIndex: Int { result.rowCount }
-    /// The row at a position from 0.
-    public subscript(position: Int) -> PostgresRow {
+    package var startIndex: Int { 0 }
+    package var endIndex: Int { result.rowCount }
+    package subscript(position: Int) -> PostgresRow {
         precondition(indices.contains(position), "no row \(position)")
         return PostgresRow(result: result, index: position)
     }
@@ -24,51 +21,39 @@ public struct PostgresRows: RandomAccessCollection, Sendable {
 ///
 /// Every accessor throws `.unexpectedResult` if the column is missing or ambiguous, or if the value has another type.
 /// Those with a non-optional result also throw it for null.
-public struct PostgresRow: Sendable {
+package struct PostgresRow: Sendable {
     fileprivate let result: PostgresResult
     fileprivate let index: Int
 
-    /// The text in a column.
-    public func string(_ name: StaticString) throws(PostgresError) -> String { try string(position(of: name)) }
-    /// The text in a column, `nil` for null.
-    public func optionalString(_ name: StaticString) throws(PostgresError) -> String? {
+    package func string(_ name: StaticString) throws(PostgresError) -> String { try string(position(of: name)) }
+    package func optionalString(_ name: StaticString) throws(PostgresError) -> String? {
         try optionalString(position(of: name))
     }
-    /// The integer in a column.
-    public func int(_ name: StaticString) throws(PostgresError) -> Int { try int(position(of: name)) }
-    /// The integer in a column, `nil` for null.
-    public func optionalInt(_ name: StaticString) throws(PostgresError) -> Int? { try optionalInt(position(of: name)) }
-    /// The boolean in a column.
-    public func bool(_ name: StaticString) throws(PostgresError) -> Bool { try bool(position(of: name)) }
-    /// The boolean in a column, `nil` for null.
-    public func optionalBool(_ name: StaticString) throws(PostgresError) -> Bool? {
+    package func int(_ name: StaticString) throws(PostgresError) -> Int { try int(position(of: name)) }
+    package func optionalInt(_ name: StaticString) throws(PostgresError) -> Int? { try optionalInt(position(of: name)) }
+    package func bool(_ name: StaticString) throws(PostgresError) -> Bool { try bool(position(of: name)) }
+    package func optionalBool(_ name: StaticString) throws(PostgresError) -> Bool? {
         try optionalBool(position(of: name))
     }
 
-    /// The text in a column.
-    public func string(_ position: Int) throws(PostgresError) -> String {
+    package func string(_ position: Int) throws(PostgresError) -> String {
         try present(try optionalString(position), position)
     }
-    /// The text in a column, `nil` for null.
-    public func optionalString(_ position: Int) throws(PostgresError) -> String? {
+    package func optionalString(_ position: Int) throws(PostgresError) -> String? {
         result.text(row: index, column: try existing(position))
     }
 
-    /// The integer in a column.
-    public func int(_ position: Int) throws(PostgresError) -> Int { try present(try optionalInt(position), position) }
-    /// The integer in a column, `nil` for null.
-    public func optionalInt(_ position: Int) throws(PostgresError) -> Int? {
+    package func int(_ position: Int) throws(PostgresError) -> Int { try present(try optionalInt(position), position) }
+    package func optionalInt(_ position: Int) throws(PostgresError) -> Int? {
         guard let value = result.integer(row: index, column: try existing(position)) else { return nil }
         guard let value else { throw mismatch(position, "an integer") }
         return value
     }
 
-    /// The boolean in a column.
-    public func bool(_ position: Int) throws(PostgresError) -> Bool {
+    package func bool(_ position: Int) throws(PostgresError) -> Bool {
         try present(try optionalBool(position), position)
     }
-    /// The boolean in a column, `nil` for null.
-    public func optionalBool(_ position: Int) throws(PostgresError) -> Bool? {
+    package func optionalBool(_ position: Int) throws(PostgresError) -> Bool? {
         switch try optionalString(position) {
         case nil: return nil
         case "t": return true

@@ -7,7 +7,7 @@
 /// `\(numbers)::bigint[]`.
 ///
 /// An interpolated statement is inserted with its parameters. To use one parameter twice, see ``PostgresBinding``.
-public struct PostgresStatement: Sendable, ExpressibleByStringInterpolation {
+package struct PostgresStatement: Sendable, ExpressibleByStringInterpolation {
     private enum Part {
         case sql(StaticString)
         case constant(Int)
@@ -16,14 +16,12 @@ public struct PostgresStatement: Sendable, ExpressibleByStringInterpolation {
 
     private var parts: [Part] = []
 
-    /// A statement without parameters.
-    public init(stringLiteral sql: StaticString) { parts = [.sql(sql)] }
+    package init(stringLiteral sql: StaticString) { parts = [.sql(sql)] }
 
-    /// A statement with parameters.
-    public init(stringInterpolation: StringInterpolation) { self = stringInterpolation.statement }
+    package init(stringInterpolation: StringInterpolation) { self = stringInterpolation.statement }
 
     /// The statements, separated by commas.
-    public init(list: [PostgresStatement]) {
+    package init(list: [PostgresStatement]) {
         for (index, element) in list.enumerated() {
             if index > 0 { parts.append(.sql(", ")) }
             parts += element.parts
@@ -53,54 +51,48 @@ public struct PostgresStatement: Sendable, ExpressibleByStringInterpolation {
     }
 
     /// What a statement can interpolate.
-    public struct StringInterpolation: StringInterpolationProtocol {
+    package struct StringInterpolation: StringInterpolationProtocol {
         fileprivate var statement = PostgresStatement(list: [])
 
-        /// Called by the compiler.
-        public init(literalCapacity: Int, interpolationCount: Int) {
+        package init(literalCapacity: Int, interpolationCount: Int) {
             statement.parts.reserveCapacity(2 * interpolationCount + 1)
         }
 
-        /// SQL text.
-        public mutating func appendLiteral(_ sql: StaticString) { statement.parts.append(.sql(sql)) }
+        package mutating func appendLiteral(_ sql: StaticString) { statement.parts.append(.sql(sql)) }
         /// SQL text, such as the name of a column.
-        public mutating func appendInterpolation(sql: StaticString) { appendLiteral(sql) }
+        package mutating func appendInterpolation(sql: StaticString) { appendLiteral(sql) }
         /// A number in the SQL text, where the planner can see it. Each value makes another prepared statement.
-        public mutating func appendInterpolation(constant: Int) { statement.parts.append(.constant(constant)) }
+        package mutating func appendInterpolation(constant: Int) { statement.parts.append(.constant(constant)) }
         /// Another statement, with its parameters.
-        public mutating func appendInterpolation(_ fragment: PostgresStatement) { statement.parts += fragment.parts }
+        package mutating func appendInterpolation(_ fragment: PostgresStatement) { statement.parts += fragment.parts }
 
         /// A parameter that may be used more than once.
-        public mutating func appendInterpolation(_ binding: PostgresBinding) {
+        package mutating func appendInterpolation(_ binding: PostgresBinding) {
             statement.parts.append(.parameter(binding))
         }
-        /// A text parameter.
-        public mutating func appendInterpolation(_ value: String?) { bind(.text(value)) }
-        /// An integer parameter.
-        public mutating func appendInterpolation(_ value: Int?) { bind(.int(value)) }
-        /// A boolean parameter.
-        public mutating func appendInterpolation(_ value: Bool?) { bind(.bool(value)) }
+        package mutating func appendInterpolation(_ value: String?) { bind(.text(value)) }
+        package mutating func appendInterpolation(_ value: Int?) { bind(.int(value)) }
+        package mutating func appendInterpolation(_ value: Bool?) { bind(.bool(value)) }
         /// One parameter with an array of texts.
-        public mutating func appendInterpolation(_ values: [String?]) { bind(.texts(values)) }
+        package mutating func appendInterpolation(_ values: [String?]) { bind(.texts(values)) }
         /// One parameter with an array of integers.
-        public mutating func appendInterpolation(_ values: [Int?]) { bind(.ints(values)) }
+        package mutating func appendInterpolation(_ values: [Int?]) { bind(.ints(values)) }
 
         private mutating func bind(_ value: PostgresParameter) { appendInterpolation(PostgresBinding(value)) }
     }
 }
 
 /// A parameter that has the same number wherever a ``PostgresStatement`` uses it. Its value is sent once.
-public final class PostgresBinding: Sendable {
+package final class PostgresBinding: Sendable {
     fileprivate let value: PostgresParameter
 
-    /// A new parameter with this value.
-    public init(_ value: PostgresParameter) { self.value = value }
+    package init(_ value: PostgresParameter) { self.value = value }
 }
 
 extension PostgresConnection {
     /// Runs one statement, as ``query(_:_:)`` does.
     @discardableResult
-    public func run(_ statement: PostgresStatement) throws(PostgresError) -> PostgresRows {
+    package func run(_ statement: PostgresStatement) throws(PostgresError) -> PostgresRows {
         let (sql, parameters) = statement.rendered()
         return try query(sql, parameters)
     }

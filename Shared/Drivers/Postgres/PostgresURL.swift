@@ -6,7 +6,7 @@ extension PostgresConnection {
     ///
     /// Every URI of libpq is valid: `postgres://user:password@host:port/database?option=…`, also with several hosts.
     /// This doesn't connect.
-    public static func problem(inURL url: String) -> String? {
+    package static func problem(inURL url: String) -> String? {
         do { _ = try PostgresURL(url) } catch { return error.description }
         return nil
     }

@@ -1,5 +1,5 @@
 /// A statement that waits for the connection's next round trip. ``PostgresConnection/rows(of:)`` returns its result.
-public final class QueuedStatement {
+package final class QueuedStatement {
     let sql: String
     let parameters: [PostgresParameter]
     /// Whether the statement is worth preparing.
@@ -21,16 +21,16 @@ extension PostgresConnection {
     /// Call it only in the body of `transaction` or `statements`. In `statements`, the statements of one round trip
     /// share a transaction.
     @discardableResult
-    public func enqueue(_ statement: PostgresStatement) -> QueuedStatement {
+    package func enqueue(_ statement: PostgresStatement) -> QueuedStatement {
         let (sql, parameters) = statement.rendered()
         return enqueue(QueuedStatement(sql, parameters))
     }
 
     /// Makes the following statements of the current transaction fail if they wait for a lock for longer than `limit`.
-    public func limitLockWaits(to limit: Duration) {
+    package func limitLockWaits(to limit: Duration) {
         enqueue("SELECT set_config('lock_timeout', \(String(Int(limit / .milliseconds(1)))), true)")
     }
 
     /// Lets the current transaction commit without waiting for the disk. A crash of the server may then undo it.
-    public func commitAsynchronously() { enqueue("SELECT set_config('synchronous_commit', 'off', true)") }
+    package func commitAsynchronously() { enqueue("SELECT set_config('synchronous_commit', 'off', true)") }
 }

@@ -1,18 +1,17 @@
 import CarameloConnections
 
 /// The address of a Redis server, with the login.
-public struct RedisAddress: Sendable, Equatable, CustomStringConvertible {
+package struct RedisAddress: Sendable, Equatable, CustomStringConvertible {
     /// Why a URL is invalid. The text contains nothing secret.
-    public typealias Invalid = ServerURL.Invalid
+    package typealias Invalid = ServerURL.Invalid
 
     /// A name, an IPv4 address or an IPv6 address (without brackets).
-    public let host: String
+    package let host: String
     /// 1 to 65535.
-    public let port: Int
+    package let port: Int
     /// The number of the database, from 0.
-    public let database: Int
-    /// Whether the connection uses TLS.
-    public let isTLS: Bool
+    package let database: Int
+    package let isTLS: Bool
     let user: String?
     let password: String?
     let files: TLSFiles
@@ -20,13 +19,13 @@ public struct RedisAddress: Sendable, Equatable, CustomStringConvertible {
     /// Host and port, for people.
     var authority: String { ServerURL.authority(host: host, port: port) }
     /// Host, port and database; no password.
-    public var description: String { "\(authority)/\(database)" }
+    package var description: String { "\(authority)/\(database)" }
 
     /// Reads `redis[s]://[[user]:password@]host[:port][/database]`. The default port is 6379, the default database 0;
     /// reserved characters in user and password are percent-encoded. `rediss` is TLS.
     /// - Parameter files: for TLS.
     /// - Throws: ``Invalid`` for any other URL.
-    public init(url text: String, files: TLSFiles = TLSFiles()) throws(Invalid) {
+    package init(url text: String, files: TLSFiles = TLSFiles()) throws(Invalid) {
         let url = try ServerURL(text, schemes: ["redis", "rediss"])
         guard url.options == nil else {
             throw Invalid("there are no options after ? or # (write them as %3F and %23 in a password)")

@@ -2,19 +2,17 @@ import CarameloConnections
 import Metrics
 
 /// A Lua script. The server keeps it, so that only its hash is sent.
-public final class RedisScript: Sendable, Hashable {
+package final class RedisScript: Sendable, Hashable {
     /// The Lua text.
-    public let source: String
+    package let source: String
 
-    /// A script.
-    public init(_ source: String) { self.source = source }
+    package init(_ source: String) { self.source = source }
 
     /// Whether it is the same script. Texts are not compared: they are long, and a script is looked up each time it
     /// runs.
-    public static func == (left: RedisScript, right: RedisScript) -> Bool { left === right }
+    package static func == (left: RedisScript, right: RedisScript) -> Bool { left === right }
 
-    /// Goes with ``==(_:_:)``.
-    public func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(self)) }
+    package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(self)) }
 }
 
 /// One connection to Redis, on its own thread.
@@ -23,9 +21,9 @@ public final class RedisScript: Sendable, Hashable {
 /// command because of its own state: after a failover the address may lead to another server. The timeouts are 5 s to
 /// connect and 10 s for a reply, and a timeout closes the connection. Commands are never retried, and cancelling a task
 /// does not interrupt them.
-public actor RedisConnection {
+package actor RedisConnection {
     /// Its thread, which its main caller may share.
-    public nonisolated let thread: ConnectionThread
+    package nonisolated let thread: ConnectionThread
     private let address: RedisAddress
     private let commandSeconds: Int
 
@@ -42,7 +40,7 @@ public actor RedisConnection {
     private static let lookInterval = Duration.seconds(5)
 
     /// Does not connect yet.
-    public init(address: RedisAddress) {
+    package init(address: RedisAddress) {
         self.init(address: address, commandSeconds: 10)
     }
 
@@ -54,18 +52,17 @@ public actor RedisConnection {
 
     deinit { thread.stop() }
 
-    /// The connection's thread.
-    public nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe thread.asUnownedSerialExecutor() }
+    package nonisolated var unownedExecutor: UnownedSerialExecutor { unsafe thread.asUnownedSerialExecutor() }
 
     /// Runs one command, such as `command("SET", key, value)`.
     /// - Throws: the server's error reply, or the failure of a lost or silent connection.
-    public func command(_ arguments: String...) throws(RedisError) -> RedisReply {
+    package func command(_ arguments: String...) throws(RedisError) -> RedisReply {
         try command(arguments)
     }
 
     /// Runs one command: its name and arguments.
     /// - Throws: the server's error reply, or the failure of a lost or silent connection.
-    public func command(_ arguments: [String]) throws(RedisError) -> RedisReply {
+    package func command(_ arguments: [String]) throws(RedisError) -> RedisReply {
         // Redis does not answer an empty command.
         guard let name = arguments.first else { throw RedisError(reply: "ERR empty command") }
         do throws(RedisError) {
@@ -92,7 +89,7 @@ public actor RedisConnection {
     ///   - script: the script.
     ///   - arguments: `ARGV` of the script.
     /// - Throws: the error reply of the script or the server, or the failure of a lost or silent connection.
-    public func evaluate(_ script: RedisScript, _ arguments: [String] = []) throws(RedisError) -> RedisReply {
+    package func evaluate(_ script: RedisScript, _ arguments: [String] = []) throws(RedisError) -> RedisReply {
         do throws(RedisError) {
             return try command(["EVALSHA", try hash(of: script), "0"] + arguments)
         } catch  where error.isUnknownScript {
@@ -101,7 +98,7 @@ public actor RedisConnection {
     }
 
     /// Closes the connection; the next use opens it again.
-    public func close() { link = nil }
+    package func close() { link = nil }
 
     private func hash(of script: RedisScript) throws(RedisError) -> String {
         if let hash = hashes[script] { return hash }

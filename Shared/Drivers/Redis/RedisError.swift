@@ -1,9 +1,8 @@
 import Glibc
 
 /// A failure of Redis or of the connection to it.
-public struct RedisError: Error, Sendable, CustomStringConvertible {
-    /// The kind of failure.
-    public enum Code: Sendable, Equatable {
+package struct RedisError: Error, Sendable, CustomStringConvertible {
+    package enum Code: Sendable, Equatable {
         /// There is no connection, or it was lost. A command in flight may have taken effect.
         case connectionLost
         /// No reply in time. The command may still take effect.
@@ -12,10 +11,9 @@ public struct RedisError: Error, Sendable, CustomStringConvertible {
         case server(String)
     }
 
-    /// The kind of failure.
-    public let code: Code
+    package let code: Code
     /// The message of the server or the client library.
-    public let message: String
+    package let message: String
 
     init(_ code: Code, _ message: String) {
         self.code = code
@@ -40,8 +38,7 @@ public struct RedisError: Error, Sendable, CustomStringConvertible {
         return RedisError(code, "\(address.authority): \(message)")
     }
 
-    /// The kind and the message, for logs.
-    public var description: String {
+    package var description: String {
         switch code {
         case .connectionLost: "Redis is unavailable: \(message)"
         case .timedOut: "Redis took too long: \(message)"
@@ -51,7 +48,7 @@ public struct RedisError: Error, Sendable, CustomStringConvertible {
 
     /// Whether the same command may succeed later, because the server is at fault: it is unreachable, loading its data,
     /// read-only, full or busy, or it refuses the login or a permission.
-    public var isUnavailable: Bool {
+    package var isUnavailable: Bool {
         guard case .server(let reply) = code else { return true }
         let cause = Self.cause(of: reply)
         return Self.unavailableReplies.contains { cause.hasPrefix($0) }

@@ -1,7 +1,7 @@
 import CarameloCHiredis
 
 /// The server's answer to one command.
-public enum RedisReply: Sendable, Equatable {
+package enum RedisReply: Sendable, Equatable {
     case null
     case integer(Int)
     /// A text or a status such as `OK`; bytes that are not UTF-8 become U+FFFD.
@@ -11,12 +11,12 @@ public enum RedisReply: Sendable, Equatable {
     case error(String)
 
     /// The text, `nil` for other replies.
-    public var string: String? {
+    package var string: String? {
         if case .text(let text) = self { text } else { nil }
     }
 
     /// The whole number, also of a text, as Redis stores numbers; `nil` for other replies.
-    public var int: Int? {
+    package var int: Int? {
         switch self {
         case .integer(let value): value
         case .text(let text): Int(text)
@@ -25,7 +25,7 @@ public enum RedisReply: Sendable, Equatable {
     }
 
     /// The replies of an array, `nil` for other replies.
-    public var elements: [RedisReply]? {
+    package var elements: [RedisReply]? {
         if case .array(let replies) = self { replies } else { nil }
     }
 

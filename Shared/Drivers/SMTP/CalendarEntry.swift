@@ -1,35 +1,33 @@
 /// One event for a calendar (RFC 5545), as its organizer publishes or cancels it (RFC 5546, sections 3.2.1 and 3.2.5).
 ///
 /// It is no invitation, so calendars ask for no reply.
-public struct CalendarEntry: Sendable, Equatable {
+package struct CalendarEntry: Sendable, Equatable {
     /// The same in all versions of the event.
-    public let id: String
+    package let id: String
     /// A calendar keeps the version with the highest number.
-    public let sequence: Int
+    package let sequence: Int
     /// When this version was made, in seconds since 1970-01-01T00:00:00Z.
-    public let date: Int
+    package let date: Int
     /// The same in all versions of the event.
-    public let organizer: MailAddress
+    package let organizer: MailAddress
     /// When the event begins, in seconds since 1970-01-01T00:00:00Z. Only a cancellation may lack it.
-    public var start: Int?
+    package var start: Int?
     /// When the event ends, in the same unit. It is omitted unless it is after the start.
-    public var end: Int?
-    /// Where the event takes place.
-    public var location: String?
+    package var end: Int?
+    package var location: String?
     /// Its title.
-    public var summary = ""
+    package var summary = ""
     /// The lines of its description.
-    public var details: [String] = []
+    package var details: [String] = []
     /// Whether this version takes it out of the calendar.
-    public var isCancelled = false
+    package var isCancelled = false
     /// The name of its attachment, without the extension.
-    public var name = "event"
+    package var name = "event"
 
     /// The most bytes of a line, without its end (RFC 5545, section 3.1).
     private static let lineLimit = 75
 
-    /// - Parameters: as the properties of the same names say.
-    public init(id: String, sequence: Int, date: Int, organizer: MailAddress) {
+    package init(id: String, sequence: Int, date: Int, organizer: MailAddress) {
         self.id = id
         self.sequence = sequence
         self.date = date

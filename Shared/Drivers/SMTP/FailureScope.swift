@@ -1,5 +1,5 @@
 /// Whom the failure of a mail probably affects, according to the codes of the server's reply.
-public enum FailureScope: Sendable, CaseIterable {
+package enum FailureScope: Sendable, CaseIterable {
     /// Only this recipient, such as an unknown address or a full mailbox.
     case mailbox
     /// The codes don't tell.
@@ -8,7 +8,7 @@ public enum FailureScope: Sendable, CaseIterable {
     case server
 
     /// The scope of ``SMTPResult/putOff(_:)``.
-    public init(deferral reply: String) {
+    package init(deferral reply: String) {
         // RFC 3463: addressing and mailbox; mail system and policy. Without such a code, RFC 5321's local error.
         switch RefusedSubject.status(reply)?.subject {
         case 1, 2: self = .mailbox

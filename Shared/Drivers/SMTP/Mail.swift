@@ -1,28 +1,25 @@
 /// A mail to one recipient, as plain text and as HTML (RFC 5322, RFC 2045).
-public struct Mail: Sendable {
-    /// The sender.
-    public let from: Mailbox
-    /// The recipient.
-    public let to: Mailbox
+package struct Mail: Sendable {
+    package let from: Mailbox
+    package let to: Mailbox
     /// On one line.
-    public let subject: String
+    package let subject: String
     /// Lines end with `\n`.
-    public let text: String
+    package let text: String
     /// A whole HTML document.
-    public let html: String
+    package let html: String
     /// The language of both, such as `es`.
-    public let language: String
+    package let language: String
     /// Becomes the `Message-ID`: the same for the same mail, and different for every other.
-    public let id: String
+    package let id: String
     /// Seconds since 1970-01-01T00:00:00Z.
-    public let date: Int
+    package let date: Int
     /// Where replies go, if not to the sender.
-    public var replyTo: Mailbox?
+    package var replyTo: Mailbox?
     /// Attached for the recipient's calendar. Each entry is a file, because mail clients read only the first event.
-    public var calendarEntries: [CalendarEntry] = []
+    package var calendarEntries: [CalendarEntry] = []
 
-    /// - Parameters: as the properties of the same names say.
-    public init(
+    package init(
         from: Mailbox, to: Mailbox, subject: String, text: String, html: String, language: String, id: String, date: Int
     ) {
         self.from = from
@@ -41,7 +38,7 @@ public struct Mail: Sendable {
     private static let outerBoundary = "=_mixed"
 
     /// The bytes to send, always the same for the same mail.
-    public var bytes: [UInt8] {
+    package var bytes: [UInt8] {
         var bytes: [UInt8] = []
         func line(_ text: String) { bytes += Array((text + "\r\n").utf8) }
         line("Date: \(HeaderText.date(date))")

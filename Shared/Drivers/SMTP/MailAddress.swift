@@ -1,16 +1,16 @@
 import CarameloContract
 
 /// An e-mail address that needs no quoting in SMTP commands and mail headers: see `AddressSyntax`.
-public struct MailAddress: Sendable, Hashable, CustomStringConvertible {
+package struct MailAddress: Sendable, Hashable, CustomStringConvertible {
     /// The whole address.
-    public let description: String
+    package let description: String
     /// The part after the `@`.
-    public let domain: String
+    package let domain: String
     /// Whether a server must have SMTPUTF8 for it (RFC 6531).
-    public let isBeyondASCII: Bool
+    package let isBeyondASCII: Bool
 
     /// Nil for any other text.
-    public init?(_ text: String) {
+    package init?(_ text: String) {
         guard AddressSyntax.isUsable(text) else { return nil }
         description = text
         domain = String(text.drop { $0 != "@" }.dropFirst())
@@ -19,20 +19,19 @@ public struct MailAddress: Sendable, Hashable, CustomStringConvertible {
 }
 
 /// A sender or recipient: an address, and a name for people.
-public struct Mailbox: Sendable, Equatable {
+package struct Mailbox: Sendable, Equatable {
     /// Shown by mail programs; may be empty.
-    public let name: String
-    /// The address.
-    public let address: MailAddress
+    package let name: String
+    package let address: MailAddress
 
     /// Removes line ends and control characters from the name.
-    public init(name: String = "", address: MailAddress) {
+    package init(name: String = "", address: MailAddress) {
         self.name = name.onOneLine
         self.address = address
     }
 
     /// Reads `address`, `Name <address>` or `"Name" <address>`; nil for anything else.
-    public init?(_ text: String) {
+    package init?(_ text: String) {
         guard text.hasSuffix(">"), let open = text.lastIndex(of: "<") else {
             guard let address = MailAddress(text) else { return nil }
             self.init(address: address)
@@ -52,7 +51,7 @@ public struct Mailbox: Sendable, Equatable {
 extension String {
     /// The text on one line: trimmed, with inner white space as single blanks, and without control, invisible or
     /// bidirectional characters.
-    public var onOneLine: String {
+    package var onOneLine: String {
         var line = String.UnicodeScalarView()
         var isGap = false
         for scalar in unicodeScalars {

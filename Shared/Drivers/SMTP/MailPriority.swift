@@ -1,5 +1,5 @@
 /// The order in which waiting mails get a connection.
-public enum MailPriority: Comparable, Sendable {
+package enum MailPriority: Comparable, Sendable {
     /// Gets a connection only if no other mail waits.
     case low
     /// The default.

@@ -21,7 +21,7 @@ extension SMTPClient {
 
     /// Tells whether mails can be sent. It asks the server only at first and after a failure, so it can be called often.
     /// - Throws: ``SMTPUnavailable`` if they can't, or if the server is about to count as silent.
-    public func probe() async throws(SMTPUnavailable) {
+    package func probe() async throws(SMTPUnavailable) {
         if let failure = availability.failure {
             checkIfDue()
             throw failure
@@ -34,7 +34,7 @@ extension SMTPClient {
 
     /// Asks the server: connects and logs in, unless a connection is idle. Several calls at a time share one attempt.
     /// - Throws: ``SMTPUnavailable`` when that fails.
-    public func check() async throws(SMTPUnavailable) {
+    package func check() async throws(SMTPUnavailable) {
         let before = availability.verdicts
         if pool.checking == 0 { startCheck() }
         while availability.verdicts == before {

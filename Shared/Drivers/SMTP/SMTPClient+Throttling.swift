@@ -1,15 +1,15 @@
 /// How the client keeps to the server's rate limits.
 extension SMTPClient {
     /// The longest pause that ``send(_:priority:wasThrottled:allowedWait:)`` waits for.
-    public static let maxPause = Duration.milliseconds(250)
+    package static let maxPause = Duration.milliseconds(250)
     /// The lowest rate for all mails while a limit for the account is only suspected, in mails a second.
     private static let cautiousRate = 10.0
 
     /// The server's latest throttling reply; `nil` if the server has not throttled lately.
-    public var throttling: String? { lastThrottle.flatMap { .now - $0.at < SMTPPace.memory ? $0.reply : nil } }
+    package var throttling: String? { lastThrottle.flatMap { .now - $0.at < SMTPPace.memory ? $0.reply : nil } }
 
     /// How long a mail has to wait because it, or the previous mail to its address, was throttled.
-    public func pause(for address: MailAddress, priority: MailPriority, wasThrottled: Bool) -> Duration {
+    package func pause(for address: MailAddress, priority: MailPriority, wasThrottled: Bool) -> Duration {
         wasThrottled || throttled.contains(address) ? throttled.pause(for: address, priority) : .zero
     }
 

@@ -5,9 +5,9 @@ import CarameloConnections
 ///
 /// Each step may take as long as RFC 5321 allows, and a mail 20 minutes at most, as long as the server shows that it is
 /// there: see ``SMTPSilence``.
-public actor SMTPClient {
+package actor SMTPClient {
     /// The most mails that are sent at a time.
-    public nonisolated let connections: Int
+    package nonisolated let connections: Int
     let server: SMTPServer
     let timeouts: SMTPTimeouts
     var pool: SMTPPool { didSet { scheduleEndOfPause() } }
@@ -23,7 +23,7 @@ public actor SMTPClient {
 
     /// Does not connect yet.
     /// - Parameter connections: the most mails that are sent at a time.
-    public init(server: SMTPServer, connections: Int) {
+    package init(server: SMTPServer, connections: Int) {
         self.init(server: server, connections: connections, timeouts: SMTPTimeouts())
     }
 
@@ -41,7 +41,7 @@ public actor SMTPClient {
     ///   - wasThrottled: whether the mail has been throttled or withheld before, by any client.
     ///   - allowedWait: how long a mail to a throttled recipient may wait for its turn before it is withheld.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not about this mail.
-    public func send(
+    package func send(
         _ mail: Mail, priority: MailPriority = .normal, wasThrottled: Bool = false, allowedWait: Duration = .zero
     ) async throws(SMTPUnavailable) -> SMTPResult {
         let address = mail.to.address
@@ -73,7 +73,7 @@ public actor SMTPClient {
     }
 
     /// Whether the server accepts recipients that should exist; `nil` if that can't be determined. No mail is sent.
-    public func acceptsRecipients(from sender: MailAddress) async -> Bool? {
+    package func acceptsRecipients(from sender: MailAddress) async -> Bool? {
         guard let connection = try? await borrow(.high) else { return nil }
         let isAccepted = try? await connection.acceptsRecipients(from: sender)
         pool.endSending(connection, isUsable: isAccepted != nil)
@@ -81,7 +81,7 @@ public actor SMTPClient {
     }
 
     /// Interrupts all mails that are not sent within `time`; their result is ``SMTPResult/interrupted``.
-    public nonisolated func endWithin(_ time: Duration) {
+    package nonisolated func endWithin(_ time: Duration) {
         timeouts.endWithin(time)
         Task { await self.dismiss() }
     }

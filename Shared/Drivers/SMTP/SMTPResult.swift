@@ -1,5 +1,5 @@
 /// The result of sending a mail.
-public enum SMTPResult: Sendable, Equatable {
+package enum SMTPResult: Sendable, Equatable {
     /// The server has taken it.
     case sent
     /// The server will never take it.
@@ -21,7 +21,7 @@ public enum SMTPResult: Sendable, Equatable {
 }
 
 /// Why a mail will never be taken.
-public enum SMTPRefusal: Sendable, Equatable {
+package enum SMTPRefusal: Sendable, Equatable {
     /// The recipient does not exist, or takes no mail from us; the text is the server's reply, or the problem.
     case recipient(String)
     /// The server does not want this mail; the text is its reply.
@@ -30,15 +30,15 @@ public enum SMTPRefusal: Sendable, Equatable {
 
 /// The mail server is unavailable, or our settings are wrong: no connection, no encryption, a refused login or sender,
 /// or a server that is shutting down. The same mail may be sent later.
-public struct SMTPUnavailable: Error, Sendable, CustomStringConvertible {
+package struct SMTPUnavailable: Error, Sendable, CustomStringConvertible {
     /// The server's reply or the failure, and at which step.
-    public let description: String
+    package let description: String
     /// Whether the server closed the connection; false if it was silent or refused something.
     let isClosed: Bool
     /// Whether we gave up because of an ``SMTPSilence``.
     var isAbandoned = false
     /// Whether the whole mail had been sent, so that the server may have taken it.
-    public internal(set) var mayHaveArrived = false
+    package internal(set) var mayHaveArrived = false
 
     static let silent = SMTPUnavailable("it says nothing, on any connection")
 

@@ -1,9 +1,9 @@
 import CarameloConnections
 
 /// The address of a mail server, with the login and the encryption.
-public struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
+package struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
     /// When the connection is encrypted.
-    public enum Encryption: String, Sendable, Equatable, CaseIterable {
+    package enum Encryption: String, Sendable, Equatable, CaseIterable {
         /// From its first byte, `smtps://`.
         case implicit
         /// By STARTTLS, with a certificate that can be verified; otherwise no login and no mail is sent.
@@ -15,25 +15,24 @@ public struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
     }
 
     /// Why a URL is invalid. The text contains nothing secret.
-    public typealias Invalid = ServerURL.Invalid
+    package typealias Invalid = ServerURL.Invalid
 
     /// A name, an IPv4 address or an IPv6 address (without brackets).
-    public let host: String
+    package let host: String
     /// 1 to 65535.
-    public let port: Int
-    /// When the connection is encrypted.
-    public let encryption: Encryption
+    package let port: Int
+    package let encryption: Encryption
     /// A PEM file with the authorities to trust instead of the system's; nil for the system's.
-    public let authorities: String?
+    package let authorities: String?
     /// Our name in EHLO: a host or an address in brackets; nil for this host's name.
-    public let clientName: String?
+    package let clientName: String?
     let user: String?
     let password: String?
     /// A file with the user's OAuth access token, for a login by XOAUTH2.
     let tokenFile: String?
 
     /// Host and port; no password.
-    public var description: String { ServerURL.authority(host: host, port: port) }
+    package var description: String { ServerURL.authority(host: host, port: port) }
 
     /// The URL for libcurl, without the login. Its path is our name.
     var url: String {
@@ -52,7 +51,7 @@ public struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
     ///   - clientName: see the property of that name.
     ///   - tokenFile: see the property of that name.
     /// - Throws: ``Invalid`` for any other URL.
-    public init(
+    package init(
         url text: String, authorities: String? = nil, clientName: String? = nil, tokenFile: String? = nil
     ) throws(Invalid) {
         let url = try ServerURL(text, schemes: ["smtp", "smtps"])
@@ -90,7 +89,7 @@ public struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
     }
 
     /// Whether a text can be a client's name in EHLO (RFC 5321, section 4.1.2): a host, or an address in brackets.
-    public static func isClientName(_ text: String) -> Bool {
+    package static func isClientName(_ text: String) -> Bool {
         let isAddress = text.hasPrefix("[") && text.hasSuffix("]")
         let name = isAddress ? text.dropFirst().dropLast() : text[...]
         let marks = isAddress ? ".:" : ".-"

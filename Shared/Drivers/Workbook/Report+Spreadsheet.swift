@@ -2,7 +2,7 @@ import CarameloContract
 
 extension Report {
     /// The statistics of each period as a row, or those of each destination if the report has no periods.
-    public func spreadsheet(title: String) -> Spreadsheet {
+    package func spreadsheet(title: String) -> Spreadsheet {
         guard let periods else {
             return Spreadsheet(
                 title: title,

@@ -3,9 +3,8 @@ import CarameloContract
 /// A table for spreadsheet programs, which can be written as CSV or as an Excel workbook (.xlsx).
 ///
 /// Numbers and dates keep their types, and no text is interpreted as a formula.
-public struct Spreadsheet: Sendable, Equatable {
-    /// A cell of a row.
-    public enum Cell: Sendable, Equatable {
+package struct Spreadsheet: Sendable, Equatable {
+    package enum Cell: Sendable, Equatable {
         case text(String)
         case number(Int)
         /// In hundredths.
@@ -14,21 +13,19 @@ public struct Spreadsheet: Sendable, Equatable {
     }
 
     /// The name of the sheet.
-    public var title: String
+    package var title: String
     /// The first row.
-    public var headings: [String]
-    /// The others.
-    public var rows: [[Cell]]
+    package var headings: [String]
+    package var rows: [[Cell]]
 
-    /// A table.
-    public init(title: String, headings: [String], rows: [[Cell]] = []) {
+    package init(title: String, headings: [String], rows: [[Cell]] = []) {
         self.title = title
         self.headings = headings
         self.rows = rows
     }
 
     /// The byte order mark at the beginning of a file, by which Excel recognises UTF-8.
-    public static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
+    package static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
 
     /// Separated values in UTF-8; see ``Format``.
     static func csvLines(_ lines: [[Cell]], hasDecimalCommas: Bool) -> [UInt8] {
@@ -52,7 +49,7 @@ extension Spreadsheet.Cell {
     }
 
     /// `-1234.05`
-    public static func decimal(_ hundredths: Int) -> String {
+    package static func decimal(_ hundredths: Int) -> String {
         let (whole, rest) = hundredths.magnitude.quotientAndRemainder(dividingBy: 100)
         return "\(hundredths < 0 ? "-" : "")\(whole).\(rest < 10 ? "0" : "")\(rest)"
     }
@@ -60,17 +57,17 @@ extension Spreadsheet.Cell {
 
 extension String {
     /// The text as a value in a CSV file, which no spreadsheet takes for a formula.
-    public func csvValue(separator: UInt8 = UInt8(ascii: ",")) -> String {
+    package func csvValue(separator: UInt8 = UInt8(ascii: ",")) -> String {
         let text = withoutFormula
         let isPlain = text.utf8.allSatisfy { $0 != separator && $0 != UInt8(ascii: "\"") && $0 >= 0x20 }
         return isPlain ? text : "\"\(text.replacing("\"", with: "\"\""))\""
     }
 
     /// With an apostrophe in front where a spreadsheet would take it for a formula; ``withoutGuard`` removes it.
-    public var withoutFormula: String { startsFormula ? "'" + self : self }
+    package var withoutFormula: String { startsFormula ? "'" + self : self }
 
     /// The text that ``withoutFormula`` was made of.
-    public var withoutGuard: String { first == "'" && startsFormula ? String(dropFirst()) : self }
+    package var withoutGuard: String { first == "'" && startsFormula ? String(dropFirst()) : self }
 
     /// Whether it begins like a formula, behind any blanks and apostrophes.
     private var startsFormula: Bool {

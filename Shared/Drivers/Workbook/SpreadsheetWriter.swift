@@ -1,13 +1,13 @@
 /// Writes a table of any length in pieces, and keeps no rows. The pieces, joined in order, are the file.
-public struct SpreadsheetWriter {
+package struct SpreadsheetWriter {
     /// A table has more rows than Excel can open.
-    public struct TooManyRows: Error {}
+    package struct TooManyRows: Error {}
 
     /// The number of rows that Excel allows below the headings.
-    public static let maxWorkbookRows = 1_048_575
+    package static let maxWorkbookRows = 1_048_575
 
     /// The number of rows so far, without the headings.
-    public private(set) var rowCount = 0
+    package private(set) var rowCount = 0
     private let title: String
     private let headings: [String]
     private let format: Spreadsheet.Format
@@ -15,7 +15,7 @@ public struct SpreadsheetWriter {
     private var hasBegun = false
 
     /// A table without rows.
-    public init(title: String, headings: [String], format: Spreadsheet.Format) {
+    package init(title: String, headings: [String], format: Spreadsheet.Format) {
         self.title = title
         self.headings = headings
         self.format = format
@@ -23,13 +23,13 @@ public struct SpreadsheetWriter {
 
     /// Adds rows. The first rows determine the widths of a workbook's columns.
     /// - Returns: the next piece of the file, which may be empty.
-    public mutating func add(_ rows: [[Spreadsheet.Cell]]) throws(TooManyRows) -> [UInt8] {
+    package mutating func add(_ rows: [[Spreadsheet.Cell]]) throws(TooManyRows) -> [UInt8] {
         if format == .workbook, rowCount + rows.count > Self.maxWorkbookRows { throw TooManyRows() }
         return rows.isEmpty ? [] : write(rows)
     }
 
     /// The last piece of the file.
-    public mutating func finish() -> [UInt8] {
+    package mutating func finish() -> [UInt8] {
         let beginning = write([])
         guard format == .workbook else { return beginning }
         Spreadsheet.endWorkbook(in: &archive)
@@ -53,8 +53,7 @@ public struct SpreadsheetWriter {
 }
 
 extension Spreadsheet {
-    /// The format of a file.
-    public enum Format: Sendable, Equatable {
+    package enum Format: Sendable, Equatable {
         /// Separated values in UTF-8.
         /// - Parameters:
         ///   - hasDecimalCommas: whether the readers write 1,5, as in Colombia. Their spreadsheets expect semicolons.
@@ -64,15 +63,13 @@ extension Spreadsheet {
         case workbook
     }
 
-    /// The table as a file.
-    public func file(_ format: Format) -> [UInt8] {
+    package func file(_ format: Format) -> [UInt8] {
         var writer = SpreadsheetWriter(title: title, headings: headings, format: format)
         return writer.write(rows) + writer.finish()
     }
 
     /// Comma-separated values in UTF-8, without a byte order mark.
-    public var csv: [UInt8] { file(.csv(hasByteOrderMark: false)) }
+    package var csv: [UInt8] { file(.csv(hasByteOrderMark: false)) }
 
-    /// The table as an Excel workbook.
-    public var workbook: [UInt8] { file(.workbook) }
+    package var workbook: [UInt8] { file(.workbook) }
 }

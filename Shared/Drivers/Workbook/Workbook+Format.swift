@@ -1,19 +1,18 @@
 extension Workbook {
     /// What a spreadsheet shows of a cell besides its value.
-    public struct Format: Sendable, Equatable {
+    package struct Format: Sendable, Equatable {
         /// Whether the value is a number that is shown as a date.
-        public var isDate = false
+        package var isDate = false
         /// Whether a time of day is shown. The value of a date omits the time at midnight.
-        public var showsTime = false
+        package var showsTime = false
         /// What is shown beside a number, such as `%`, `€` or `USD`.
-        public var unit = ""
+        package var unit = ""
         /// Whether the text, or a part of it, is struck through.
-        public var isStruck = false
+        package var isStruck = false
         /// Whether the cell is merged with the one above, whose value it has.
-        public var isMerged = false
+        package var isMerged = false
 
-        /// The format of a plain cell.
-        public init() {}
+        package init() {}
     }
 }
 

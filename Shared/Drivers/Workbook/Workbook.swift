@@ -1,24 +1,23 @@
 /// Reads the sheets of an Excel workbook (.xlsx, ECMA-376) row by row, as texts with their formats.
 ///
 /// It streams the file, and spills shared texts to a temporary file, so that memory does not grow with the workbook.
-public final class Workbook {
+package final class Workbook {
     /// A row that is not empty.
-    public struct Row: Sendable, Equatable {
+    package struct Row: Sendable, Equatable {
         /// Its number in the sheet, from 1 on.
-        public let number: Int
+        package let number: Int
         /// The cells from column A on. Numbers have a decimal point and no needless zeros, dates are `2026-11-21` or
         /// `2026-11-21 10:00:00`, booleans `TRUE` or `FALSE`, and errors such as `#N/A`.
-        public let cells: [String]
+        package let cells: [String]
         /// The formats of the cells that are not plain, by their index in ``cells``.
-        public let formats: [Int: Format]
+        package let formats: [Int: Format]
     }
 
     /// The name of the sheet that is read.
-    public private(set) var sheet = ""
+    package private(set) var sheet = ""
     /// The names of the visible sheets, in their order.
-    public let visibleSheets: [String]
-    /// The names of the hidden sheets.
-    public let hiddenSheets: [String]
+    package let visibleSheets: [String]
+    package let hiddenSheets: [String]
     private let archive: ZipArchive
     /// The file of each sheet, by its name.
     private var paths: [String: String] = [:]
@@ -26,16 +25,16 @@ public final class Workbook {
     private var rows: SheetPart?
 
     /// How much of the sheet was read, from 0 to 1.
-    public var share: Double { archive.share }
+    package var share: Double { archive.share }
 
     /// How many of the rows so far are hidden, as by a filter.
-    public var hiddenRows: Int { rows?.hiddenRows ?? 0 }
+    package var hiddenRows: Int { rows?.hiddenRows ?? 0 }
 
     /// Opens a sheet.
     /// - Parameters:
     ///   - path: the file.
     ///   - sheet: its name; nil for the first visible one.
-    public init(path: String, sheet name: String? = nil) throws(WorkbookError) {
+    package init(path: String, sheet name: String? = nil) throws(WorkbookError) {
         archive = try ZipArchive(path: path)
         let package = try Relationships("_rels/.rels")
         try package.read(from: archive)
@@ -62,7 +61,7 @@ public final class Workbook {
     }
 
     /// Goes to the first row of a sheet.
-    public func open(_ name: String) throws(WorkbookError) {
+    package func open(_ name: String) throws(WorkbookError) {
         guard visibleSheets.contains(name) || hiddenSheets.contains(name) else {
             let names = visibleSheets.map { "'\($0)'" }.joined(separator: ", ")
             throw WorkbookError("it has no sheet '\(name)', but \(names)")
@@ -75,7 +74,7 @@ public final class Workbook {
     }
 
     /// The next rows; none at the end.
-    public func next() throws(WorkbookError) -> [Row] {
+    package func next() throws(WorkbookError) -> [Row] {
         while let rows, !rows.isDone {
             let piece = try archive.next()
             try rows.read(piece)
@@ -88,11 +87,11 @@ public final class Workbook {
 }
 
 /// Why a workbook can't be read.
-public struct WorkbookError: Error, Equatable {
+package struct WorkbookError: Error, Equatable {
     /// What is wrong and what to do, for the user.
-    public let message: String
+    package let message: String
     /// Whether the cause is this machine, and not the file.
-    public let isLocal: Bool
+    package let isLocal: Bool
 
     init(_ message: String, isLocal: Bool = false) {
         self.message = message

@@ -3,32 +3,30 @@ import CarameloClient
 import CarameloConnections
 
 /// The options of all commands that query services. It connects, prints errors and sets the exit status.
-public struct BrokerOptions: ParsableArguments, Sendable {
+package struct BrokerOptions: ParsableArguments, Sendable {
     /// The broker's URL; nil for that of `AMQP_URL`.
     @Option(
         help: ArgumentHelp(
             "The broker, instead of AMQP_URL; - reads it from standard input, which hides the password from other users.",
             valueName: "amqp-url"))
-    public var url: String?
+    package var url: String?
 
     /// In seconds; nil for the defaults.
     @Option(
         help: ArgumentHelp(
             "How long to wait for an answer, in seconds. (default: 30, for a command 60)", valueName: "seconds"))
-    public var timeout: Double?
+    package var timeout: Double?
 
     /// How long to wait for an answer.
-    public var limit: Duration { .seconds(timeout ?? 30) }
+    package var limit: Duration { .seconds(timeout ?? 30) }
     /// How long to wait for the broker.
-    public var connectLimit: Duration { .seconds(timeout ?? 10) }
+    package var connectLimit: Duration { .seconds(timeout ?? 10) }
     /// The timeout for a command's reply. The services retry a command for 36 s if it may have come too early.
-    public var commandLimit: Duration { .seconds(timeout ?? 60) }
+    package var commandLimit: Duration { .seconds(timeout ?? 60) }
 
-    /// The defaults.
-    public init() {}
+    package init() {}
 
-    /// Checks the timeout.
-    public func validate() throws {
+    package func validate() throws {
         guard timeout.map({ $0 > 0 && $0 <= 86_400 }) ?? true else {
             throw ValidationError("--timeout must be more than 0 and at most 86400 seconds.")
         }
@@ -40,7 +38,7 @@ public struct BrokerOptions: ParsableArguments, Sendable {
     ///   - publisher: in whose name it publishes; nil for its own.
     ///   - hint: a line to print if no reply comes.
     /// - Throws: the exit status of `work` or of an error, unless it is 0.
-    public func connected(
+    package func connected(
         as name: String, publisher: String? = nil, hint: String,
         _ work: (BookingClient) async throws(ClientError) -> ExitCode
     ) async throws {

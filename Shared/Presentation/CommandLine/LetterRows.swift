@@ -1,15 +1,14 @@
 import CarameloContract
 
 /// Writes dead letters as a table. It writes page by page, so its columns have fixed widths.
-public struct LetterRows {
+package struct LetterRows {
     private var reasons: [String: Int] = [:]
     private var count = 0
 
-    /// An empty table.
-    public init() {}
+    package init() {}
 
     /// Writes some letters, and the headings before the first.
-    public mutating func write(_ letters: [LetterLine], to output: Output = .standard) {
+    package mutating func write(_ letters: [LetterLine], to output: Output = .standard) {
         var text = ""
         if count == 0, !letters.isEmpty {
             text =
@@ -33,7 +32,7 @@ public struct LetterRows {
     /// - Parameters:
     ///   - isAll: whether all letters were written.
     ///   - total: how many there are, if that is known.
-    public func finish(isAll: Bool = true, total: Int? = nil, on output: Output = .standard) {
+    package func finish(isAll: Bool = true, total: Int? = nil, on output: Output = .standard) {
         guard count > 0 else { return output.line("No dead letters.") }
         guard isAll else {
             let all = total.map { "of \(NumberFormat.count($0)) dead letters" } ?? "dead letters, and there are more"

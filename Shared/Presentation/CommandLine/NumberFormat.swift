@@ -1,7 +1,7 @@
 /// Numbers for people.
-public enum NumberFormat {
+package enum NumberFormat {
     /// A count such as `1,234,567`.
-    public static func count(_ number: Int) -> String {
+    package static func count(_ number: Int) -> String {
         let digits = Array(String(number.magnitude))
         var text = number < 0 ? "-" : ""
         for (index, digit) in digits.enumerated() {
@@ -12,7 +12,7 @@ public enum NumberFormat {
     }
 
     /// A bar for `value` where `maximum` takes `width` columns. It is empty for 0 only.
-    public static func bar(_ value: Int, of maximum: Int, width: Int) -> String {
+    package static func bar(_ value: Int, of maximum: Int, width: Int) -> String {
         guard value > 0, maximum > 0 else { return "" }
         let eighths = max(1, Int((Double(value) / Double(max(value, maximum)) * Double(width) * 8).rounded()))
         let partial = ["", "▏", "▎", "▍", "▌", "▋", "▊", "▉"][eighths % 8]

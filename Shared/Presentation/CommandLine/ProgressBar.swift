@@ -1,5 +1,5 @@
 /// Shows the progress in one line of a terminal; elsewhere it writes a line for each quarter.
-public struct ProgressBar {
+package struct ProgressBar {
     private let title: String
     private let total: Int
     private let output: Output
@@ -9,14 +9,14 @@ public struct ProgressBar {
     /// - Parameters:
     ///   - title: stands before the bar.
     ///   - total: the number of steps.
-    public init(_ title: String, total: Int, output: Output) {
+    package init(_ title: String, total: Int, output: Output) {
         self.title = title
         self.total = total
         self.output = output
     }
 
     /// Shows how many steps are done, and a note.
-    public mutating func show(_ done: Int, note: String = "") {
+    package mutating func show(_ done: Int, note: String = "") {
         // It is written only when it looks different.
         let steps = output.isTerminal ? 200 : 4
         let step = total == 0 ? steps : done * steps / total
@@ -33,7 +33,7 @@ public struct ProgressBar {
     }
 
     /// Ends the line.
-    public func finish() {
+    package func finish() {
         if output.isTerminal { output.line() }
     }
 }

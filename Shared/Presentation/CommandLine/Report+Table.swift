@@ -2,7 +2,7 @@ import CarameloContract
 
 extension Report {
     /// Writes the statistics as tables for people, with a bar for each destination.
-    public func write(to output: Output) {
+    package func write(to output: Output) {
         output.noteRebuilding(rebuilding)
         writeStatistics(to: output)
         if let periods, !periods.isEmpty {
@@ -138,7 +138,7 @@ extension Report {
 
 extension Output {
     /// Warns that the statistics are incomplete, if a reply says that they are being rebuilt.
-    public func noteRebuilding(_ rebuilding: Bool?) {
+    package func noteRebuilding(_ rebuilding: Bool?) {
         if rebuilding == true { line(styled("The figures are being rebuilt, and not complete yet.", .yellow)) }
     }
 }

@@ -1,7 +1,7 @@
 import Glibc
 
 /// A colour or weight on a terminal.
-public enum Style: String, Sendable {
+package enum Style: String, Sendable {
     /// Bold.
     case bold = "1"
     /// Less important.
@@ -17,16 +17,16 @@ public enum Style: String, Sendable {
 }
 
 /// Where a program writes to, without a buffer.
-public struct Output: Sendable {
+package struct Output: Sendable {
     private let descriptor: Int32
     /// Whether it is a terminal, where lines can be rewritten.
-    public let isTerminal: Bool
+    package let isTerminal: Bool
     private let isColoured: Bool
 
     /// Results.
-    public static let standard = Output(descriptor: STDOUT_FILENO)
+    package static let standard = Output(descriptor: STDOUT_FILENO)
     /// Errors and hints.
-    public static let error = Output(descriptor: STDERR_FILENO)
+    package static let error = Output(descriptor: STDERR_FILENO)
 
     private init(descriptor: Int32) {
         self.descriptor = descriptor
@@ -37,29 +37,27 @@ public struct Output: Sendable {
     }
 
     /// The text in a style, if this output has colours.
-    public func styled(_ text: String, _ style: Style?) -> String {
+    package func styled(_ text: String, _ style: Style?) -> String {
         guard isColoured, let style, !text.isEmpty else { return text }
         return "\u{1b}[\(style.rawValue)m\(text)\u{1b}[0m"
     }
 
     /// A progress bar of 30 columns for a share from 0 to 1.
-    public func bar(_ share: Double) -> String {
+    package func bar(_ share: Double) -> String {
         let done = NumberFormat.bar(Int(share * 1000), of: 1000, width: 30)
         return styled(done, .green) + styled(String(repeating: "·", count: max(0, 30 - done.columns)), .dim)
     }
 
-    /// Writes a line.
-    public func line(_ text: String = "") { write(text + "\n") }
+    package func line(_ text: String = "") { write(text + "\n") }
 
     /// Writes bytes as a line, such as a JSON object.
-    public func line(_ bytes: [UInt8]) { write(bytes + [UInt8(ascii: "\n")]) }
+    package func line(_ bytes: [UInt8]) { write(bytes + [UInt8(ascii: "\n")]) }
 
-    /// Writes a text as it is.
-    public func write(_ text: String) { write(Array(text.utf8)) }
+    package func write(_ text: String) { write(Array(text.utf8)) }
 
     /// Writes bytes unchanged. If that fails, for example on a full disk, the program exits with status 74: somebody
     /// may be saving results before deleting the originals.
-    public func write(_ bytes: [UInt8]) {
+    package func write(_ bytes: [UInt8]) {
         var rest = bytes[...]
         while !rest.isEmpty {
             let count = rest.withUnsafeBytes { Glibc.write(descriptor, $0.baseAddress, $0.count) }

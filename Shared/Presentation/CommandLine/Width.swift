@@ -1,15 +1,15 @@
 extension String {
     /// The width on a terminal: one column for each character, two for wide ones.
-    public var columns: Int { reduce(0) { $0 + ($1.isWide ? 2 : 1) } }
+    package var columns: Int { reduce(0) { $0 + ($1.isWide ? 2 : 1) } }
 
     /// Filled up with spaces to a number of columns, on the right or, for numbers, on the left.
-    public func padded(to width: Int, onLeft: Bool = false) -> String {
+    package func padded(to width: Int, onLeft: Bool = false) -> String {
         let space = String(repeating: " ", count: max(0, width - columns))
         return onLeft ? space + self : self + space
     }
 
     /// Cut to a number of columns, with an ellipsis at the cut.
-    public func cut(to width: Int) -> String {
+    package func cut(to width: Int) -> String {
         guard columns > width else { return self }
         var kept = ""
         var used = 0
@@ -23,7 +23,7 @@ extension String {
 
     /// The text without characters that could move the cursor, or change colours or the direction of writing. Use it
     /// for texts from messages.
-    public var printable: String {
+    package var printable: String {
         String(
             String.UnicodeScalarView(
                 unicodeScalars.map { scalar in

@@ -2,14 +2,14 @@ import CarameloLocking
 
 /// A cheap check of the server that all subscriptions of a service need. It runs every second, also while the service
 /// is idle.
-public struct ServerProbe: Sendable {
+package struct ServerProbe: Sendable {
     let name: String
     let check: @Sendable () async throws -> Void
 
     /// - Parameters:
     ///   - name: the server's name in `/readyz`.
     ///   - check: throws unless the server answers.
-    public init(_ name: String, check: @escaping @Sendable () async throws -> Void) {
+    package init(_ name: String, check: @escaping @Sendable () async throws -> Void) {
         self.name = name
         self.check = check
     }

@@ -2,15 +2,15 @@ import CarameloConnections
 import Logging
 
 /// Work that a service repeats beside its consumers. ``BackgroundWork`` reports repeated failures.
-public struct BackgroundJob: Sendable {
+package struct BackgroundJob: Sendable {
     /// When a job runs again.
-    public enum NextRun: Sendable, Equatable {
+    package enum NextRun: Sendable, Equatable {
         case after(Duration)
         case never
     }
 
     /// The value of `work` in logs and in the metric `caramelo_background_failures`.
-    public let name: String
+    package let name: String
     private let initialDelay: Duration
     private let retryDelay: Duration
     private let signal: Signal?
@@ -19,7 +19,7 @@ public struct BackgroundJob: Sendable {
 
     /// A job with a fixed interval between the end of one run and the start of the next.
     /// - Parameter startsAtOnce: whether the first run precedes the first interval.
-    public init(
+    package init(
         _ name: String, every interval: Duration, startsAtOnce: Bool = false,
         work: @escaping @Sendable () async throws -> Void
     ) {
@@ -51,7 +51,7 @@ public struct BackgroundJob: Sendable {
     }
 
     /// Repeats the job until it has finished or the task is cancelled.
-    public func run(logger: Logger, clock: some Clock<Duration> = ContinuousClock()) async {
+    package func run(logger: Logger, clock: some Clock<Duration> = ContinuousClock()) async {
         let monitor = isMonitored ? BackgroundWork(name, logger: logger) : nil
         var next = NextRun.after(initialDelay)
         while case .after(let delay) = next {
@@ -80,7 +80,7 @@ public struct BackgroundJob: Sendable {
 
 extension [BackgroundJob] {
     /// Runs the jobs concurrently until all have finished or the task is cancelled.
-    public func run(logger: Logger, clock: some Clock<Duration> = ContinuousClock()) async {
+    package func run(logger: Logger, clock: some Clock<Duration> = ContinuousClock()) async {
         await withDiscardingTaskGroup { group in
             for job in self { group.addTask { await job.run(logger: logger, clock: clock) } }
         }

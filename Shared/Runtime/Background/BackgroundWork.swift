@@ -4,14 +4,14 @@ import Metrics
 
 /// Periodic background work that retries by itself, such as reconciliation. A single failure is usually a server
 /// restart, so only the third in a row and later ones are reported to the operator.
-public final class BackgroundWork: Sendable {
+package final class BackgroundWork: Sendable {
     private let name: String
     private let logger: Logger
     private let gauge: Gauge
     private let failures = Locked(0)
 
     /// - Parameter name: what it does, in a word or two.
-    public init(_ name: String, logger: Logger) {
+    package init(_ name: String, logger: Logger) {
         self.name = name
         self.logger = logger
         gauge = Gauge(label: "caramelo.background_failures", dimensions: [("work", name)])

@@ -3,21 +3,21 @@ import CarameloContract
 import Tracing
 
 /// A message as a handler gets it. It is a class because copying so many properties for each step would be slow.
-public final class Delivery: Sendable {
+@usableFromInline package final class Delivery: Sendable {
     /// The queue it came from.
-    public let queue: String
+    package let queue: String
     /// The exchange it was first published to. Retries don't change it.
-    public let exchange: String
+    package let exchange: String
     /// The routing key it was first published with. Retries don't change it.
-    public let routingKey: String
+    package let routingKey: String
     /// What the broker delivered.
     @usableFromInline let delivery: AMQPDelivery
     /// Whether the broker may have delivered it before.
-    public let isRedelivered: Bool
+    package let isRedelivered: Bool
     /// How many attempts have failed before.
-    public let attempts: Int
+    package let attempts: Int
     /// Whether it may have been handled before: it was redelivered, retried or replayed.
-    public let isRepeat: Bool
+    package let isRepeat: Bool
     /// How often it was requeued without an acknowledgement, for any reason. The broker's count may have been reset.
     let returns: Int
     /// How often its handling has started in quarantine, this time included; 0 outside of quarantine.
@@ -84,29 +84,28 @@ public final class Delivery: Sendable {
     /// The same message with the span of its handling.
     func traced(by span: TracedSpan) -> Delivery { Delivery(self, isRepeat: isRepeat, span: span) }
     /// The same message without its `reply_to`.
-    public var withoutReply: Delivery {
+    package var withoutReply: Delivery {
         Delivery(self, isRepeat: isRepeat, span: span, as: delivery.changed { $0.replyTo = nil })
     }
     /// The message. Inlining spares a caller that reads one property a copy of all properties.
-    @inlinable public var message: AMQPMessage { delivery.message }
+    @inlinable package var message: AMQPMessage { delivery.message }
     /// Whether it came through the default exchange, as retries and replays do.
-    public var isFromOurselves: Bool { delivery.exchange.isEmpty }
+    package var isFromOurselves: Bool { delivery.exchange.isEmpty }
     /// The delivery tag, which all events of a bundle share.
     var tag: UInt64 { delivery.tag }
     /// Identifies it within its batch.
-    public var id: Int { place }
+    package var id: Int { place }
     /// The time since it arrived in this process. The broker closes the channel after 30 minutes.
-    public var wait: Duration { .now - arrival }
-    /// The body.
-    public var body: [UInt8] { delivery.message.body }
+    package var wait: Duration { .now - arrival }
+    package var body: [UInt8] { delivery.message.body }
     /// Who published it: the login if it is known, otherwise the program's name.
-    public var publisher: String { login ?? Self.publisher(message.appID) }
+    package var publisher: String { login ?? Self.publisher(message.appID) }
 
     /// The publisher whose turn the message takes. A name in the routing key comes first: the broker has checked it.
     package var turnOwner: String { RouteTable.find(routingKey)?.publisher.map(Self.publisher) ?? publisher }
 
     /// The publisher's login, as verified by the broker; `nil` if it is unknown. Retries keep it in a header.
-    public var login: String? {
+    package var login: String? {
         let kept = isFromOurselves ? message.headers[FailureHeader.userID]?.text : nil
         let login = message.userID?.isEmpty == false ? message.userID : kept
         return login?.isEmpty == false ? Self.publisher(login) : nil
@@ -123,7 +122,7 @@ public final class Delivery: Sendable {
     }
     /// The W3C trace context for the messages that it causes. This is its handling span if it is traced, otherwise the
     /// context that it arrived with, if valid.
-    public var traceparent: AMQPValue? {
+    package var traceparent: AMQPValue? {
         if let place = span?.context.place { return .text(place.traceparent) }
         guard let value = message.headers["traceparent"], let text = value.text, text.utf8.count <= 128 else {
             return nil

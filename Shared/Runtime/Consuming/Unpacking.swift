@@ -2,11 +2,10 @@ import CarameloCZlib
 import CarameloContract
 
 /// Removes envelopes and encodings from a message body; see ``Packaging``.
-public enum Unpacking {
+package enum Unpacking {
     /// Why a message can't be taken out.
-    public struct Failure: Error, CustomStringConvertible {
-        /// It as the end of a sentence.
-        public let description: String
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
     }
 
     /// More layers than that are a mistake.
@@ -30,7 +29,7 @@ public enum Unpacking {
     /// The message inside a body, or the body itself if it has no packaging.
     /// - Parameter kinds: the packaging to remove.
     /// - Throws: ``Failure`` if the message is too large, truncated or damaged.
-    public static func unpack(
+    package static func unpack(
         _ body: [UInt8], only kinds: Set<Packaging> = Set(Packaging.allCases)
     ) throws(Failure) -> [UInt8] {
         var body = AMQPValueSection.contents(of: body) ?? body

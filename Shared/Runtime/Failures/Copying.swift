@@ -27,7 +27,7 @@ extension Delivery {
 
 extension AMQPMessage {
     /// Saves as headers the two properties that are not republished.
-    public mutating func keepUnpublished() {
+    package mutating func keepUnpublished() {
         for (header, value) in [(FailureHeader.expiration, expiration), (FailureHeader.userID, userID)] {
             if let value { headers[header] = .text(value) }
         }

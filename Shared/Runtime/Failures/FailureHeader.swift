@@ -1,40 +1,40 @@
 /// The names of our headers on retried messages and dead letters.
 ///
 /// They don't begin with `x-`, which is reserved for the broker: RabbitMQ 4 ignores an `x-death` that a client sends.
-public enum FailureHeader {
+package enum FailureHeader {
     /// How often the message has failed.
-    public static let attempts = "caramelo-attempts"
+    package static let attempts = "caramelo-attempts"
     /// How often its handling has started in quarantine, the next time included.
-    public static let starts = "caramelo-starts"
+    package static let starts = "caramelo-starts"
     /// The error of its first failure.
-    public static let firstError = "caramelo-first-error"
+    package static let firstError = "caramelo-first-error"
     /// The error of its latest failure.
-    public static let lastError = "caramelo-last-error"
+    package static let lastError = "caramelo-last-error"
     /// When it first failed (RFC 3339).
-    public static let firstFailedAt = "caramelo-first-failed-at"
+    package static let firstFailedAt = "caramelo-first-failed-at"
     /// When it failed last (RFC 3339).
-    public static let failedAt = "caramelo-failed-at"
+    package static let failedAt = "caramelo-failed-at"
     /// The exchange it was published to at first.
-    public static let exchange = "caramelo-exchange"
+    package static let exchange = "caramelo-exchange"
     /// The routing key it was first published with.
-    public static let routingKey = "caramelo-routing-key"
+    package static let routingKey = "caramelo-routing-key"
     /// Dead letters: the queue it came from.
-    public static let queue = "caramelo-queue"
+    package static let queue = "caramelo-queue"
     /// Dead letters: the service that gave it up.
-    public static let service = "caramelo-service"
+    package static let service = "caramelo-service"
     /// Dead letters: why, as one `snake_case` word.
-    public static let reason = "caramelo-reason"
+    package static let reason = "caramelo-reason"
     /// Dead letters: why, for people.
-    public static let detail = "caramelo-detail"
+    package static let detail = "caramelo-detail"
     /// The `expiration` that the sender gave it.
-    public static let expiration = "caramelo-expiration"
+    package static let expiration = "caramelo-expiration"
     /// The `user_id` that the sender gave it.
-    public static let userID = "caramelo-user-id"
+    package static let userID = "caramelo-user-id"
     /// Replayed dead letters: the id of the replay. If such a message fails, it becomes a dead letter again at once.
-    public static let replay = "caramelo-replay"
+    package static let replay = "caramelo-replay"
     /// Marks a message that was republished unchanged, so that the broker would not drop it for too many returns. It
     /// may have been handled before.
     static let renewed = "caramelo-renewed"
     /// Replayed dead letters: the letter's id.
-    public static let letter = "caramelo-letter-id"
+    package static let letter = "caramelo-letter-id"
 }

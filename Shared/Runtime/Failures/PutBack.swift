@@ -3,7 +3,7 @@ import CarameloContract
 
 extension Delivery {
     /// The message, addressed to its own queue. An event of a bundle becomes a separate message.
-    public var forOwnQueue: OutgoingMessage { OutgoingMessage(to: "", routingKey: queue, message: copy.fitting) }
+    package var forOwnQueue: OutgoingMessage { OutgoingMessage(to: "", routingKey: queue, message: copy.fitting) }
 
     /// The message, addressed to the end of the queue that it came from.
     var putBack: OutgoingMessage { starts > 0 ? quarantined(starts: starts) : forOwnQueue }

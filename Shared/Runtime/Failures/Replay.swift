@@ -14,7 +14,7 @@ extension Delivery {
 }
 
 /// Other messages in the queue `dead-letters`.
-public enum MessageType {
+package enum MessageType {
     /// A replayed dead letter took effect; its headers name the letter and the replay.
-    public static let replayed = "dead-letter.replayed"
+    package static let replayed = "dead-letter.replayed"
 }

@@ -2,7 +2,7 @@ import CarameloAMQP
 import CarameloContract
 
 /// What becomes of a message, as its handler decides.
-public enum Verdict: Sendable {
+package enum Verdict: Sendable {
     /// It took effect: publish these, then acknowledge it.
     case done([OutgoingMessage] = [], replies: [Reply] = [])
     /// It is in the service's ``MessageStore``, and is handled from there: acknowledge it.
@@ -22,20 +22,17 @@ public enum Verdict: Sendable {
 
 /// Thrown by a handler while a server that it needs is unavailable. The consumer waits for the server, and no attempt
 /// is used up.
-public struct DependencyUnavailable: Error, CustomStringConvertible {
+package struct DependencyUnavailable: Error, CustomStringConvertible {
     /// The dependency, for logs and readiness, such as `PostgreSQL`.
-    public let name: String
-    /// What it failed with.
-    public let reason: String
+    package let name: String
+    package let reason: String
 
-    /// - Parameters: as the properties of the same names say.
-    public init(_ name: String, _ reason: any Error) {
+    package init(_ name: String, _ reason: any Error) {
         self.name = name
         self.reason = "\(reason)"
     }
 
-    /// Name and reason.
-    public var description: String { "\(name) is unavailable: \(reason)" }
+    package var description: String { "\(name) is unavailable: \(reason)" }
 }
 
 extension Verdict {
@@ -43,7 +40,7 @@ extension Verdict {
     var isForDays: Bool { if case .tryForDays = self { true } else { false } }
 
     /// The verdict for a handler's error: a dead letter if the message is unreadable, otherwise a retry.
-    public init(failure: any Error) {
+    package init(failure: any Error) {
         if let unreadable = failure as? Unreadable {
             self = .deadLetter(reason: unreadable.reason.rawValue, detail: unreadable.detail)
         } else {

@@ -3,7 +3,7 @@ import CarameloLocking
 
 /// The state of a replica. `/readyz`, the metrics `caramelo_ready` and `caramelo_stalled`, and the replies to health
 /// queries all show this state.
-public final class Health: Sendable {
+package final class Health: Sendable {
     private struct Entry {
         let error: String
         var since = ContinuousClock.now
@@ -17,7 +17,7 @@ public final class Health: Sendable {
     init(missing: MissingParts) { self.missing = missing }
 
     /// Stores the problem of a part; `nil` clears it.
-    public func report(_ part: String, _ problem: String?) { report(part, problem, until: nil) }
+    package func report(_ part: String, _ problem: String?) { report(part, problem, until: nil) }
 
     /// - Parameter expiry: ends a problem of an operation that is not retried, so that no success may ever clear it.
     func report(_ part: String, _ problem: String?, until expiry: ContinuousClock.Instant?) {
@@ -28,7 +28,7 @@ public final class Health: Sendable {
     }
 
     /// A line for each problem; empty if the service is ready.
-    public var report: [String] {
+    package var report: [String] {
         problems().map { "\($0.part): \($0.error)" } + missing.required.map { "topology: \($0.absence)" }
     }
 

@@ -5,7 +5,7 @@ import CoreMetrics
 /// Collects metrics and writes them as Prometheus text (exposition format 0.0.4).
 ///
 /// In names, dots become underscores. Counters end in `_total`; timers become histograms in seconds.
-public final class PrometheusRegistry: MetricsFactory, Sendable {
+package final class PrometheusRegistry: MetricsFactory, Sendable {
     private struct Series: Hashable {
         let name: String
         let labels: String
@@ -17,11 +17,10 @@ public final class PrometheusRegistry: MetricsFactory, Sendable {
     }
     private let state = Locked(State())
 
-    /// An empty registry.
-    public init() {}
+    package init() {}
 
     /// Everything recorded so far.
-    public func text() -> String {
+    package func text() -> String {
         let state = state.withLock { $0 }
         var text = ""
         var last = ""
@@ -41,7 +40,7 @@ public final class PrometheusRegistry: MetricsFactory, Sendable {
 
     /// A gauge whose value is computed when the text is read. It is left out while the value is `nil`.
     /// - Parameter read: returns its value.
-    public func observe(
+    package func observe(
         _ label: String, dimensions: [(String, String)] = [], read: @escaping @Sendable () -> Double?
     ) {
         _ = find(label, "", dimensions) { ObservedGauge(read) }
@@ -62,36 +61,32 @@ public final class PrometheusRegistry: MetricsFactory, Sendable {
         }
     }
 
-    /// Makes or finds a counter (called by swift-metrics).
-    public func makeCounter(label: String, dimensions: [(String, String)]) -> any CounterHandler {
+    package func makeCounter(label: String, dimensions: [(String, String)]) -> any CounterHandler {
         find(label, "_total", dimensions) { PrometheusCounter() }
     }
 
     /// Makes or finds a gauge (called by swift-metrics).
-    public func makeRecorder(
+    package func makeRecorder(
         label: String, dimensions: [(String, String)], aggregate: Bool
     ) -> any RecorderHandler {
         find(label, "", dimensions) { PrometheusGauge() }
     }
 
     /// Makes or finds a gauge (called by swift-metrics).
-    public func makeMeter(label: String, dimensions: [(String, String)]) -> any MeterHandler {
+    package func makeMeter(label: String, dimensions: [(String, String)]) -> any MeterHandler {
         find(label, "", dimensions) { PrometheusGauge() }
     }
 
     /// Makes or finds a histogram in seconds (called by swift-metrics).
-    public func makeTimer(label: String, dimensions: [(String, String)]) -> any TimerHandler {
+    package func makeTimer(label: String, dimensions: [(String, String)]) -> any TimerHandler {
         find(label, "_seconds", dimensions) { PrometheusHistogram(label) }
     }
 
     /// Series live as long as the process (called by swift-metrics).
-    public func destroyCounter(_ handler: any CounterHandler) {}
-    /// Series live as long as the process (called by swift-metrics).
-    public func destroyRecorder(_ handler: any RecorderHandler) {}
-    /// Series live as long as the process (called by swift-metrics).
-    public func destroyMeter(_ handler: any MeterHandler) {}
-    /// Series live as long as the process (called by swift-metrics).
-    public func destroyTimer(_ handler: any TimerHandler) {}
+    package func destroyCounter(_ handler: any CounterHandler) {}
+    package func destroyRecorder(_ handler: any RecorderHandler) {}
+    package func destroyMeter(_ handler: any MeterHandler) {}
+    package func destroyTimer(_ handler: any TimerHandler) {}
 }
 
 extension String {

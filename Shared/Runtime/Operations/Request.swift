@@ -3,7 +3,7 @@ import NIOCore
 import NIOHTTP1
 
 /// A request to the operations port. Its body is read only on demand, because the size limit depends on the sender.
-public final class Request {
+package final class Request {
     let channel: any Channel
     private(set) var head = HTTPRequestHead(version: .http1_1, method: .GET, uri: "/")
     private var parts: NIOAsyncChannelInboundStream<HTTPServerRequestPart>.AsyncIterator
@@ -25,34 +25,34 @@ public final class Request {
     }
 
     /// Such as `GET`.
-    public var method: String { head.method.rawValue }
+    package var method: String { head.method.rawValue }
 
     /// Whether the method is GET or HEAD. Both get the same response, and the server leaves out the body for HEAD.
-    public var isReading: Bool { head.method == .GET || head.method == .HEAD }
+    package var isReading: Bool { head.method == .GET || head.method == .HEAD }
 
     /// The host and port that the client asks for. Those in the target count before the header `Host`.
-    public var host: String? { head.targetParts.authority ?? header("host") }
+    package var host: String? { head.targetParts.authority ?? header("host") }
 
     /// The path and the query, still percent-encoded; without scheme and host, which a client may put before them.
-    public var target: String { head.targetParts.rest }
+    package var target: String { head.targetParts.rest }
 
     /// The target up to its `?`.
-    public var path: String { String(target.prefix { $0 != "?" }) }
+    package var path: String { String(target.prefix { $0 != "?" }) }
     /// The target behind its `?`.
-    public var query: String { String(target.drop { $0 != "?" }.dropFirst().prefix { $0 != "#" }) }
+    package var query: String { String(target.drop { $0 != "?" }.dropFirst().prefix { $0 != "#" }) }
     /// The client's IP address, or that of a proxy.
-    public var address: String { channel.remoteAddress?.ipAddress ?? "" }
+    package var address: String { channel.remoteAddress?.ipAddress ?? "" }
     /// The names of its headers, in lower case.
-    public var headerNames: [String] { head.headers.map { $0.name.lowercased() } }
+    package var headerNames: [String] { head.headers.map { $0.name.lowercased() } }
 
     /// All values of a header.
-    public func headers(_ name: String) -> [String] { head.headers[name] }
+    package func headers(_ name: String) -> [String] { head.headers[name] }
 
     /// The first value of a header.
-    public func header(_ name: String) -> String? { head.headers.first(name: name) }
+    package func header(_ name: String) -> String? { head.headers.first(name: name) }
 
     /// The value of a cookie.
-    public func cookie(_ name: String) -> String? {
+    package func cookie(_ name: String) -> String? {
         let start = name + "="
         let cookies = headers("cookie").flatMap { $0.split(separator: ";") }.map { Text.trimmed(String($0)) }
         return cookies.first { $0.hasPrefix(start) }.map { String($0.dropFirst(start.count)) }
@@ -61,7 +61,7 @@ public final class Request {
     /// Reads the body; `nil` if it is larger than `limit`, incomplete, or times out.
     ///
     /// A client that waits to be asked for its body is asked only here, so it sends none that would be refused.
-    public func body(upTo limit: Int) async -> [UInt8]? {
+    package func body(upTo limit: Int) async -> [UInt8]? {
         if let length = header("content-length").flatMap({ Int($0) }), length > limit { return nil }
         if head.expectsContinue {
             let interim = HTTPResponseHead(version: .http1_1, status: .continue)

@@ -3,9 +3,8 @@ import NIOCore
 import NIOHTTP1
 
 /// An answer of the operations port.
-public struct Response: Sendable {
-    /// The statuses of HTTP that are in use here.
-    public enum Status: Int, Sendable {
+package struct Response: Sendable {
+    package enum Status: Int, Sendable {
         case ok = 200, seeOther = 303
         case badRequest = 400, unauthorized = 401, forbidden = 403, notFound = 404, methodNotAllowed = 405
         case conflict = 409, expectationFailed = 417, tooManyRequests = 429
@@ -13,27 +12,25 @@ public struct Response: Sendable {
     }
 
     /// A body, whole or made while it is sent.
-    public enum Body: Sendable {
+    package enum Body: Sendable {
         case bytes([UInt8])
         /// Calls `send` with each piece, which waits until the client takes it.
         case pieces(@Sendable (_ send: ([UInt8]) async throws -> Void) async throws -> Void)
     }
 
-    /// Its status.
-    public var status: Status
+    package var status: Status
     /// Its headers, except those that the server adds. A name may occur several times.
-    public var headers: [(name: String, value: String)]
+    package var headers: [(name: String, value: String)]
     private let body: Body
 
     /// - Parameter type: the body's `Content-Type`.
-    public init(_ status: Status = .ok, _ headers: KeyValuePairs<String, String> = [:], type: String, _ body: Body) {
+    package init(_ status: Status = .ok, _ headers: KeyValuePairs<String, String> = [:], type: String, _ body: Body) {
         self.status = status
         self.body = body
         self.headers = [("Content-Type", type)] + headers.map { ($0, $1) }
     }
 
-    /// An answer with a text.
-    public init(
+    package init(
         _ status: Status = .ok, _ headers: KeyValuePairs<String, String> = [:],
         type: String = "text/plain; charset=utf-8", text: String
     ) {
@@ -41,10 +38,10 @@ public struct Response: Sendable {
     }
 
     /// Sends the browser to another page.
-    public static func redirect(to address: String) -> Response { Response(.seeOther, ["Location": address], text: "") }
+    package static func redirect(to address: String) -> Response { Response(.seeOther, ["Location": address], text: "") }
 
     /// Refuses a method at a path that has others.
-    public static func methodNotAllowed(allowed: [String]) -> Response {
+    package static func methodNotAllowed(allowed: [String]) -> Response {
         let list = allowed.joined(separator: ", ")
         return Response(.methodNotAllowed, ["Allow": list], text: "the methods here are \(list)\n")
     }

@@ -1,7 +1,7 @@
 import Metrics
 
 /// The runtime's metrics. Names follow OpenTelemetry's conventions for messaging where these exist.
-public struct Telemetry: Sendable {
+package struct Telemetry: Sendable {
     private let sentMessages = Counter(label: "messaging.client.sent.messages")
     private let publishing = Timer(
         label: "messaging.client.operation.duration", dimensions: [("messaging.operation.name", "publish")])

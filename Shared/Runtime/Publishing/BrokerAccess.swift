@@ -1,7 +1,7 @@
 import CarameloAMQP
 
 /// What a service's background work may do with the broker. Tests call one round of such work with a broker in memory.
-public protocol BackgroundBroker: Sendable {
+package protocol BackgroundBroker: Sendable {
     /// Publishes messages and returns when they are confirmed, however long that takes.
     /// - Throws: `CancellationError` when the service stops meanwhile.
     func publish(_ messages: [OutgoingMessage]) async throws(CancellationError)
@@ -15,7 +15,7 @@ public protocol BackgroundBroker: Sendable {
 }
 
 /// The broker of a running service.
-public struct BrokerAccess: BackgroundBroker {
+package struct BrokerAccess: BackgroundBroker {
     let service: ServiceContext
     let publisher: Publisher
     let replier: Replier
@@ -29,8 +29,7 @@ public struct BrokerAccess: BackgroundBroker {
     var connection: BrokerConnection<PublishingRole> { replier.connection }
     private var topology: TopologyDeclaration { service.topology }
 
-    /// See ``BackgroundBroker``.
-    public func publish(_ messages: [OutgoingMessage]) async throws(CancellationError) {
+    package func publish(_ messages: [OutgoingMessage]) async throws(CancellationError) {
         try await publisher.publish(messages)
         for message in messages { await message.next?() }
     }
@@ -50,19 +49,16 @@ public struct BrokerAccess: BackgroundBroker {
         return events.indices.map { !unconfirmed.contains($0) }
     }
 
-    /// See ``BackgroundBroker``.
-    public func waiting(in queue: String) async -> Int? {
+    package func waiting(in queue: String) async -> Int? {
         guard let seen = await look(at: queue), AMQPConnection.isFromLeader(seen) else { return nil }
         return seen.messages
     }
 
-    /// See ``BackgroundBroker``.
-    public func hasRoom(in queue: String, limit: Int) async -> Bool {
+    package func hasRoom(in queue: String, limit: Int) async -> Bool {
         await look(at: queue).map { $0.messages < limit } ?? false
     }
 
-    /// See ``BackgroundBroker``.
-    public func isIdle(_ queue: String) async -> Bool { await waiting(in: queue) == 0 }
+    package func isIdle(_ queue: String) async -> Bool { await waiting(in: queue) == 0 }
 
     /// Inspects a queue once; `nil` if its state is unknown, as while a broker alarm blocks this connection.
     func look(at queue: String) async -> (messages: Int, consumers: Int)? {

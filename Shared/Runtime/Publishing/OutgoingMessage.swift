@@ -2,27 +2,25 @@ import CarameloAMQP
 import CarameloContract
 
 /// A message to be published. It is a class because copying so many properties for each step would be slow.
-public final class OutgoingMessage: Sendable {
+package final class OutgoingMessage: Sendable {
     /// The exchange; empty for the default exchange, which routes to the queue that the routing key names.
-    public let exchange: String
-    /// The routing key.
-    public let routingKey: String
+    package let exchange: String
+    package let routingKey: String
     /// Whether it is an error if no queue is bound for the message.
-    public let isMandatory: Bool
+    package let isMandatory: Bool
     /// Whether our own services get it in a bundle, too.
     let isBundled: Bool
     /// The body for our own services.
     let bodyForUs: [UInt8]
     /// Runs once the broker has confirmed all messages of the batch.
     package let next: (@Sendable () async -> Void)?
-    /// The message.
-    public let message: AMQPMessage
+    package let message: AMQPMessage
 
     /// A body size that no broker is likely to refuse: RabbitMQ 4 accepts 16 MiB by default, earlier versions 128 MiB.
-    public static let safeSize = 1 << 20
+    package static let safeSize = 1 << 20
 
     /// A message for `exchange`, mandatory unless said otherwise.
-    public convenience init(to exchange: String, routingKey: String, isMandatory: Bool = true, message: AMQPMessage) {
+    package convenience init(to exchange: String, routingKey: String, isMandatory: Bool = true, message: AMQPMessage) {
         self.init(to: exchange, routingKey, isMandatory: isMandatory, isBundled: false, message)
     }
 
@@ -48,7 +46,7 @@ public final class OutgoingMessage: Sendable {
 
     /// The same message, with `next` to run once the broker has confirmed the whole batch. `next` is lost if the
     /// process dies first.
-    public func then(_ next: @escaping @Sendable () async -> Void) -> OutgoingMessage {
+    package func then(_ next: @escaping @Sendable () async -> Void) -> OutgoingMessage {
         OutgoingMessage(
             to: exchange, routingKey, isMandatory: isMandatory, isBundled: isBundled, bodyForUs: bodyForUs,
             next: next, message)
@@ -82,7 +80,7 @@ public final class OutgoingMessage: Sendable {
     ///   - cause: the message that led to it, if any.
     ///   - isForUs: whether our own services consume it.
     ///   - eventForUs: the event for our own services, if it differs.
-    public static func event(
+    package static func event(
         _ event: some Event, to exchange: String = Exchange.main, causedBy cause: Delivery?, isForUs: Bool = true,
         eventForUs: (any Event)? = nil
     ) -> OutgoingMessage {
@@ -96,7 +94,7 @@ public final class OutgoingMessage: Sendable {
     }
 
     /// The same event for our own services only, as a bundle of one.
-    public var onlyForUs: OutgoingMessage {
+    package var onlyForUs: OutgoingMessage {
         OutgoingMessage(to: Exchange.eventBundles, routingKey: RoutingKey.bundled(routingKey), message: messageForUs)
     }
 }
@@ -109,7 +107,7 @@ extension OutgoingMessage {
     ///   - contents: its body.
     ///   - cause: the message that led to it, if any.
     ///   - replyTo: the queue for a reply, if one is wanted.
-    public static func between(
+    package static func between(
         services routingKey: String, _ contents: some Encodable, causedBy cause: Delivery?, replyTo: String? = nil
     ) -> OutgoingMessage {
         var message = AMQPMessage(
@@ -122,9 +120,9 @@ extension OutgoingMessage {
 }
 
 /// Ids for messages whose sender gave them none.
-public enum MessageID {
+package enum MessageID {
     /// 32 random hexadecimal digits.
-    public static func random() -> String {
+    package static func random() -> String {
         let bits = UInt128.random(in: .min ... .max)
         // `String(bits, radix: 16)` takes ten times as long, and each reply needs an id.
         return String(unsafeUninitializedCapacity: 32) { digits in

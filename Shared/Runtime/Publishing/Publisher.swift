@@ -5,7 +5,7 @@ import CarameloLocking
 import Logging
 
 /// Publishes with confirms: when it returns, the broker has stored the messages.
-public struct Publisher: Sendable {
+package struct Publisher: Sendable {
     let connection: BrokerConnection<PublishingRole>
     private let service: ServiceContext
     private let subscribers = SubscriberTracker()
@@ -26,7 +26,7 @@ public struct Publisher: Sendable {
     /// the same bytes and ids, for as long as it takes. Where a listener's queue may be the cause, they take a detour
     /// (`Publication+Detours.swift`). Messages that need a missing exchange or queue wait for its return.
     /// - Throws: `CancellationError` if the service stops first.
-    public func publish(_ messages: [OutgoingMessage]) async throws(CancellationError) {
+    package func publish(_ messages: [OutgoingMessage]) async throws(CancellationError) {
         let start = ContinuousClock.now
         let plan = subscribers.plan(messages, by: service.name)
         let bundles = OutgoingMessage.bundles(of: messages).map { $0.publication(by: service.name) }

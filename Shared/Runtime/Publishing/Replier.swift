@@ -4,7 +4,7 @@ import CarameloLocking
 import Logging
 
 /// Sends replies on a connection of their own, so that an invalid `reply_to` affects nothing else.
-public final class Replier: Sendable {
+package final class Replier: Sendable {
     private let publisher: Publisher
     private let service: ServiceContext
     private let waiting = Locked(WaitingReplies())
@@ -20,7 +20,7 @@ public final class Replier: Sendable {
     var connection: BrokerConnection<PublishingRole> { publisher.connection }
 
     /// Queues replies; never waits.
-    public func send(_ replies: [Reply]) {
+    package func send(_ replies: [Reply]) {
         for reply in replies {
             if service.topology.topology.owns(queue: reply.address) {
                 drop(to: reply.address, "it names a queue of ours")

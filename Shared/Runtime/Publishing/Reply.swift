@@ -2,23 +2,20 @@ import CarameloAMQP
 import CarameloContract
 
 /// A reply to the sender of a message, sent best effort.
-public struct Reply: Sendable {
-    /// The sender's `reply_to`.
-    public let address: String
-    /// The sender's `correlation_id`.
-    public let correlationID: String?
+package struct Reply: Sendable {
+    package let address: String
+    package let correlationID: String?
     /// The answer's trace context.
     let traceparent: AMQPValue?
     /// The answer: a JSON object.
-    public let body: [UInt8]
-    /// The answer's type.
-    public let type: String
+    package let body: [UInt8]
+    package let type: String
     /// The code of a reply that refuses the message, for the metrics.
     private(set) var refusal: String?
 
     /// The reply to a message; none if it has no `reply_to`.
     /// - Parameter asked: the query's original routing key, if it was forwarded under another.
-    public static func to(_ query: Delivery, _ answer: some Encodable, asked: String? = nil) -> [Reply] {
+    package static func to(_ query: Delivery, _ answer: some Encodable, asked: String? = nil) -> [Reply] {
         to(query, json: JSON.encode(answer), refusal: (answer as? CommandReply)?.rawCode, asked: asked)
     }
 
@@ -37,7 +34,7 @@ public struct Reply: Sendable {
     }
 
     /// A reply to a stored reply address.
-    public init(
+    package init(
         to address: String, correlationID: String?, traceparent: AMQPValue? = nil, type: String, body: [UInt8]
     ) {
         self.address = address

@@ -4,7 +4,7 @@ import Glibc
 ///
 /// Compiled into debug builds only. The environment variable `CARAMELO_CRASH_POINTS` names a folder: a process that
 /// reaches a gap for which there is a file `GAP:QUEUE:KEY` removes the file and dies.
-public enum CrashPoints {
+package enum CrashPoints {
     /// The gaps in a worker's handling of a batch.
     package enum Gap: String {
         /// The messages were received; nothing is done yet.
@@ -52,7 +52,7 @@ public enum CrashPoints {
         }
 
         /// Marks that the process has reached the named moment.
-        public static func pass(_ moment: String) {
+        package static func pass(_ moment: String) {
             guard let folder, unlink("\(folder)/\(moment)") == 0 else { return }
             kill(getpid(), SIGKILL)
         }
@@ -71,6 +71,6 @@ public enum CrashPoints {
 
         /// Nothing, in a release build.
         @inline(__always)
-        public static func pass(_ moment: String) {}
+        package static func pass(_ moment: String) {}
     #endif
 }

@@ -8,23 +8,19 @@ import Tracing
 import UnixSignals
 
 /// What all parts of a service share.
-public struct ServiceContext: Sendable {
+package struct ServiceContext: Sendable {
     /// The service's name, such as `pricing`; it is the `app_id` of what it publishes.
-    public let name: String
-    /// Its settings.
-    public let settings: Settings
-    /// Its log.
-    public let logger: Logger
-    /// The runtime's instruments.
-    public let telemetry = Telemetry()
-    /// Whether it works.
-    public let health: Health
+    package let name: String
+    package let settings: Settings
+    package let logger: Logger
+    package let telemetry = Telemetry()
+    package let health: Health
     /// The delays of retries.
-    public let retrySchedule: RetryLadder
+    package let retrySchedule: RetryLadder
     /// What is declared at the broker.
-    public let topology: TopologyDeclaration
+    package let topology: TopologyDeclaration
     /// Whether this process only handles quarantined messages, as a child of the service's main process.
-    public var isChild: Bool { QuarantineWorker.isThisProcess }
+    package var isChild: Bool { QuarantineWorker.isThisProcess }
     let registry: PrometheusRegistry
     let broker = BrokerSlot()
     let refusals = RefusalLog()
@@ -58,9 +54,9 @@ public struct ServiceContext: Sendable {
 }
 
 /// What a service consists of: the queues that it consumes, and what must be ready first.
-public struct ServicePlan: Sendable {
+package struct ServicePlan: Sendable {
     /// Answers a request for a page.
-    public typealias Pages = @Sendable (Request) async -> Response
+    package typealias Pages = @Sendable (Request) async -> Response
 
     let subscriptions: [Subscription]
     let prepare: @Sendable () async throws -> Void
@@ -79,7 +75,7 @@ public struct ServicePlan: Sendable {
     ///   - pages: pages for people, on the operations port.
     ///   - hangLimit: how long a handler may take for a batch. After that the process ends itself. It must be far
     ///     longer than any wait in a handler (a statement may take 30 s).
-    public init(
+    package init(
         _ subscriptions: [Subscription], prepare: @escaping @Sendable () async throws -> Void = {},
         probe: ServerProbe? = nil, jobs: @escaping @Sendable (BrokerAccess) -> [BackgroundJob] = { _ in [] },
         finish: @escaping @Sendable (BrokerAccess) async -> Void = { _ in },
@@ -105,7 +101,7 @@ public struct ServicePlan: Sendable {
 ///   - name: the service's name.
 ///   - defaultPort: its operations port where `HTTP_PORT` is not set.
 ///   - plan: reads the service's own settings and says what it is made of.
-public func runService(
+package func runService(
     _ name: String, defaultPort: Int, plan: @Sendable (ServiceContext) throws -> ServicePlan
 ) async -> Never {
     // Before the service consumes anything there is nothing to drain.

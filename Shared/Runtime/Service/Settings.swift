@@ -6,45 +6,42 @@ import Glibc
 import Logging
 
 /// A setting that can't be used; ends the service with exit status 78.
-public struct WrongSetting: Error, CustomStringConvertible {
+package struct WrongSetting: Error, CustomStringConvertible {
     /// The environment variable.
-    public let variable: String
-    /// What is wrong with it.
-    public let problem: String
+    package let variable: String
+    package let problem: String
 
-    /// - Parameters: as the properties of the same names say.
-    public init(_ variable: String, _ problem: String) {
+    package init(_ variable: String, _ problem: String) {
         self.variable = variable
         self.problem = problem
     }
 
-    /// One line for people.
-    public var description: String { "\(variable): \(problem)" }
+    package var description: String { "\(variable): \(problem)" }
 }
 
 /// The service's settings, from the environment.
 ///
 /// Those of all services are properties; a service reads its own with ``text(_:default:)`` and
 /// ``integer(_:default:in:)``.
-public struct Settings: Sendable {
+package struct Settings: Sendable {
     private let environment: @Sendable (String) -> String?
 
     /// The nodes of the broker: `AMQP_URL`, several separated by commas; default `amqp://guest:guest@127.0.0.1:5672/`.
-    public let broker: [AMQPAddress]
+    package let broker: [AMQPAddress]
     /// The files for TLS connections: `TLS_CA_FILE`, `TLS_CERT_FILE`, `TLS_KEY_FILE`.
-    public let files: TLSFiles
+    package let files: TLSFiles
     /// Where the operations port listens: `HTTP_HOST`, default 127.0.0.1.
-    public let httpHost: String
+    package let httpHost: String
     /// The operations port: `HTTP_PORT`, 0 for a free one.
-    public let httpPort: Int
+    package let httpPort: Int
     /// The minimum log level: `LOG_LEVEL`, default info.
-    public let logLevel: Logger.Level
+    package let logLevel: Logger.Level
     /// Whether log lines are JSON: `LOG_FORMAT`, `text` (default) or `json`.
-    public let logsJSON: Bool
+    package let logsJSON: Bool
     /// Whether retry delays are a tenth: `FAST_RETRY`, `0` (default) or `1`.
-    public let fastRetry: Bool
+    package let fastRetry: Bool
     /// Whether an operator declares exchanges, queues and bindings: `AMQP_TOPOLOGY`, `declare` (default) or `check`.
-    public let checksTopology: Bool
+    package let checksTopology: Bool
     /// The installation's currency: `CURRENCY`, default COP.
     package let currency: Currency
 
@@ -53,7 +50,7 @@ public struct Settings: Sendable {
     ///   - defaultPort: the operations port where `HTTP_PORT` is not set.
     ///   - environment: the value of a variable; by default the process's.
     /// - Throws: ``WrongSetting`` for the first that can't be used.
-    public init(
+    package init(
         defaultPort: Int = 0,
         environment: @escaping @Sendable (String) -> String? = { name in getenv(name).map { String(cString: $0) } }
     ) throws(WrongSetting) {
@@ -82,13 +79,13 @@ public struct Settings: Sendable {
     }
 
     /// The text of a variable, or its default where it is not set or empty.
-    public func text(_ variable: String, default standard: String) -> String {
+    package func text(_ variable: String, default standard: String) -> String {
         Self.read(environment, variable) ?? standard
     }
 
     /// The integer of a variable, or its default where it is not set or empty.
     /// - Throws: ``WrongSetting`` if it is not an integer within `range`.
-    public func integer(
+    package func integer(
         _ variable: String, default standard: Int, in range: ClosedRange<Int>
     ) throws(WrongSetting) -> Int {
         try Self.integer(Self.read(environment, variable), variable, standard, range)
@@ -96,7 +93,7 @@ public struct Settings: Sendable {
 
     /// Whether a variable is `1` rather than `0`; its default where it is not set or empty.
     /// - Throws: ``WrongSetting`` if it is neither.
-    public func flag(_ variable: String, default standard: Bool) throws(WrongSetting) -> Bool {
+    package func flag(_ variable: String, default standard: Bool) throws(WrongSetting) -> Bool {
         guard Self.read(environment, variable) != nil else { return standard }
         return try Self.choice(environment, variable, ["0", "1"]) == 1
     }
@@ -115,7 +112,7 @@ public struct Settings: Sendable {
     /// - Parameters:
     ///   - port: the default of `HTTP_PORT`.
     ///   - more: the service's own variables, each with its meaning and, in parentheses, its default.
-    public static func help(port: Int, more: KeyValuePairs<String, String> = [:]) -> String {
+    package static func help(port: Int, more: KeyValuePairs<String, String> = [:]) -> String {
         let all: [(String, String)] =
             [("AMQP_URL", "RabbitMQ URL; separate several nodes with commas (amqp://guest:guest@127.0.0.1:5672/)")]
             + more.map { ($0.key, $0.value) } + [

@@ -2,7 +2,7 @@ import CarameloContract
 
 /// The thread on which a handler runs. Fewer thread hops mean lower latency, but a handler that waits blocks everything
 /// else on its thread.
-public enum HandlerThread: Sendable {
+package enum HandlerThread: Sendable {
     /// Threads of their own.
     case own
     /// The publisher's thread, for handlers that only compute. If all handlers of a service do, the service also
@@ -15,9 +15,8 @@ public enum HandlerThread: Sendable {
 }
 
 /// A queue to consume, and how.
-public struct Subscription: Sendable {
-    /// The queue.
-    public let queue: String
+package struct Subscription: Sendable {
+    package let queue: String
     /// The prefetch under a backlog: how many messages the broker sends ahead of their acknowledgement.
     let prefetch: UInt16
     /// The prefetch without a backlog: see ``AdaptivePrefetch``.
@@ -61,7 +60,7 @@ public struct Subscription: Sendable {
     ///   - begin: called on that thread before the first message, to open what the handler needs.
     ///   - handle: returns a verdict for each message, in order. It throws ``DependencyUnavailable`` while a dependency
     ///     is unavailable. After any other error the messages are handled one by one.
-    public init(
+    package init(
         _ queue: String, batchLimit: Int = 256, workers: Int = 2, prefetch: Int? = nil,
         rest: Duration = .zero, thread: HandlerThread = .own, begin: (@Sendable () async -> Void)? = nil,
         handle: @escaping @Sendable ([Delivery]) async throws -> [Verdict]
@@ -91,7 +90,7 @@ public struct Subscription: Sendable {
     ///   - prefetch: as above.
     ///   - thread: where the handler works.
     ///   - handle: returns the verdict. It may throw ``Unreadable``, and other errors as above.
-    public init(
+    package init(
         each queue: String, batchLimit: Int = 256, workers: Int = 2, prefetch: Int? = nil,
         thread: HandlerThread = .own,
         handle: @escaping @Sendable (Delivery) async throws -> Verdict

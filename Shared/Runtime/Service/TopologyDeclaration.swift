@@ -3,9 +3,8 @@ import CarameloContract
 import CarameloLocking
 
 /// Declares the ``Topology`` at the broker, or checks that an operator has.
-public struct TopologyDeclaration: Sendable {
-    /// What is declared.
-    public let topology: Topology
+package struct TopologyDeclaration: Sendable {
+    package let topology: Topology
     /// The routing keys of commands, queries and events for which each queue is bound.
     let keys: [String: Set<String>]
     /// Always empty unless an operator declares the topology.
@@ -56,14 +55,14 @@ public struct TopologyDeclaration: Sendable {
     /// Declares all parts, or records which parts of an operator's topology are missing.
     /// - Throws: ``AMQPError`` if the connection fails, or something exists with other arguments (406). Arguments are
     ///   not compared in a check.
-    public func declare(on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
+    package func declare(on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
         if topology.isOperators { return try look(on: &connection) }
         for part in parts { try declare(part, on: &connection, channel: channel) }
     }
 
     /// Declares all parts for a new connection, unless another connection of this process is doing so or has just done
     /// so.
-    public func declareOnce(on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
+    package func declareOnce(on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
         try shared.once { () throws(AMQPError) in try declare(on: &connection, channel: channel) }
     }
 
@@ -175,7 +174,7 @@ public struct TopologyDeclaration: Sendable {
 
 extension QueueArgument {
     /// The value in an AMQP table.
-    public var amqp: AMQPValue {
+    package var amqp: AMQPValue {
         switch self {
         case .int(let number): .int(Int64(number))
         case .text(let text): .text(text)

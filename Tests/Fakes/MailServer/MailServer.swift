@@ -3,27 +3,25 @@ import Foundation
 import Synchronization
 
 /// A real mail server on loopback (aiosmtpd of Python), until this goes.
-public final class MailServer: Sendable {
+package final class MailServer: Sendable {
     /// What the server says when it listens.
     private struct Start: Decodable {
         let port: Int
         let authorities: String
     }
 
-    /// Where it listens.
-    public let port: Int
+    package let port: Int
     /// The PEM file of the authority that signed its certificate.
-    public let authorities: String
+    package let authorities: String
 
     private let process: ChildProgram
     private let commands: FileHandle
     private let answers: FileHandle
 
     /// Why tests that need it are skipped.
-    public static let hint = "needs Python's aiosmtpd (Debian: python3-aiosmtpd)"
+    package static let hint = "needs Python's aiosmtpd (Debian: python3-aiosmtpd)"
 
-    /// Whether it is installed.
-    public static var isThere: Bool { python != nil }
+    package static var isThere: Bool { python != nil }
 
     /// The first Python that has aiosmtpd.
     private static let python: String? = ["python3", "/usr/bin/python3"].first { python in
@@ -39,7 +37,7 @@ public final class MailServer: Sendable {
     ///   when so many have come), `allowed` (see ``allow(_:)``), `most_mails` (at a time; 432 beyond that),
     ///   `mails_per_second` (454 beyond that), `throttles_first` (454 for so many attempts), `limited` (the reply to
     ///   RCPT for addresses that contain this word).
-    public init(_ options: String = "{}") throws {
+    package init(_ options: String = "{}") throws {
         guard let python = Self.python else { throw TestFailure(Self.hint) }
         let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "server.py").path
         (process, commands, answers) = try ChildProgram.withPipes([python, script, options], errors: .standardError)
@@ -50,24 +48,23 @@ public final class MailServer: Sendable {
 
     deinit { stop() }
 
-    /// Ends it.
-    public func stop() {
+    package func stop() {
         if process.isRunning { setSilent(false) }
         try? commands.close()
         process.waitUntilEnd()
     }
 
     /// Freezes it, or lets it go on. While it is frozen, its connections stay open and get no answer.
-    public func setSilent(_ isSilent: Bool) { process.signal(isSilent ? SIGSTOP : SIGCONT) }
+    package func setSilent(_ isSilent: Bool) { process.signal(isSilent ? SIGSTOP : SIGCONT) }
 
     /// What has happened so far.
-    public func report() throws -> Report { try JSONDecoder().decode(Report.self, from: ask("report")) }
+    package func report() throws -> Report { try JSONDecoder().decode(Report.self, from: ask("report")) }
 
     /// Lets the server accept so many mails in total. Later mails wait for their reply.
-    public func allow(_ total: Int) throws { _ = try ask("allow \(total)") }
+    package func allow(_ total: Int) throws { _ = try ask("allow \(total)") }
 
     /// Closes all connections, saying 421 first if `politely`.
-    public func hangUp(politely: Bool) throws { _ = try ask(politely ? "goodbye" : "hangup") }
+    package func hangUp(politely: Bool) throws { _ = try ask(politely ? "goodbye" : "hangup") }
 
     private func ask(_ command: String) throws -> Data {
         try commands.write(contentsOf: Data((command + "\n").utf8))
