@@ -1,6 +1,7 @@
 """The AsyncAPI document, its schemas and its examples."""
 
 import datetime
+import functools
 import json
 import pathlib
 import re
@@ -8,15 +9,14 @@ import re
 import jsonschema
 import yaml
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
+from harness import ROOT
+
 FOLDER = ROOT / "Shared" / "AsyncAPI"
 CHANNEL_FILES = ("channels.yaml", "queues.yaml")
 MESSAGE_FILES = ("requests.yaml", "answers.yaml", "events.yaml")
-# Only these may stand beside a $ref, because draft 07 ignores all other keywords there and draft 2020-12 does not.
-ANNOTATIONS = {"$ref", "title", "description", "default"}
 
 
-class _Loader(yaml.SafeLoader):
+class _Loader(yaml.CSafeLoader):
     """YAML in which a key that occurs twice is an error."""
 
     def construct_mapping(self, node, deep=False):
@@ -30,31 +30,12 @@ class _Loader(yaml.SafeLoader):
 class Contract:
     """The published files."""
 
-    def __init__(self, document: dict, files: dict):
-        self.document = document
-        self.files = files
-        names = {path.removeprefix("schemas/").removesuffix(".json") for path in files if path.startswith("schemas/")}
-        self.schema_names = sorted(names)
+    def __init__(self) -> None:
+        self.files = {path.relative_to(FOLDER).as_posix(): _read(path) for path in sorted(FOLDER.rglob("*")) if path.is_file()}
+        self.document = self.files["asyncapi.yaml"]
+        self.schema_names = sorted(pathlib.PurePath(path).stem for path in self.files if path.startswith("schemas/"))
         self._validators: dict = {}
-
-    @staticmethod
-    def load(report):
-        """Reads all files; None if one of them is missing or invalid."""
-        report.heading("the files are complete and readable")
-        files, failures = {}, report.failures
-        for path in sorted(FOLDER.rglob("*")):
-            name = path.relative_to(FOLDER).as_posix()
-            if path.is_dir():
-                continue
-            try:
-                text = path.read_text(encoding="utf-8")
-                files[name] = yaml.load(text, _Loader) if path.suffix == ".yaml" else json.loads(text)
-                report.expect(True, name)
-            except (ValueError, yaml.YAMLError) as error:
-                report.expect(False, name, error)
-        for name in ("asyncapi.yaml", *CHANNEL_FILES, *MESSAGE_FILES):
-            report.expect(name in files, f"there is {name}")
-        return Contract(files["asyncapi.yaml"], files) if report.failures == failures else None
+        self._inlined: dict = {}
 
     # --- references
 
@@ -82,10 +63,12 @@ class Contract:
         if not isinstance(node, dict):
             return node
         if isinstance(node.get("$ref"), str):
-            target, file = self.resolve(node["$ref"], base)
-            if (file, node["$ref"]) in seen:
+            key = (node["$ref"], base)
+            if key in seen:
                 raise LookupError(f"{node['$ref']} contains itself")
-            return self.inlined(target, file, seen + ((file, node["$ref"]),))
+            if key not in self._inlined:
+                self._inlined[key] = self.inlined(*self.resolve(*key), seen + (key,))
+            return self._inlined[key]
         return {key: self.inlined(value, base, seen) for key, value in node.items()}
 
     # --- schemas
@@ -140,9 +123,15 @@ class Contract:
 
     # --- channels and messages
 
+    @functools.cached_property
     def channels(self) -> dict:
         """The channels with their references resolved."""
         return {name: self.inlined(channel, "asyncapi.yaml") for name, channel in self.document["channels"].items()}
+
+    def exchanges(self) -> set[str]:
+        """The names of the exchanges."""
+        found = (amqp_binding(channel).get("exchange") or channel.get("x-exchange") for channel in self.channels.values())
+        return {exchange["name"] for exchange in found if exchange}
 
     def messages(self) -> dict:
         """The messages by their references in the channels."""
@@ -152,9 +141,22 @@ class Contract:
         """The retry queues with their delays in milliseconds, for each setting of FAST_RETRY."""
         return [
             {channel["address"].replace("{delay}", delay): milliseconds for delay, milliseconds in table.items()}
-            for channel in self.channels().values()
+            for channel in self.channels.values()
             for table in channel.get("x-delays", {}).values()
         ]
+
+
+def amqp_binding(node: dict) -> dict:
+    """The AMQP binding of a channel or message; empty if it has none."""
+    return node.get("bindings", {}).get("amqp", {})
+
+
+def _read(path: pathlib.Path) -> dict:
+    try:
+        text = path.read_text(encoding="utf-8")
+        return yaml.load(text, _Loader) if path.suffix == ".yaml" else json.loads(text)
+    except (ValueError, yaml.YAMLError) as error:
+        raise ValueError(f"{path}: {error}") from None
 
 
 def _closed(schema):
@@ -207,3 +209,6 @@ def _is_date(value) -> bool:
 @_formats.checks("date-time", raises=ValueError)
 def _is_time(value) -> bool:
     return not isinstance(value, str) or _is_date(value[:10])
+
+
+CONTRACT = Contract()

@@ -1,10 +1,17 @@
-"""Compares the lists of reasons, codes and other values in the schemas and the manual with the Swift sources."""
+"""The names, reasons and codes in the schemas and the manual are those of the Swift sources."""
 
 import re
 
-from contract import ROOT
+import pytest
 
-TEXTS = "docs/integrating/texts.md"
+from harness import ROOT
+
+from .contract import CONTRACT
+from .swift_sources import cases, constants, enum_body, literals, text
+
+TEXTS = (ROOT / "docs/integrating/texts.md").read_text(encoding="utf-8")
+COMMON = CONTRACT.files["schemas/common.json"]["$defs"]
+LETTER_HEADERS = CONTRACT.files["schemas/dead-letter.headers.json"]["properties"]
 # Customers never see these codes, so the page of texts names them without a text.
 OPERATOR_CODES = {"seats_below_taken", "seats_taken", "wrong_state"}
 # A quote's `reason` is about the flight. It can be any reason for a rejection except these.
@@ -27,72 +34,77 @@ ENUMERATIONS = [
 ]
 
 
-def check(contract, report) -> None:
-    def same(listed, expected, place):
-        listed = set(listed)
-        report.expect(listed == expected, place, f"add {sorted(expected - listed)}, remove {sorted(listed - expected)}")
-
-    def schema(name, field):
-        return set(_values(contract.files[f"schemas/{name}.json"], field))
-
-    sources = "\n".join(file.read_text(encoding="utf-8")
-                        for folder in ("Shared", "Services") for file in (ROOT / folder).rglob("*.swift"))
-    definitions = contract.files["schemas/common.json"]["$defs"]
-    texts = (ROOT / TEXTS).read_text(encoding="utf-8")
-
-    # A public enum gets no new case, so newer codes and reasons are cases of SaleRefusal, or string literals. The
-    # schemas say which list each literal belongs to.
-    sale_refusals = cases("Values/SaleRefusal", "SaleRefusal")
-    new_codes = set(re.findall(r'(?<!case )rawCode(?::| =) "(\w+)"', sources))
-    new_reasons = set(re.findall(r'(?<!case )rawReason(?::| =) "(\w+)"', sources))
-    new_changes = new_reasons & schema("booking.changed", "reason")
-    new_problems = new_codes & set(_values(definitions["problem"], "code"))
-
-    rejections = cases("Events/BookingOutcome", "Reason") | (new_reasons - new_changes) | (sale_refusals - NOT_REJECTIONS)
-    for name in ("common", "booking.rejected"):
-        same(schema(name, "reason"), rejections, f"the reasons in {name}.json")
-    same(schema("query.quote.answer", "reason"), rejections - NOT_ABOUT_THE_FLIGHT, "the reasons in query.quote.answer.json")
-    request = contract.document["operations"]["receiveBookingRequest"]["description"]
-    same(_first_column(request), rejections, "the reasons in the route of booking.request")
-    same(_first_column(texts, "## Why a booking was rejected"), rejections, f"the reasons for rejections in {TEXTS}")
-
-    changes = cases("Commands/BookingChange", "Reason") | new_changes
-    same(schema("booking.changed", "reason"), changes, "the reasons in booking.changed.json")
-    same(_first_column(texts, "## Why a booking was changed"), changes, f"the reasons for changes in {TEXTS}")
-
-    problems = cases("Validation/Problems", "Code") | new_problems
-    same(_values(definitions["problem"], "code"), problems, "the problem codes in common.json")
-    same(_first_column(texts, "## What is wrong with a field"), problems, f"the problem codes in {TEXTS}")
-
-    codes = cases("Commands/Commands", "Code") | (new_codes - new_problems) | sale_refusals
-    replies = [name for name in contract.schema_names if name.endswith(".answer")]
-    same(definitions["code"]["enum"], codes, "the refusal codes in common.json")
-    same((code for name in replies for code in schema(name, "code")), codes, "the refusal codes in the replies' schemas")
-    same(_first_column(contract.document["info"]["description"]), codes, "`codes` in .dev/generate/asyncapi_parts/base.yaml")
-    same(_first_column(texts, "## Why a command or query"), codes - OPERATOR_CODES, f"the refusal codes in {TEXTS}")
-
-    for file, enum, name, field in ENUMERATIONS:
-        same(schema(name, field), cases(file, enum), f"the values of {field} in {name}.json")
-    for file, enum, name in (("DeadLetters/LetterAnswers", "ReplayState", "replay"), ("Internal/TripMember", "State", "trip")):
-        same(_values(definitions[name], "state"), cases(file, enum), f"the states of a {name} in common.json")
-
-    # The list of reasons for dead letters is open, so the schema has it in a description.
-    header = contract.files["schemas/dead-letter.headers.json"]["properties"]["caramelo-reason"]["description"]
-    constants = re.findall(r'= "(\w+)"', _body(sources, "DeadLetterReason"))
-    for reason in sorted(cases("Validation/Problems", "Reason").union(constants)):
-        report.expect(reason in re.findall(r"\w+", header), f"caramelo-reason in dead-letter.headers.json names {reason}")
+def test_exchanges():
+    assert CONTRACT.exchanges() - {"retry.{delay}"} == constants("Exchange")
 
 
-def cases(file: str, enum: str) -> set:
-    """The raw values of an enum in a file of Shared/Contract."""
-    body = _body((ROOT / "Shared" / "Contract" / f"{file}.swift").read_text(encoding="utf-8"), enum)
-    declarations = re.findall(r"\bcase ((?:.*,\n)*.*)", body)
-    return {value or name for line in declarations for name, value in re.findall(r'(\w+)(?: = "(.*?)")?', line)}
+def test_queues():
+    queues = {channel["address"] for channel in CONTRACT.channels.values() if "x-queue" in channel and "{" not in channel["address"]}
+    assert queues == constants("QueueName") | {f"{service}.health" for service in cases("Queries/Health", "HealthReporter")}
 
 
-def _body(source: str, enum: str) -> str:
-    """An enum's body up to the next brace, without comments."""
-    return re.search(rf"enum {enum}\b[^{{]*{{([^{{}}]*)", re.sub(r"//.*", "", source))[1]
+def test_routing_keys():
+    letters = {f"dead-letter.{case}" for case in cases("DeadLetters/LetterOperation", "LetterOperation")}
+    health = {f"query.health.{service}" for service in cases("Queries/Health", "HealthReporter")}
+    types = {message["name"] for message in CONTRACT.messages().values() if not message["name"].endswith(".answer")}
+    assert types - {"dead.letter", "bundle"} == constants("RoutingKey") | letters | health
+
+
+def test_headers_of_dead_letters():
+    assert set(LETTER_HEADERS) == constants("FailureHeader")
+
+
+def test_reasons_for_dead_letters():
+    """The list is open, so the schema has it in a description."""
+    reasons = cases("Validation/Problems", "Reason").union(re.findall(r'= "(\w+)"', enum_body(text(), "DeadLetterReason")))
+    assert reasons <= set(re.findall(r"\w+", LETTER_HEADERS["caramelo-reason"]["description"]))
+
+
+# A public enum gets no new case, so newer codes and reasons are cases of SaleRefusal, or string literals. The schemas
+# say which list each literal belongs to.
+def test_reasons_for_rejections():
+    reasons = cases("Events/BookingOutcome", "Reason") | (cases("Values/SaleRefusal", "SaleRefusal") - NOT_REJECTIONS)
+    reasons |= literals("rawReason") - _listed("booking.changed", "reason")
+    assert _listed("common", "reason") == reasons
+    assert _listed("booking.rejected", "reason") == reasons
+    assert _listed("query.quote.answer", "reason") == reasons - NOT_ABOUT_THE_FLIGHT
+    assert _first_column(CONTRACT.document["operations"]["receiveBookingRequest"]["description"]) == reasons
+    assert _first_column(TEXTS, "## Why a booking was rejected") == reasons
+
+
+def test_reasons_for_changes():
+    listed = _listed("booking.changed", "reason")
+    assert listed == cases("Commands/BookingChange", "Reason") | (literals("rawReason") & listed)
+    assert _first_column(TEXTS, "## Why a booking was changed") == listed
+
+
+def test_problem_codes():
+    listed = set(_values(COMMON["problem"], "code"))
+    assert listed == cases("Validation/Problems", "Code") | (literals("rawCode") & listed)
+    assert _first_column(TEXTS, "## What is wrong with a field") == listed
+
+
+def test_refusal_codes():
+    codes = cases("Commands/Commands", "Code") | cases("Values/SaleRefusal", "SaleRefusal")
+    codes |= literals("rawCode") - set(_values(COMMON["problem"], "code"))
+    assert set(COMMON["code"]["enum"]) == codes
+    assert {code for name in CONTRACT.schema_names if name.endswith(".answer") for code in _listed(name, "code")} == codes
+    assert _first_column(CONTRACT.document["info"]["description"]) == codes, "see .dev/generate/asyncapi_parts/base.yaml"
+    assert _first_column(TEXTS, "## Why a command or query") == codes - OPERATOR_CODES
+
+
+@pytest.mark.parametrize("file, enum, schema, field", ENUMERATIONS)
+def test_enumeration(file, enum, schema, field):
+    assert _listed(schema, field) == cases(file, enum)
+
+
+def test_states():
+    assert set(_values(COMMON["replay"], "state")) == cases("DeadLetters/LetterAnswers", "ReplayState")
+    assert set(_values(COMMON["trip"], "state")) == cases("Internal/TripMember", "State")
+
+
+def _listed(schema: str, field: str) -> set:
+    return set(_values(CONTRACT.files[f"schemas/{schema}.json"], field))
 
 
 def _values(node, field: str):
@@ -106,7 +118,7 @@ def _values(node, field: str):
         yield from _values(list(node.values()), field)
 
 
-def _first_column(markdown: str, heading: str = "") -> list:
+def _first_column(markdown: str, heading: str = "") -> set:
     """The names in the first column of the table under a heading."""
     section = markdown.partition(heading)[2].partition("\n## ")[0] if heading else markdown
-    return re.findall(r"^\| `(\w+)` \|", section, re.MULTILINE)
+    return set(re.findall(r"^\| `(\w+)` \|", section, re.MULTILINE))

@@ -1,0 +1,1 @@
+"""Tests of Shared/AsyncAPI that need only the files."""

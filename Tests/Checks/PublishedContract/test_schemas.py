@@ -1,0 +1,84 @@
+"""The schemas are valid, all references resolve, and the examples fit their schemas."""
+
+import jsonschema
+import pytest
+
+from .contract import CONTRACT
+
+# Only these may stand beside a $ref, because draft 07 ignores all other keywords there and draft 2020-12 does not.
+ANNOTATIONS = {"$ref", "title", "description", "default"}
+KEYWORDS = set(
+    "$schema $id $defs $ref title description default type enum const minimum maximum minLength maxLength pattern "
+    "format minItems maxItems uniqueItems items required properties additionalProperties allOf anyOf oneOf if then else".split()
+)
+
+
+def test_references_resolve_and_reach_every_schema():
+    used = set()
+    for name, content in CONTRACT.files.items():
+        if not name.startswith("examples/"):
+            for reference, siblings in _walk_references(content):
+                used.add(CONTRACT.resolve(reference, name)[1])
+                assert siblings <= ANNOTATIONS, f"{name}: {reference}"
+            CONTRACT.inlined(content, name)  # Raises for a cycle.
+    assert {name for name in CONTRACT.files if name.startswith("schemas/")} <= used
+
+
+@pytest.mark.parametrize("name", CONTRACT.schema_names)
+def test_schema_is_valid(name):
+    schema = CONTRACT.files[f"schemas/{name}.json"]
+    jsonschema.Draft202012Validator.check_schema(schema)
+    assert schema["$schema"] == "https://json-schema.org/draft/2020-12/schema"
+    assert schema["$id"] == f"https://caramelo.example/schemas/{name}.json"
+    assert schema["title"] and schema["description"]
+    for place, part in _subschemas(schema, name):
+        assert set(part) <= KEYWORDS, place
+        if part.get("type") == "object":
+            assert set(part.get("required", [])) <= set(part.get("properties", {})), place
+            assert "additionalProperties" in part, place
+
+
+def test_examples_are_valid():
+    for path, body in CONTRACT.examples().items():
+        name = CONTRACT.schema_of(path)
+        assert name, f"{path} has no schema"
+        # The services send only the listed fields, and ignore unknown fields that they receive.
+        errors = CONTRACT.errors(body, name, strict=name.endswith(".answer") or CONTRACT.is_event(name))
+        assert not errors, path
+
+
+def test_every_message_has_two_examples():
+    schemas = [CONTRACT.schema_of(path) for path in CONTRACT.examples()]
+    assert {name for name in CONTRACT.schema_names if schemas.count(name) < 2} <= {"common", "properties", "headers"}
+
+
+def test_invalid_examples_are_invalid_in_the_expected_fields():
+    assert CONTRACT.invalid_examples()
+    for path, entry in CONTRACT.invalid_examples().items():
+        assert CONTRACT.problem_fields(entry["body"], "booking.request") == entry["problems"], path
+
+
+def _walk_references(node):
+    if isinstance(node, list):
+        for item in node:
+            yield from _walk_references(item)
+    elif isinstance(node, dict):
+        if isinstance(node.get("$ref"), str):
+            yield node["$ref"], {key for key in node if not key.startswith("x-")}
+        for value in node.values():
+            yield from _walk_references(value)
+
+
+def _subschemas(schema, place):
+    """The schema and all its parts, with their paths."""
+    if not isinstance(schema, dict):
+        return
+    yield place, schema
+    for key in ("$defs", "properties"):
+        for name, part in schema.get(key, {}).items():
+            yield from _subschemas(part, f"{place}/{name}")
+    for key in ("items", "additionalProperties", "if", "then", "else"):
+        yield from _subschemas(schema.get(key), f"{place}/{key}")
+    for key in ("allOf", "anyOf", "oneOf"):
+        for index, part in enumerate(schema.get(key, [])):
+            yield from _subschemas(part, f"{place}/{key}/{index}")
