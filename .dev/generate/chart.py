@@ -2,8 +2,9 @@
 
 import pathlib
 
-import helm_python
 import yaml
+
+import tools
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 CHART = ROOT / "helm" / "caramelo"
@@ -27,13 +28,13 @@ _Dumper.add_representer(str, _text)
 def render(*files: pathlib.Path, values: dict | None = None, folder: pathlib.Path = CHART) -> list:
     """Renders the objects of a release `caramelo`. Later values files override earlier ones.
 
-    Raises helm_python.HelmError if Helm refuses the values.
+    Raises HelmError if Helm refuses the values.
     """
     merged: dict = {}
     for file in files:
         _merge(merged, yaml.safe_load(file.read_text(encoding="utf-8")) or {})
     _merge(merged, values or {})
-    with helm_python.Chart.load(str(folder)) as chart:
+    with tools.helm().Chart.load(str(folder)) as chart:
         chart.validate_schema(merged)
         templates = chart.render(merged, name="caramelo", namespace=NAMESPACE)
     objects = []
@@ -45,7 +46,7 @@ def render(*files: pathlib.Path, values: dict | None = None, folder: pathlib.Pat
 
 def notes(values: dict, folder: pathlib.Path = CHART) -> str:
     """The text that Helm shows after an installation."""
-    with helm_python.Chart.load(str(folder)) as chart:
+    with tools.helm().Chart.load(str(folder)) as chart:
         templates = chart.render(values, name="caramelo", namespace=NAMESPACE)
     return next(text for name, text in templates.items() if name.endswith("NOTES.txt"))
 

@@ -1,12 +1,8 @@
-"""Generates the files in k8s/ from the chart, and compares the overlays with it."""
+"""Generates the files in k8s/ from the chart."""
 
 import pathlib
-import subprocess
-
-import yaml
 
 import chart
-import tools
 
 FOLDER = chart.ROOT / "k8s"
 SERVERS = {"rabbitmq", "postgresql", "redis"}
@@ -41,37 +37,6 @@ def generated() -> dict:
         files[f"{overlay}/{'servers' if overlay == 'dev' else 'operation'}.yaml"] = rest
     title = "Generated from helm/caramelo by ./dev generate. Edit the chart, not this file."
     return {FOLDER / path: chart.dump(objects, title) for path, objects in files.items()}
-
-
-def build(kubectl: str, overlay: str) -> list:
-    """Builds an overlay with kubectl."""
-    done = subprocess.run([kubectl, "kustomize", str(FOLDER / overlay)], capture_output=True, text=True, timeout=tools.HANG)
-    if done.returncode:
-        raise ValueError(done.stderr.strip())
-    return [found for found in yaml.load_all(done.stdout, yaml.CSafeLoader) if found]
-
-
-def comparable(objects: list) -> dict:
-    """The objects by key, without Secrets and with sorted variables."""
-    result = {}
-    for found in objects:
-        if found["kind"] == "Secret":
-            continue
-        for container in found.get("spec", {}).get("template", {}).get("spec", {}).get("containers", []):
-            container.get("env", []).sort(key=lambda variable: variable["name"])
-        result[chart.key(found)] = found
-    return result
-
-
-def difference(actual, expected, path: str = "") -> str:
-    """Describes the first difference between two objects; empty if they are equal."""
-    if isinstance(actual, dict) and isinstance(expected, dict):
-        pairs = [(f"{path}.{name}", actual.get(name), expected.get(name)) for name in {**expected, **actual}]
-    elif isinstance(actual, list) and isinstance(expected, list) and len(actual) == len(expected):
-        pairs = [(f"{path}[{index}]", *pair) for index, pair in enumerate(zip(actual, expected))]
-    else:
-        return "" if actual == expected else f"{path.lstrip('.')}: {actual!r}, by the chart {expected!r}"[:500]
-    return next(filter(None, (difference(mine, theirs, name) for name, mine, theirs in pairs)), "")
 
 
 def _objects(*files: pathlib.Path, values: dict | None = None) -> list:

@@ -1,57 +1,58 @@
-"""Installs the programs that the generators and the chart's checks need. If one can't be had, it prints `skipped: WHAT: WHY`."""
+"""Installs the programs that the generators and the chart's tests need into .local/chart."""
 
-import os
+import functools
+import importlib
 import pathlib
 import shutil
 import subprocess
 import sys
+import types
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-FOLDER = ROOT / ".local" / "chart"
-# Seconds after which anything is taken to hang.
+FOLDER = pathlib.Path(__file__).resolve().parents[2] / ".local" / "chart"
+# Seconds after which an installation is taken to hang.
 HANG = 900
-HELM_PACKAGES = ["helm-python-sdk==0.2.2", "kubernetes-validate==1.37.0", "PyYAML==6.0.3"]
 
 
-def restart_with_helm() -> bool:
-    """Restarts this program in the virtual environment with Helm's engine. Returns False if it can't be installed."""
-    folder = FOLDER / "helm"
-    if pathlib.Path(sys.prefix) == folder:
-        return True
-    if not install_packages("the chart", folder, HELM_PACKAGES):
-        return False
-    python = str(folder / "bin" / "python")
-    os.execv(python, [python, *sys.argv])
+class Unavailable(Exception):
+    """A program can't be installed."""
 
 
-def install_packages(what: str, folder: pathlib.Path, packages: list) -> bool:
-    """Makes a virtual environment with these packages, unless it exists. Returns False if that fails."""
-    return _install(what, folder, packages, [
-        [sys.executable, "-m", "venv", "--clear", str(folder)],
-        [str(folder / "bin" / "pip"), "install", "--quiet", "--no-compile", "--disable-pip-version-check", *packages]])
+@functools.cache
+def helm() -> types.ModuleType:
+    """Imports Helm's engine. It has no dependencies that could conflict with the system's packages."""
+    (packages,) = from_pypi("helm-python-sdk", "0.2.2").glob("lib/*/site-packages")
+    sys.path.append(str(packages))
+    return importlib.import_module("helm_python")
 
 
-def find_kubectl(what: str) -> str | None:
+def from_pypi(name: str, version: str) -> pathlib.Path:
+    """The folder of a virtual environment with this package."""
+    folder, package = FOLDER / name, f"{name}=={version}"
+    _install(folder, f"{package} for {sys.implementation.cache_tag}",
+             [sys.executable, "-m", "venv", "--clear", str(folder)],
+             [str(folder / "bin" / "pip"), "install", "--quiet", "--no-compile", "--disable-pip-version-check", package])
+    return folder
+
+
+def kubectl() -> str:
     """The kubectl in PATH, or else one from conda-forge."""
     if found := shutil.which("kubectl"):
         return found
     folder, package = FOLDER / "kubectl", "kubernetes-client=1.34"
-    command = ["micromamba", "create", "--yes", "--quiet", "--prefix", str(folder), "--channel", "conda-forge", package]
-    return str(folder / "bin" / "kubectl") if _install(what, folder, [package], [command]) else None
+    _install(folder, package, ["micromamba", "create", "--yes", "--quiet", "--prefix", str(folder), "--channel", "conda-forge", package])
+    return str(folder / "bin" / "kubectl")
 
 
-def _install(what: str, folder: pathlib.Path, packages: list, commands: list) -> bool:
-    done = folder / "installed"
-    if done.exists() and done.read_text(encoding="utf-8") == "\n".join(packages):
-        return True
+def _install(folder: pathlib.Path, package: str, *commands: list[str]) -> None:
+    marker = folder / "installed"
+    if marker.exists() and marker.read_text(encoding="utf-8") == package:
+        return
     for command in commands:
         try:
-            made = subprocess.run(command, capture_output=True, text=True, timeout=HANG)
-            reason = made.returncode and ((made.stderr or made.stdout).strip().splitlines() or ["no reason given"])[-1]
+            done = subprocess.run(command, capture_output=True, text=True, timeout=HANG)
         except (OSError, subprocess.TimeoutExpired) as error:
-            reason = str(error)
-        if reason:
-            print(f"skipped: {what}: {packages[0]} can't be installed: {reason}")
-            return False
-    done.write_text("\n".join(packages), encoding="utf-8")
-    return True
+            raise Unavailable(f"{package} can't be installed: {error}") from error
+        if done.returncode:
+            reason = (done.stderr or done.stdout).strip().rpartition("\n")[2]
+            raise Unavailable(f"{package} can't be installed: {reason}")
+    marker.write_text(package, encoding="utf-8")

@@ -1,42 +1,40 @@
 """Runs the containers' commands with programs that only print their settings, and checks where they would listen."""
 
 import os
-import pathlib
-import subprocess
-import tempfile
+
+import pytest
 
 import chart
-import tools
-
-# A pod's status.podIPs, and whether it has IPv6.
-PODS = {"10.1.0.7": False, "fd00::7": True, "10.1.0.7,fd00::7": True, "fd00::7,10.1.0.7": True}
+from harness import output_of
 
 
-def check(report) -> None:
-    report.heading("a container listens on IPv6 if its pod has such an address, and only then")
+@pytest.fixture
+def setting(tmp_path):
+    def value(objects, component, program, name, addresses):
+        """The value of a variable as the component's program gets it."""
+        (container,) = (found["spec"]["template"]["spec"]["containers"][0] for found in objects
+                        if found["kind"] in ("Deployment", "StatefulSet")
+                        and found["metadata"]["name"] == f"caramelo-{component}")
+        by_field = {"fieldRef": {"fieldPath": "status.podIPs"}}
+        variables = {variable["name"]: addresses if variable.get("valueFrom") == by_field else variable.get("value", "")
+                     for variable in container["env"]}
+        (tmp_path / program).write_text(f'#!/bin/sh\nprintf %s "${name}"\n', encoding="utf-8")
+        (tmp_path / program).chmod(0o755)
+        return output_of(*container["args"], env=variables | {"PATH": f"{tmp_path}:{os.defpath}"})
+
+    return value
+
+
+@pytest.mark.parametrize("addresses, has_ipv6", [
+    ("10.1.0.7", False), ("fd00::7", True), ("10.1.0.7,fd00::7", True), ("fd00::7,10.1.0.7", True)])
+def test_containers_listen_on_ipv6_if_the_pod_has_it(setting, addresses, has_ipv6):
     objects = chart.render()
-    for addresses, has_ipv6 in PODS.items():
-        host = _setting(objects, "pricing", "pricing", "HTTP_HOST", addresses)
-        report.equal(host, "::" if has_ipv6 else "0.0.0.0", f"pricing at {addresses}")
-        flags = _setting(objects, "rabbitmq", "rabbitmq-server", "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", addresses)
-        report.equal((flags.count('{ip,"::"}'), "delivery_limit" in flags), (2 if has_ipv6 else 0, True),
-                     f"the broker at {addresses}")
+    assert setting(objects, "pricing", "pricing", "HTTP_HOST", addresses) == ("::" if has_ipv6 else "0.0.0.0")
+    flags = setting(objects, "rabbitmq", "rabbitmq-server", "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", addresses)
+    assert flags.count('{ip,"::"}') == (2 if has_ipv6 else 0)
+    assert "delivery_limit" in flags
+
+
+def test_a_given_host_wins(setting):
     objects = chart.render(values={"defaults": {"env": {"HTTP_HOST": "0.0.0.0"}}})
-    host = _setting(objects, "pricing", "pricing", "HTTP_HOST", "fd00::7")
-    report.equal(host, "0.0.0.0", "a value of one's own wins")
-
-
-def _setting(objects: list, component: str, program: str, name: str, addresses: str) -> str:
-    """The value of a variable as the component's program gets it."""
-    (container,) = (found["spec"]["template"]["spec"]["containers"][0] for found in objects
-                    if found["kind"] in ("Deployment", "StatefulSet")
-                    and found["metadata"]["name"] == f"caramelo-{component}")
-    by_field = {"fieldRef": {"fieldPath": "status.podIPs"}}
-    variables = {variable["name"]: addresses if variable.get("valueFrom") == by_field else variable.get("value", "")
-                 for variable in container["env"]}
-    with tempfile.TemporaryDirectory() as folder:
-        file = pathlib.Path(folder, program)
-        file.write_text(f'#!/bin/sh\nprintf %s "${name}"\n', encoding="utf-8")
-        file.chmod(0o755)
-        variables["PATH"] = f"{folder}:{os.defpath}"
-        return subprocess.check_output(container["args"], env=variables, text=True, timeout=tools.HANG)
+    assert setting(objects, "pricing", "pricing", "HTTP_HOST", "fd00::7") == "0.0.0.0"

@@ -1,37 +1,45 @@
 """Checks the values for the currency, the time zone, the sample destinations and the loyalty points."""
 
-import helm_python
+import pytest
 
 import chart
-import jobs
+
+from .support import production_page
 
 SHARED = {"CURRENCY": "EUR", "REPORT_TIME_ZONE": "Europe/Madrid"}
 OF_INTAKE = {"SAMPLE_DESTINATIONS": "0", "LOYALTY_POINT_AMOUNT": "2000000"}
 VALUES = {"currency": "EUR", "timeZone": "Europe/Madrid", "sampleDestinations": False, "loyaltyPointAmount": 2_000_000}
 ALL_PODS = {"assistant": {"enabled": True}, "doctor": {"enabled": True}, "brokerSetup": {"adminSecret": "admin"},
             "rabbitmq": {"bundled": False, "urlSecret": "broker"}}
+ZONE = {"REPORT_TIME_ZONE": "Europe/Madrid"}
 
 
-def check(report) -> None:
-    report.heading("currency and time zone are each set in one place")
-    zone = {"REPORT_TIME_ZONE": "Europe/Madrid"}
-    for what, values in {"the values": VALUES, "the values and an equal variable": {**VALUES, "defaults": {"env": zone}}}.items():
-        found = _settings(chart.render(values={**ALL_PODS, **values}))
-        report.expect({"assistant", "doctor", "broker-setup", "booking", "chaos"} < set(found), "all pods are found", list(found))
-        for name, variables in found.items():
-            expected = {**SHARED, **OF_INTAKE} if name == "booking-intake" else SHARED
-            report.equal(variables, sorted(expected.items()), f"{name} gets {what}, each variable once")
-    report.expect(not any(_settings(chart.render(values=ALL_PODS)).values()), "nothing is set by default")
-    found = _settings(chart.render(values={"services": {"stats": {"env": zone}}}))
-    report.equal({name: dict(variables) for name, variables in found.items() if variables}, {"stats": zone}, "a zone in env")
-    report.expect(("SAMPLE_DESTINATIONS", "0") in _settings(jobs.production())["booking-intake"], "production has no samples")
-    for values in ({"timeZone": "Europe/Lisbon", "defaults": {"env": zone}}, {"currency": "euro"}, {"timeZone": "+01:00"},
-                   {"loyaltyPointAmount": 0}):
-        try:
-            chart.render(values=values)
-            report.expect(False, f"{values} is refused")
-        except helm_python.HelmError:
-            report.expect(True, f"{values} is refused")
+@pytest.mark.parametrize("more", [{}, {"defaults": {"env": ZONE}}], ids=str)
+def test_every_pod_gets_each_variable_once(more):
+    found = _settings(chart.render(values=ALL_PODS | VALUES | more))
+    assert {"assistant", "doctor", "broker-setup", "booking", "chaos"} < set(found)
+    for name, variables in found.items():
+        assert variables == sorted((SHARED | OF_INTAKE if name == "booking-intake" else SHARED).items()), name
+
+
+def test_nothing_is_set_by_default():
+    assert not any(_settings(chart.render(values=ALL_PODS)).values())
+
+
+def test_zone_of_one_service():
+    found = _settings(chart.render(values={"services": {"stats": {"env": ZONE}}}))
+    assert {name: dict(variables) for name, variables in found.items() if variables} == {"stats": ZONE}
+
+
+def test_production_has_no_samples():
+    assert ("SAMPLE_DESTINATIONS", "0") in _settings(production_page())["booking-intake"]
+
+
+@pytest.mark.parametrize("values", [{"timeZone": "Europe/Lisbon", "defaults": {"env": ZONE}}, {"currency": "euro"},
+                                    {"timeZone": "+01:00"}, {"loyaltyPointAmount": 0}], ids=str)
+def test_wrong_values_are_refused(helm, values):
+    with pytest.raises(helm.HelmError):
+        chart.render(values=values)
 
 
 def _settings(objects: list) -> dict:

@@ -4,16 +4,17 @@ import yaml
 
 import chart
 
-FILE = chart.CHART / "files" / "defaults.yaml"
-FIRST_LINE = '{{- include "caramelo.values" . }}\n'
+from .support import read
 
 
-def check(report) -> None:
-    report.heading("every template sees today's defaults")
-    today = yaml.safe_load((chart.CHART / "values.yaml").read_text(encoding="utf-8"))
+def test_history_has_the_current_defaults():
+    today = yaml.safe_load(read(chart.CHART / "values.yaml"))
     revision = str(today.pop("defaultsRevision"))
-    history = yaml.safe_load(FILE.read_text(encoding="utf-8"))
-    report.expect(history["current"] == revision and history[revision] == today, "files/defaults.yaml has the defaults of values.yaml",
-                  "after a change of defaults, raise defaultsRevision there and run ./dev generate")
+    history = yaml.safe_load(read(chart.CHART / "files" / "defaults.yaml"))
+    assert history["current"] == revision, "run ./dev generate"
+    assert history[revision] == today, "after a change of defaults, raise defaultsRevision and run ./dev generate"
+
+
+def test_every_template_loads_the_defaults_first():
     for path in sorted((chart.CHART / "templates").rglob("[!_]*.*")):
-        report.expect(path.read_text(encoding="utf-8").startswith(FIRST_LINE), path.name, f"must begin with {FIRST_LINE}")
+        assert read(path).startswith('{{- include "caramelo.values" . }}\n'), path

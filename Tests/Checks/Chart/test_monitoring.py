@@ -3,24 +3,22 @@
 import json
 import pathlib
 import re
-import shutil
-import subprocess
-import tempfile
 
+import pytest
 import yaml
 
 import chart
-import tools
+from PublishedContract import swift_sources
+
+from .support import RUNBOOKS, read, source, write_yaml
 
 HERE = pathlib.Path(__file__).resolve().parent
 ALERTS = chart.CHART / "files" / "alerts.yaml"
-DASHBOARDS = sorted((chart.CHART / "files" / "dashboards").glob("*.json"))
-# Alerts link to the first, which leads on to the second.
-RUNBOOKS = ("helm/README.md", "docs/operating/runbook.md")
+RULES = [rule for group in yaml.safe_load(read(ALERTS))["groups"] for rule in group["rules"]]
+DASHBOARDS = {path.stem: json.loads(read(path)) for path in sorted((chart.CHART / "files" / "dashboards").glob("*.json"))}
 METRIC = re.compile(r"\b((?:caramelo|messaging|db)_[a-z_]+?)(?:_bucket|_sum|_count)?(?=[\s{\[)(]|$)")
 INSTRUMENT = re.compile(r'(Counter|Gauge|Timer|observe)\(\s*(?:label: )?"([a-z._]+)"')
 SUFFIX = {"Counter": "_total", "Gauge": "", "Timer": "_seconds", "observe": ""}
-DESCRIPTIONS = next((chart.ROOT / "Shared").rglob("MetricDescriptions.swift"))
 SELECTOR = re.compile(r"\b((?:caramelo|messaging|db|rabbitmq)_\w+|up\b)(\{.*?\})?")
 LABELS = {"messaging_destination_name", "db_system_name", "db_operation_name"}
 SCRAPE_CONFIGURATIONS = ("helm/caramelo/templates/monitoring.yaml", "docker-compose.yml", "docs/operating/monitoring.md")
@@ -32,86 +30,81 @@ FAMILIES = {
 }
 
 
-def check(report) -> None:
-    groups = yaml.safe_load(ALERTS.read_text(encoding="utf-8"))["groups"]
-    rules = [rule for group in groups for rule in group["rules"]]
-    queries = {f"alert {rule.get('alert') or rule['record']}": rule["expr"] for rule in rules}
-
-    report.heading("dashboards are valid for Grafana")
-    uids = set()
-    for path in DASHBOARDS:
-        dashboard = json.loads(path.read_text(encoding="utf-8"))
-        report.expect(dashboard["uid"] not in uids, f"{path.name} has a uid of its own")
-        uids.add(dashboard["uid"])
-        variables = {variable["name"]: variable["query"] for variable in dashboard["templating"]["list"]}
-        for name, query in variables.items():
-            if found := re.fullmatch(r"label_values\((.*), \w+\)|query_result\((.*)\)", query):
-                queries[f"{path.stem}: variable {name}"] = found[1] or found[2]
-        ids = [panel["id"] for panel in dashboard["panels"]]
-        report.equal(len(ids), len(set(ids)), f"{path.name}: panels with ids of their own")
+@pytest.fixture(scope="module")
+def queries():
+    """The queries of all rules and dashboards, by their places."""
+    found = {f"alert {rule.get('alert') or rule['record']}": rule["expr"] for rule in RULES}
+    for name, dashboard in DASHBOARDS.items():
+        for variable in dashboard["templating"]["list"]:
+            if match := re.fullmatch(r"label_values\((.*), \w+\)|query_result\((.*)\)", variable["query"]):
+                found[f"{name}: variable {variable['name']}"] = match[1] or match[2]
         for panel in dashboard["panels"]:
-            report.expect(panel["title"] and panel["targets"], f"{path.name}: a title and queries", panel["id"])
             for target in panel["targets"]:
-                queries[f"{path.stem}: {panel['title']} {target['refId']}"] = target["expr"].replace("$__rate_interval", "1m")
-                for name, labels in SELECTOR.findall(target["expr"]):
-                    variable = "broker" if name.startswith("rabbitmq_") else "namespace"
-                    report.expect(name in LABELS or variable in variables and f'namespace="${variable}"' in labels,
-                                  f"{path.name}: {name} is limited to one namespace", target["expr"])
+                found[f"{name}: {panel['title']} {target['refId']}"] = target["expr"].replace("$__rate_interval", "1m")
+    return found
 
-    report.heading("every queried metric exists")
-    made = {
-        (kind, label) for folder in ("Shared", "Services") for file in (chart.ROOT / folder).rglob("*.swift")
-        for kind, label in INSTRUMENT.findall(file.read_text(encoding="utf-8"))
-    }
-    instruments = {label.replace(".", "_") + SUFFIX[kind] for kind, label in made}
-    for what, query in queries.items():
+
+@pytest.fixture(scope="module")
+def instruments():
+    """The labels of the metrics in the code, by their names in Prometheus."""
+    return {label.replace(".", "_") + SUFFIX[kind]: label for kind, label in INSTRUMENT.findall(swift_sources.text())}
+
+
+@pytest.mark.parametrize("dashboard", DASHBOARDS.values(), ids=list(DASHBOARDS))
+def test_dashboard_is_valid_and_limited_to_one_namespace(dashboard):
+    assert [other["uid"] for other in DASHBOARDS.values()].count(dashboard["uid"]) == 1
+    assert len({panel["id"] for panel in dashboard["panels"]}) == len(dashboard["panels"])
+    variables = {variable["name"] for variable in dashboard["templating"]["list"]}
+    for panel in dashboard["panels"]:
+        assert panel["title"] and panel["targets"], panel["id"]
+        for target in panel["targets"]:
+            for name, labels in SELECTOR.findall(target["expr"]):
+                variable = "broker" if name.startswith("rabbitmq_") else "namespace"
+                assert name in LABELS or variable in variables and f'namespace="${variable}"' in labels, target["expr"]
+
+
+def test_every_queried_metric_exists(queries, instruments):
+    for place, query in queries.items():
         # Names of recording rules have colons.
-        for name in METRIC.findall(re.sub(r"[a-z_]+:[a-z0-9_:]+", "", query)):
-            report.expect(name in LABELS or name in instruments, f"{what}: {name}", "no instrument has this name")
+        assert set(METRIC.findall(re.sub(r"[a-z_]+:[a-z0-9_:]+", "", query))) - LABELS <= set(instruments), place
 
-    report.heading("the chart, Compose and the manual scrape the families of RabbitMQ's metrics that are queried")
+
+@pytest.mark.parametrize("path", SCRAPE_CONFIGURATIONS)
+def test_queried_metrics_of_rabbitmq_are_scraped(queries, path):
     queried = {name for query in queries.values() for name in re.findall(r"rabbitmq_detailed_queue_(\w+)", query)}
-    for path in SCRAPE_CONFIGURATIONS:
-        (families,) = re.findall(r"family: \[(.*?)\]", (chart.ROOT / path).read_text(encoding="utf-8"))
-        report.equal(queried - {name for family in families.split(", ") for name in FAMILIES[family]}, set(), f"missing in {path}")
+    (families,) = re.findall(r"family: \[(.*?)\]", read(path))
+    assert queried <= {name for family in families.split(", ") for name in FAMILIES[family]}
 
-    report.heading("queries find buckets and quantiles as Prometheus 2 and 3 store them")
-    for what, query in queries.items():
-        # Prometheus 2 keeps le="5" as it is scraped, Prometheus 3 stores it as le="5.0".
-        report.expect(not re.search(r'\b(le|quantile)\s*!?="[0-9.]+"', query), what, query)
 
-    report.heading("the metrics' descriptions are complete")
-    described = set(re.findall(r'^        "([a-z._]+)":', DESCRIPTIONS.read_text(encoding="utf-8"), re.MULTILINE))
-    report.equal(described, {label for _, label in made}, DESCRIPTIONS.name)
+def test_no_query_matches_a_bucket_or_quantile_literally(queries):
+    # Prometheus 2 keeps le="5" as it is scraped, Prometheus 3 stores it as le="5.0".
+    assert not [place for place, query in queries.items() if re.search(r'\b(le|quantile)\s*!?="[0-9.]+"', query)]
 
-    manual = (chart.ROOT / "docs" / "reference" / "metrics.md").read_text(encoding="utf-8")
-    for name in sorted(instruments):
-        report.expect(f"`{name}`" in manual, name, "docs/reference/metrics.md does not mention it")
 
-    report.heading("every alert is in the runbook")
-    for runbook in RUNBOOKS:
-        headings = {re.sub(r"[^a-z0-9-]", "", line.strip("# \n").lower().replace(" ", "-"))
-                    for line in (chart.ROOT / runbook).read_text(encoding="utf-8").splitlines() if line.startswith("#")}
-        for rule in rules:
-            if "alert" in rule:
-                anchor = rule["annotations"]["runbook_url"].partition("#")[2]
-                report.expect(anchor in headings, rule["alert"], f"{runbook} has no #{anchor}")
+def test_every_metric_is_described(instruments):
+    described = re.findall(r'^        "([a-z._]+)":', source("Shared", "MetricDescriptions.swift"), re.MULTILINE)
+    assert set(described) == set(instruments.values())
+    assert set(instruments) <= set(re.findall(r"`(\w+)`", read("docs/reference/metrics.md")))
 
-    if not shutil.which("promtool"):
-        print("skipped: the alerts' rules and the dashboards' queries: promtool is missing (Debian's package prometheus)")
-        return
-    report.heading("promtool accepts all rules and queries")
-    with tempfile.TemporaryDirectory() as folder:
-        file = pathlib.Path(folder) / "queries.yaml"
-        file.write_text(yaml.safe_dump({"groups": [{"name": "queries", "rules": [
-            {"record": "query:" + re.sub(r"[^a-z0-9]", "_", what.lower()), "expr": query}
-            for what, query in queries.items()]}]}), encoding="utf-8")
-        _promtool(report, "check", "rules", str(file))
-        file = pathlib.Path(folder) / "two-installations.test.yaml"
-        file.write_text(yaml.safe_dump(_beside_healthy_installation()), encoding="utf-8")
-        _promtool(report, "test", "rules", str(file))
-    _promtool(report, "check", "rules", str(ALERTS))
-    _promtool(report, "test", "rules", *map(str, sorted(HERE.glob("*.test.yaml"))))
+
+@pytest.mark.parametrize("runbook", RUNBOOKS)
+def test_every_alert_is_in_the_runbook(runbook):
+    headings = {re.sub(r"[^a-z0-9-]", "", line.strip("# \n").lower().replace(" ", "-"))
+                for line in read(runbook).splitlines() if line.startswith("#")}
+    assert {rule["annotations"]["runbook_url"].partition("#")[2] for rule in RULES if "alert" in rule} <= headings
+
+
+def test_promtool_accepts_all_rules_and_queries(promtool, queries, tmp_path):
+    rules = [{"record": "query:" + re.sub(r"[^a-z0-9]", "_", place.lower()), "expr": query} for place, query in queries.items()]
+    promtool("check", "rules", ALERTS, write_yaml(tmp_path / "queries.yaml", {"groups": [{"name": "queries", "rules": rules}]}))
+
+
+def test_alerts_fire_as_expected(promtool):
+    promtool("test", "rules", *sorted(HERE.glob("*.test.yaml")))
+
+
+def test_alerts_fire_beside_a_healthy_installation(promtool, tmp_path):
+    promtool("test", "rules", write_yaml(tmp_path / "test.yaml", _beside_healthy_installation()))
 
 
 def _beside_healthy_installation() -> dict:
@@ -132,8 +125,3 @@ def _beside_healthy_installation() -> dict:
             for alert in case["exp_alerts"]:
                 alert["exp_labels"]["namespace"] = "live"
     return {**suite, "rule_files": [str(ALERTS)], "tests": tests}
-
-
-def _promtool(report, *arguments: str) -> None:
-    done = subprocess.run(["promtool", *arguments], capture_output=True, text=True, timeout=tools.HANG)
-    report.expect(done.returncode == 0, "promtool " + " ".join(arguments), done.stdout + done.stderr)

@@ -3,24 +3,22 @@
 import json
 import os
 import pathlib
-import subprocess
-import tempfile
 
-import helm_python
-import kubernetes_validate
+import pytest
 import yaml
 
 import chart
 import definitions
-import jobs
 import kustomize
 import manifests
-import tools
+from harness import output_of, run
+
+from .support import by_key, difference, production_page, read, write_yaml
 
 HERE = pathlib.Path(__file__).resolve().parent
-CASES = sorted((HERE / "cases").glob("*.yaml"))
-KUBERNETES = ["1.29", "1.32"]
-
+CASES = {path.stem: path for path in sorted((HERE / "cases").glob("*.yaml"))}
+OVERLAYS = ["dev", "production"]
+REQUIRED = {"env": {"REQUIRE_FLIGHT": "1"}}
 # Values that must be refused, and a word that the error message must contain.
 REFUSED = [
     ({"imag": {"tag": "1"}}, "imag"),
@@ -56,83 +54,79 @@ REFUSED = [
 ]
 
 
-def check(report) -> None:
-    report.heading("the chart is well formed")
-    result = helm_python.lint(str(chart.CHART), {}, strict=True, namespace=chart.NAMESPACE)
-    for message in result["messages"]:
-        # Helm recommends an icon, which the chart doesn't have.
-        report.expect(message["severity"] < 2 or "icon" in message["error"], message["path"], message["error"])
-    report.expect(not result["errors"], "helm lint", result["errors"])
-    report.expect("helm test caramelo" in chart.notes({}), "the notes name the test command")
+@pytest.fixture(params=[*CASES, *OVERLAYS, "manual"])
+def objects(request):
+    if request.param in CASES:
+        return chart.render(CASES[request.param])
+    return kustomize.overlays()[request.param] if request.param in OVERLAYS else production_page()
 
-    report.heading("helm test makes no booking that REQUIRE_FLIGHT would reject")
-    required = {"env": {"REQUIRE_FLIGHT": "1"}}
-    for values, books in (({"defaults": required}, False), ({"services": {"booking-intake": required}}, False),
-                          ({"defaults": required, "services": {"booking-intake": {"env": {"REQUIRE_FLIGHT": "0"}}}}, True)):
-        pod = json.dumps([found for found in chart.render(values=values) if found["kind"] == "Pod"])
-        report.equal(("bookings request" in pod, "bookings quote" in pod), (books, not books), json.dumps(values))
 
-    report.heading("wrong values are refused")
-    for values, word in REFUSED:
-        try:
-            chart.render(values=values)
-            report.expect(False, json.dumps(values), "accepted")
-        except helm_python.HelmError as error:
-            report.expect(word in str(error), json.dumps(values), f"refused, but without the word {word}: {error}")
+def test_helm_lint(helm):
+    result = helm.lint(str(chart.CHART), {}, strict=True, namespace=chart.NAMESPACE)
+    # Helm recommends an icon, which the chart doesn't have.
+    assert not [message for message in result["messages"] if message["severity"] >= 2 and "icon" not in message["error"]]
+    assert not result["errors"]
 
-    renders = {case.stem: chart.render(case) for case in CASES}
-    report.heading("it renders as before (after changes: ./dev generate, then review the differences)")
-    for path, text in {**manifests.rendered(), **definitions.files()}.items():
-        _same(report, path, text)
 
-    overlays = kustomize.overlays()
-    if kubectl := tools.find_kubectl("comparing k8s/ with the chart"):
-        report.heading("k8s/ equals the objects that the chart installs")
-        for overlay, objects in overlays.items():
-            actual, expected = kustomize.comparable(kustomize.build(kubectl, overlay)), kustomize.comparable(objects)
-            for key in sorted(set(actual) | set(expected)):
-                different = kustomize.difference(actual.get(key), expected.get(key))
-                report.expect(not different, f"{overlay}: {' '.join(key)}", different)
+def test_notes_name_the_test_command():
+    assert "helm test caramelo" in chart.notes({})
 
-    report.heading("every object fits Kubernetes' schemas")
-    for name, objects in {**renders, **overlays, "manual": jobs.production()}.items():
-        for found in objects:
-            if "." in found["apiVersion"].partition("/")[0] and not found["apiVersion"].partition("/")[0].endswith("k8s.io"):
-                continue
-            for version in KUBERNETES:
-                try:
-                    kubernetes_validate.validate(found, version, strict=True)
-                    report.expect(True, f"{name}: {' '.join(chart.key(found))}")
-                except kubernetes_validate.ValidationError as error:
-                    report.expect(False, f"{name}: {' '.join(chart.key(found))} in {version}", error.message)
 
-    report.heading("the chart has the services' current queues")
+@pytest.mark.parametrize("values, books", [
+    ({"defaults": REQUIRED}, False), ({"services": {"booking-intake": REQUIRED}}, False),
+    ({"defaults": REQUIRED, "services": {"booking-intake": {"env": {"REQUIRE_FLIGHT": "0"}}}}, True)])
+def test_helm_test_books_only_if_no_flight_is_required(values, books):
+    pod = json.dumps([found for found in chart.render(values=values) if found["kind"] == "Pod"])
+    assert ("bookings request" in pod, "bookings quote" in pod) == (books, not books)
+
+
+@pytest.mark.parametrize("values, word", REFUSED)
+def test_wrong_values_are_refused(helm, values, word):
+    with pytest.raises(helm.HelmError) as refusal:
+        chart.render(values=values)
+    assert word in str(refusal.value)
+
+
+def test_generated_files_are_up_to_date():
+    stale = [str(path) for path, text in (manifests.rendered() | definitions.files()).items() if read(path) != text]
+    assert not stale, "run ./dev generate, and review the differences"
+
+
+@pytest.mark.parametrize("overlay", OVERLAYS)
+def test_overlay_equals_what_the_chart_installs(kubectl, overlay):
+    built = filter(None, yaml.load_all(output_of(kubectl, "kustomize", kustomize.FOLDER / overlay), yaml.CSafeLoader))
+    different = difference(_comparable(built), _comparable(kustomize.overlays()[overlay]))
+    assert not different, different
+
+
+def test_objects_fit_the_schemas_of_kubernetes(kubernetes_validate, objects, tmp_path):
+    built_in = [found for found in objects if "." not in found["apiVersion"] or "k8s.io/" in found["apiVersion"]]
+    file = write_yaml(tmp_path / "objects.yaml", *built_in)
+    # An unknown kind causes only a warning.
+    assert output_of(kubernetes_validate, "--strict", "--quiet", "-k", "1.29", "-k", "1.32", file) == ""
+
+
+@pytest.mark.long
+def test_objects_follow_the_policies(checkov, objects, tmp_path):
+    """Exceptions and their reasons are in checkov.yaml or at the object."""
+    done = run(checkov, "-f", write_yaml(tmp_path / "objects.yaml", *objects), "--config-file", HERE / "checkov.yaml", "-o", "json",
+               env=os.environ | {"LOG_LEVEL": "ERROR"})
+    result = json.loads(done.stdout)
+    assert result["summary"]["passed"] > 100
+    assert not [(failed["resource"], failed["check_id"], failed["check_name"]) for failed in result["results"]["failed_checks"]]
+
+
+def test_chart_has_the_current_queues():
     consumed = definitions.topology()[4]
-    report.equal(set(definitions.SERVICES), set(consumed), "the services of helm/caramelo/files/services.yaml")
+    assert set(definitions.SERVICES) == set(consumed)
     for name, facts in definitions.SERVICES.items():
-        report.expect(set(facts["queues"]) <= set(consumed.get(name, [])), f"the queues of {name}", facts["queues"])
+        assert set(facts["queues"]) <= set(consumed[name])
 
 
-def check_policies(report, checkov: pathlib.Path) -> None:
-    """Checks the policies of checkov. Exceptions and their reasons are in checkov.yaml or at the object."""
-    report.heading("every object follows the policies")
-    renders = {case.stem: chart.render(case) for case in CASES}
-    for name, objects in {**renders, **kustomize.overlays(), "manual": jobs.production()}.items():
-        with tempfile.TemporaryDirectory() as folder:
-            file = pathlib.Path(folder) / f"{name}.yaml"
-            file.write_text(yaml.safe_dump_all(objects), encoding="utf-8")
-            done = subprocess.run([checkov, "-f", file, "--config-file", HERE / "checkov.yaml", "-o", "json"],
-                                  capture_output=True, text=True, timeout=tools.HANG, env={**os.environ, "LOG_LEVEL": "ERROR"})
-            result = json.loads(done.stdout)
-            report.expect(result["summary"]["passed"] > 100, f"{name} is checked", result["summary"])
-            for failed in result["results"]["failed_checks"]:
-                report.expect(False, f"{name}: {failed['resource']}", f"{failed['check_id']} {failed['check_name']}")
-
-
-def _same(report, path: pathlib.Path, text: str) -> None:
-    """Compares a file with its expected text."""
-    name = path.relative_to(chart.ROOT)
-    actual = path.read_text(encoding="utf-8") if path.exists() else ""
-    different = next((f"line {number}: {old!r}, now {new!r}" for number, (old, new) in
-                      enumerate(zip([*actual.splitlines(), "(end)"], [*text.splitlines(), "(end)"]), 1) if old != new), "")
-    report.expect(actual == text, str(name), different)
+def _comparable(objects) -> dict:
+    """The objects by key, without Secrets and with sorted variables."""
+    objects = [found for found in objects if found["kind"] != "Secret"]
+    for found in objects:
+        for container in found.get("spec", {}).get("template", {}).get("spec", {}).get("containers", []):
+            container.get("env", []).sort(key=lambda variable: variable["name"])
+    return by_key(objects)

@@ -1,16 +1,14 @@
 """Checks that the chart takes the values of every release, by `helm upgrade --reuse-values` and by `-f`."""
 
 import json
-import pathlib
-import shutil
-import tempfile
 
-import helm_python
+import pytest
 import yaml
 
 import chart
-import history
-import kustomize
+
+from . import history
+from .support import by_key, difference
 
 VALUES = "helm/caramelo/values.yaml"
 # Releases up to 0.3 have their test cases in the first folder.
@@ -36,68 +34,69 @@ ZONE_IN_ENV = {"defaults": {"env": {"REPORT_TIME_ZONE": "Europe/Madrid"}}}
 NO_TOLERATIONS = {"defaults": {"tolerations": []}}
 
 
-def check(report) -> None:
-    report.heading("false, 0, \"\" and null win over the defaults")
-    objects = {chart.key(found): found for found in chart.render(values=FALSY)}
+class Release:
+    """An installation of an earlier release that is upgraded to today's chart."""
+
+    def __init__(self, version, chart_copy):
+        self.version, self.chart_copy = version, chart_copy
+        self.defaults = yaml.safe_load(history.read(version, VALUES))
+        self.images = {server: {"image": self.defaults[server]["image"]} for server in SERVERS}
+        self.lacks_tolerations = version in WITHOUT_TOLERATIONS
+
+    def reuse(self, installed, added):
+        """Renders as --reuse-values does: the chart's values become the old defaults, merged with the user's."""
+        (self.chart_copy / "values.yaml").write_text(json.dumps(_merged(self.defaults, installed)), encoding="utf-8")
+        return chart.render(values=installed | added, folder=self.chart_copy)
+
+    def assert_like_new(self, objects, given):
+        """Compares with a new installation that is given these values and the release's images."""
+        expected = chart.render(values=given | {server: self.images[server] | given.get(server, {}) for server in SERVERS})
+        different = difference(by_key(objects), by_key(expected))
+        assert not different, f"{different}, with {given}"
+
+
+@pytest.fixture(params=history.RELEASES)
+def release(request, chart_copy):
+    return Release(request.param, chart_copy)
+
+
+def test_falsy_values_win_over_the_defaults():
+    objects = by_key(chart.render(values=FALSY))
     spec = objects["Deployment", "caramelo-dead-letter"]["spec"]
     pod = spec["template"]["spec"]
     variables = {variable["name"]: variable.get("value") for variable in pod["containers"][0]["env"]}
-    report.equal((spec["replicas"], variables["OTEL_TRACES_SAMPLER_ARG"]), (0, "0"), "0")
-    report.expect(("NetworkPolicy", "caramelo-pricing") not in objects, "false")
-    report.expect("helm/README.md#" not in json.dumps(objects["PrometheusRule", "caramelo"]), '""')
-    report.equal((pod.get("tolerations"), variables.get("LOG_FORMAT"), pod["containers"][0]["resources"].get("limits")),
-                 (None, None, None), "null")
-    report.equal(_tolerations(chart.render(values=NO_TOLERATIONS)), 0, "[]")
-    if history.is_present("the chart with the values of earlier releases"):
-        for version in history.RELEASES:
-            with tempfile.TemporaryDirectory() as folder:
-                _check_release(report, version, shutil.copytree(chart.CHART, pathlib.Path(folder, "caramelo")))
+    assert (spec["replicas"], variables["OTEL_TRACES_SAMPLER_ARG"]) == (0, "0")
+    assert ("NetworkPolicy", "caramelo-pricing") not in objects
+    assert "helm/README.md#" not in json.dumps(objects["PrometheusRule", "caramelo"])
+    assert [pod.get("tolerations"), variables.get("LOG_FORMAT"), pod["containers"][0]["resources"].get("limits")] == [None] * 3
+    assert _tolerations(chart.render(values=NO_TOLERATIONS)) == 0
 
 
-def _check_release(report, version: str, copy: pathlib.Path) -> None:
-    report.heading(f"the values of {version} get today's defaults, and keep their servers")
-    defaults = yaml.safe_load(history.read(version, VALUES))
-    images = {server: {"image": defaults[server]["image"]} for server in SERVERS}
-    test_cases = [path for folder in CASE_FOLDERS for path in history.paths(version, folder)]
-    report.expect(test_cases, "the release has test cases", CASE_FOLDERS)
-    files = ["helm/caramelo/values-production.yaml", *test_cases]
-    cases = {path: yaml.safe_load(history.read(version, path)) or {} for path in files}
+def test_values_files_of_the_release(release):
+    cases = [path for folder in CASE_FOLDERS for path in history.paths(release.version, folder)]
+    assert cases
+    for path in ["helm/caramelo/values-production.yaml", *cases]:
+        given = yaml.safe_load(history.read(release.version, path)) or {}
+        release.assert_like_new(release.reuse(given, {}), given)
+        release.assert_like_new(chart.render(values=_merged(release.images, given)), given)
 
-    def expect_same(what: str, render, given: dict) -> None:
-        """Compares with a new installation that is given these values and the release's images."""
-        expected = chart.render(values={**given, **{server: {**images[server], **given.get(server, {})} for server in SERVERS}})
-        try:
-            different = kustomize.difference(*({" ".join(chart.key(found)): found for found in side} for side in (render(), expected)))
-        except helm_python.HelmError as error:
-            different = str(error)
-        report.expect(not different, what, different)
 
-    def reuse(installed: dict, added: dict) -> list:
-        return chart.render(values={**installed, **added}, folder=_reusing(copy, defaults, installed))
+@pytest.mark.parametrize("installed, added", [(FALSY, {}), (ZONE_IN_ENV, {}), ({}, LATER)], ids=["falsy", "zone", "later"])
+def test_reused_values(release, installed, added):
+    release.assert_like_new(release.reuse(installed, added), installed | added)
 
-    for name, given in {**cases, "falsy values": FALSY, "a zone in env": ZONE_IN_ENV}.items():
-        expect_same(f"--reuse-values after {name}", lambda: reuse(given, {}), given)
-    for name, given in cases.items():
-        expect_same(f"-f {name}, with the images", lambda: chart.render(values=_merged(images, given)), given)
-    expect_same("--reuse-values with new values", lambda: reuse({}, LATER), LATER)
-    expect_same("--reuse-values with null for the tolerations", lambda: reuse({}, {"defaults": {"tolerations": None}}), NO_TOLERATIONS)
+
+def test_reused_values_get_the_default_tolerations(release):
+    assert _tolerations(release.reuse({}, {})) == 12
+    assert ("get today's: defaults.tolerations." in chart.notes({}, release.chart_copy)) == release.lacks_tolerations
+    release.assert_like_new(release.reuse({}, {"defaults": {"tolerations": None}}), NO_TOLERATIONS)
     # With --reuse-values a user's [] can't be told from the default [].
-    renewed = version in WITHOUT_TOLERATIONS
-    expect_same("--reuse-values after tolerations: []", lambda: reuse(NO_TOLERATIONS, {}), {} if renewed else NO_TOLERATIONS)
-    # Whatever a file has is the user's choice.
-    expect_same("-f values.yaml", lambda: chart.render(values=defaults), NO_TOLERATIONS if renewed else {})
-    report.equal("defaults.tolerations is empty" in chart.notes(defaults), renewed, "the notes say that tolerations are missing")
-    try:
-        report.equal(_tolerations(reuse({}, {})), 12, "tolerations of the six services")
-        report.equal("get today's: defaults.tolerations." in chart.notes({}, copy), renewed, "the notes name a changed default")
-    except helm_python.HelmError as error:
-        report.expect(False, "--reuse-values", error)
+    release.assert_like_new(release.reuse(NO_TOLERATIONS, {}), {} if release.lacks_tolerations else NO_TOLERATIONS)
 
 
-def _reusing(copy: pathlib.Path, defaults: dict, installed: dict) -> pathlib.Path:
-    """Does to a copy of the chart what --reuse-values does: its values become the old defaults, merged with the user's."""
-    (copy / "values.yaml").write_text(json.dumps(_merged(defaults, installed)), encoding="utf-8")
-    return copy
+def test_old_defaults_in_a_file_are_the_users_choice(release):
+    release.assert_like_new(chart.render(values=release.defaults), NO_TOLERATIONS if release.lacks_tolerations else {})
+    assert ("defaults.tolerations is empty" in chart.notes(release.defaults)) == release.lacks_tolerations
 
 
 def _merged(defaults: dict, given: dict) -> dict:

@@ -2,97 +2,108 @@
 
 import re
 
+import pytest
 import yaml
 
 import chart
 import kustomize
+
+from .support import by_key, read, source
 
 # Each message that a replica has fetched from a quarantine counts as a consumer.
 MAX_CONSUMERS = 32
 WARNING = "RabbitMQ 4.1.1"
 EXAMPLE = re.compile(r"(?:replicas[=: ]+|autoscaling\.(?:min|max)=|\bmax: |maxReplica\w+: |--scale [\w-]+=)(\d+)")
 EXAMPLE_FILES = ("README.md", "docker-compose.yml", "docs/**/*.md", "helm/*.md", "helm/*/values*.yaml", "k8s/**/*.*")
+INTAKE = "caramelo-booking-intake"
 
 
-def check(report) -> None:
-    report.heading("more replicas than the quarantine allows cause a warning")
-    (batch_size,) = re.findall(r"let maxBatchSize = (\d+)", _source("Shared", "QuarantineWorker.swift"))
+@pytest.fixture(scope="module")
+def limit():
+    (batch_size,) = re.findall(r"let maxBatchSize = (\d+)", source("Shared", "QuarantineWorker.swift"))
     surge = max(found["spec"]["strategy"]["rollingUpdate"]["maxSurge"] for found in chart.render() if found["kind"] == "Deployment")
     # Kubernetes starts the next new pod while an old pod is still terminating.
-    limit = MAX_CONSUMERS // int(batch_size) - 2 * surge
+    return MAX_CONSUMERS // int(batch_size) - 2 * surge
+
+
+def test_too_many_replicas_cause_a_warning(limit):
     for count in (limit, limit + 1):
-        for values in ({"replicas": count}, {"autoscaling": {"type": "keda", "max": count}}, {"autoscaling": {"type": "hpa", "min": count}}):
-            report.equal(WARNING in chart.notes({"services": {"pricing": values}}), count > limit, f"a warning with {values}")
-    production = yaml.safe_load(kustomize.PRODUCTION_FILE.read_text(encoding="utf-8"))
-    for values in ({}, production, {"defaults": {"autoscaling": {"type": "hpa"}}}):
-        report.expect(WARNING not in chart.notes(values), "no warning with shipped values", values)
+        for values in ({"replicas": count}, {"autoscaling": {"type": "keda", "max": count}},
+                       {"autoscaling": {"type": "hpa", "min": count}}):
+            assert (WARNING in chart.notes({"services": {"pricing": values}})) == (count > limit), values
 
-    report.heading("the manual names the limit, and no example exceeds it")
+
+def test_shipped_values_cause_no_warning():
+    for values in ({}, yaml.safe_load(read(kustomize.PRODUCTION_FILE)), {"defaults": {"autoscaling": {"type": "hpa"}}}):
+        assert WARNING not in chart.notes(values)
+
+
+def test_manual_and_examples_keep_to_the_limit(limit):
     for path in (path for pattern in EXAMPLE_FILES for path in sorted(chart.ROOT.glob(pattern))):
-        text = path.read_text(encoding="utf-8")
-        for count in EXAMPLE.findall(text):
-            report.expect(int(count) <= limit, f"replicas in {path.name}", count)
-        for count in re.findall(r"[Mm]ore than (\d+) replicas", text):
-            report.equal(int(count), limit, f"the limit in {path.name}")
+        assert not [count for count in EXAMPLE.findall(read(path)) if int(count) > limit], path
+        assert set(re.findall(r"[Mm]ore than (\d+) replicas", read(path))) <= {str(limit)}, path
 
-    report.heading("autoscalers keep the bounds of earlier values")
-    for values, expected in (({"defaults": {"autoscaling": {"type": "hpa", "min": 9}}}, 9),
-                             ({"defaultsRevision": 1, "defaults": {"autoscaling": {"type": "hpa", "max": 10}}}, 10)):
-        objects = {chart.key(found): found for found in chart.render(values=values)}
-        report.equal(objects["HorizontalPodAutoscaler", "caramelo-pricing"]["spec"]["maxReplicas"], expected, str(values))
 
-    report.heading("KEDA ignores queues that have a single consumer")
-    (constants,) = re.findall(r"static let queues = \[(.+)\]", _source("Services", "CommandInbox.swift"))
-    names = dict(re.findall(r'let (\w+) = "(.+)"', _source("Shared", "QueueNames.swift")))
-    single = {names[constant.removeprefix("QueueName.")] for constant in constants.split(", ")}
-    watched = {trigger["metadata"]["queueName"] for found in chart.render(values=production)
-               if found["kind"] == "ScaledObject" for trigger in found["spec"]["triggers"] if trigger["type"] == "rabbitmq"}
-    report.equal(watched & single, set(), "such queues among the triggers")
-    _check_inbox(report)
+@pytest.mark.parametrize("values, expected", [
+    ({"defaults": {"autoscaling": {"type": "hpa", "min": 9}}}, 9),
+    ({"defaultsRevision": 1, "defaults": {"autoscaling": {"type": "hpa", "max": 10}}}, 10)])
+def test_autoscalers_keep_the_bounds_of_earlier_values(values, expected):
+    assert by_key(chart.render(values=values))["HorizontalPodAutoscaler", "caramelo-pricing"]["spec"]["maxReplicas"] == expected
 
-    report.heading("the production values don't autoscale notifier")
+
+def test_production_does_not_autoscale_notifier():
     notifier = _production({})["ScaledObject", "caramelo-notifier"]["spec"]
-    report.equal((notifier["minReplicaCount"], notifier["maxReplicaCount"]), (2, 2), "its bounds")
+    assert (notifier["minReplicaCount"], notifier["maxReplicaCount"]) == (2, 2)
 
 
-def _check_inbox(report) -> None:
-    report.heading("KEDA can read the backlog of the inbox")
-    name = "caramelo-booking-intake"
+def test_keda_ignores_queues_with_a_single_consumer():
+    (constants,) = re.findall(r"static let queues = \[(.+)\]", source("Services", "CommandInbox.swift"))
+    names = dict(re.findall(r'let (\w+) = "(.+)"', source("Shared", "QueueNames.swift")))
+    single = {names[constant.removeprefix("QueueName.")] for constant in constants.split(", ")}
+    assert not single & {trigger["queueName"] for _, trigger in _triggers(_production({}), "rabbitmq")}
 
-    def triggers(objects: dict) -> list:
-        return [(key[1], trigger["metadata"]) for key, found in objects.items() if key[0] == "ScaledObject"
-                for trigger in found["spec"]["triggers"] if trigger["type"] == "metrics-api"]
 
-    def readers(objects: dict) -> set:
-        return {peer["namespaceSelector"]["matchLabels"]["kubernetes.io/metadata.name"]
-                for rule in objects["NetworkPolicy", name]["spec"]["ingress"] for peer in rule["from"]}
-
+def test_keda_can_read_the_backlog_of_the_inbox():
     objects = _production({})
-    ((scaled, trigger),) = triggers(objects)
-    service, pod = objects["Service", name]["spec"], objects["Deployment", name]["spec"]["template"]
+    ((scaled, trigger),) = _triggers(objects, "metrics-api")
+    service, pod = objects["Service", INTAKE]["spec"], objects["Deployment", INTAKE]["spec"]["template"]
     (port,) = service["ports"]
-    report.equal((scaled, trigger["url"]), (name, f"http://{name}.{chart.NAMESPACE}.svc:{port['port']}/metrics"), "the trigger's URL")
-    report.expect(service["selector"].items() <= pod["metadata"]["labels"].items()
-                  and port["targetPort"] in [found["name"] for found in pod["spec"]["containers"][0]["ports"]], "the Service leads to the pods")
-    described = re.findall(r'"([a-z._]+)":', _source("Shared", "MetricDescriptions.swift"))
-    report.expect(trigger["valueLocation"] in [label.replace(".", "_") for label in described], "the metric exists", trigger["valueLocation"])
-    report.equal(readers(objects), {"monitoring", "keda"}, "the namespaces that may read the metrics")
+    assert (scaled, trigger["url"]) == (INTAKE, f"http://{INTAKE}.{chart.NAMESPACE}.svc:{port['port']}/metrics")
+    assert service["selector"].items() <= pod["metadata"]["labels"].items()
+    assert port["targetPort"] in [found["name"] for found in pod["spec"]["containers"][0]["ports"]]
+    described = re.findall(r'"([a-z._]+)":', source("Shared", "MetricDescriptions.swift"))
+    assert trigger["valueLocation"] in [label.replace(".", "_") for label in described]
+    assert _readers(objects) == {"monitoring", "keda"}
     elsewhere = {"networkPolicy": {"kedaFrom": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "system"}}}]}}
-    report.equal(readers(_production(elsewhere)), {"monitoring", "system"}, "the same with KEDA in another namespace")
-    for values in ({"defaults": {"autoscaling": {"inbox": False}}}, {"services": {"booking-intake": {"autoscaling": {"inbox": False}}}},
-                   {"defaults": {"autoscaling": {"type": "hpa"}}}, {"networkPolicy": {"kedaFrom": []}}):
-        objects = _production(values)
-        report.equal((triggers(objects), ("Service", name) in objects, readers(objects)), ([], False, {"monitoring"}), str(values))
+    assert _readers(_production(elsewhere)) == {"monitoring", "system"}
+
+
+@pytest.mark.parametrize("values", [
+    {"defaults": {"autoscaling": {"inbox": False}}}, {"services": {"booking-intake": {"autoscaling": {"inbox": False}}}},
+    {"defaults": {"autoscaling": {"type": "hpa"}}}, {"networkPolicy": {"kedaFrom": []}}], ids=str)
+def test_scaling_by_the_inbox_can_be_turned_off(values):
+    objects = _production(values)
+    assert not _triggers(objects, "metrics-api") and ("Service", INTAKE) not in objects
+    assert _readers(objects) == {"monitoring"}
+
+
+def test_notes_ask_where_keda_runs():
     keda = {"defaults": {"autoscaling": {"type": "keda"}}, "services": {"dead-letter": {"autoscaling": {"type": "none"}}}}
     restricted = {"metricsFrom": [{"podSelector": {}}]}
     for policy, hinted in ({}, False), (restricted, True), (restricted | {"enabled": False}, False):
-        notes = chart.notes(keda | {"networkPolicy": policy})
-        report.equal("set networkPolicy.kedaFrom" in notes, hinted, f"the notes ask where KEDA runs, with {policy}")
+        assert ("set networkPolicy.kedaFrom" in chart.notes(keda | {"networkPolicy": policy})) == hinted, policy
 
 
 def _production(values: dict) -> dict:
-    return {chart.key(found): found for found in chart.render(kustomize.PRODUCTION_FILE, values=values)}
+    return by_key(chart.render(kustomize.PRODUCTION_FILE, values=values))
 
 
-def _source(folder: str, name: str) -> str:
-    return next((chart.ROOT / folder).rglob(name)).read_text(encoding="utf-8")
+def _triggers(objects: dict, kind: str) -> list:
+    return [(key[1], trigger["metadata"]) for key, found in objects.items() if key[0] == "ScaledObject"
+            for trigger in found["spec"]["triggers"] if trigger["type"] == kind]
+
+
+def _readers(objects: dict) -> set:
+    """The namespaces that may read the metrics of booking-intake."""
+    return {peer["namespaceSelector"]["matchLabels"]["kubernetes.io/metadata.name"]
+            for rule in objects["NetworkPolicy", INTAKE]["spec"]["ingress"] for peer in rule["from"]}

@@ -4,13 +4,11 @@ Small programs replace the servers and print their version lines. The files are 
 """
 
 import os
-import pathlib
-import subprocess
-import tempfile
+
+import pytest
 
 import chart
-import tools
-from report import Report
+from harness import run
 
 SCRIPT = chart.CHART / "files" / "check-volume.sh"
 PROGRAMS = {
@@ -49,26 +47,20 @@ CASES: list[tuple[str, str, dict[str, bytes], str | None]] = [
 ]
 
 
-def check(report: Report) -> None:
-    report.heading("a server does not start on the volume of an incompatible version")
-    for server, version, files, image in CASES:
-        what = f"{server} {version} with {', '.join(files) or 'an empty volume'}"
-        with tempfile.TemporaryDirectory() as folder:
-            volume, programs = pathlib.Path(folder, "volume"), pathlib.Path(folder, "programs")
-            for path, content in files.items():
-                (volume / path).parent.mkdir(parents=True, exist_ok=True)
-                (volume / path).write_bytes(content)
-            programs.mkdir()
-            for name, line in PROGRAMS.items():
-                (programs / name).write_text(f"#!/bin/sh\necho '{line.replace('{}', version)}'\n", encoding="utf-8")
-                (programs / name).chmod(0o755)
-            done = subprocess.run(
-                ["sh", SCRIPT, server, volume, "THE_IMAGE", "echo", "started"], capture_output=True, text=True, timeout=tools.HANG,
-                env={"PATH": f"{programs}:{os.environ['PATH']}"})
-            if image is None:
-                report.equal((done.returncode, done.stdout, done.stderr), (0, "started\n", ""), f"{what} starts")
-            else:
-                report.equal((done.returncode, done.stdout), (1, ""), f"{what} doesn't start")
-                report.expect(f"set THE_IMAGE to the image that it had, such as {image}" in done.stderr,
-                              f"{what} names {image}", done.stderr)
-                report.equal({path: (volume / path).read_bytes() for path in files}, files, f"{what} changes nothing")
+@pytest.mark.parametrize("server, version, files, image", CASES)
+def test_server_starts_only_on_a_compatible_volume(tmp_path, server, version, files, image):
+    volume, programs = tmp_path / "volume", tmp_path / "programs"
+    for path, content in files.items():
+        (volume / path).parent.mkdir(parents=True, exist_ok=True)
+        (volume / path).write_bytes(content)
+    programs.mkdir()
+    for name, line in PROGRAMS.items():
+        (programs / name).write_text(f"#!/bin/sh\necho '{line.replace('{}', version)}'\n", encoding="utf-8")
+        (programs / name).chmod(0o755)
+    done = run("sh", SCRIPT, server, volume, "THE_IMAGE", "echo", "started", env={"PATH": f"{programs}:{os.environ['PATH']}"})
+    if image is None:
+        assert (done.returncode, done.stdout, done.stderr) == (0, "started\n", "")
+    else:
+        assert (done.returncode, done.stdout) == (1, "")
+        assert f"set THE_IMAGE to the image that it had, such as {image}" in done.stderr
+        assert {path: (volume / path).read_bytes() for path in files} == files

@@ -1,0 +1,1 @@
+"""Tests of helm/ and k8s/ that need no cluster."""
