@@ -1,73 +1,80 @@
-"""The steps of which scenarios consist."""
+"""Sends messages under ids that are unique to one test, and checks the results."""
 
 import datetime
+import json
 import re
 import secrets
+from typing import Any
 
-from listener import from_json, to_bytes
+from PublishedContract.contract import CONTRACT
+
+from .listener import Listener, to_bytes
+
+BOOKING = CONTRACT.files["examples/booking.request.minimal.json"]
 
 
-class Steps:
-    """Sends messages under ids that are unique to this run, and checks the results."""
-
-    def __init__(self, contract, report, listener):
-        self.contract, self.report, self.listener = contract, report, listener
+class Client:
+    def __init__(self, listener: Listener) -> None:
+        self.listener = listener
         self.run_id = secrets.token_hex(4)
-        self.booking = contract.files["examples/booking.request.minimal.json"]
 
-    def _ask(self, name, body, what):
-        return self.listener.ask(name, self._fresh(body), what)
+    def ask(self, key: str, body: dict) -> dict:
+        """Sends a command or query, and returns the answer."""
+        token = self.listener.publish(key, self.fresh(body))
+        return self.listener.wait(lambda: self.listener.answers.get(token), f"an answer to {key}")
 
-    def _expect(self, name, body, what, **fields):
-        """Expects these fields in the answer. Returns the answer, or None if it differs."""
-        answer = self._ask(name, body, what)
-        actual = {field: answer.get(field) for field in fields}
-        return answer if self.report.equal(actual, fields, f"{what}: answer to {name}") else None
+    def assert_answer(self, key: str, body: dict, **fields: Any) -> dict:
+        """Returns the answer, which must have these fields. None stands for an absent field."""
+        answer = self.ask(key, body)
+        assert {field: answer.get(field) for field in fields} == fields, f"{key} {body}: {answer}"
+        return answer
 
-    def _invalid(self, name, body, *fields) -> None:
-        answer = self._expect(name, body, "invalid", ok=False, code="invalid_request")
-        if answer:
-            self.report.equal([problem["field"] for problem in answer["problems"]], list(fields), f"problems of {name}")
+    def assert_refused(self, key: str, body: dict, code: str) -> dict:
+        return self.assert_answer(key, body, ok=False, code=code)
 
-    def _outcome(self, event, booking, what) -> None:
-        """Expects the event of an outcome, with the contents of the answer, except the fields that only answers have."""
-        body = self.listener.wait(lambda: self.listener.outcomes.get(booking["event_id"]), f"{what}: {event}")
-        published = {field: value for field, value in booking.items() if field not in ("phone", "change")}
-        self.report.equal(from_json(body), published, f"{what}: {event} equals the answer")
-        self.report.equal(booking["event"], event, f"{what}: event")
+    def assert_invalid(self, key: str, body: dict, *fields: str) -> None:
+        answer = self.assert_refused(key, body, "invalid_request")
+        assert [problem["field"] for problem in answer["problems"]] == list(fields)
 
-    def _dead_letter(self, name, body, what, reason, queue) -> None:
+    def assert_event(self, event: str, booking: dict) -> None:
+        """The event of an outcome has the contents of the answer, except the fields that only answers have."""
+        body = self.listener.wait(lambda: self.listener.outcomes.get(booking["event_id"]), event)
+        assert json.loads(body) == {field: value for field, value in booking.items() if field not in ("phone", "change")}
+        assert booking["event"] == event
+
+    def assert_dead_letter(self, key: str, body: Any, reason: str, queue: str = "booking-intake.requests") -> None:
         """Sends a message that can't be answered, and expects it unchanged as a dead letter."""
-        token = self.listener.publish(name, body, answered=False)
-        headers, kept = self.listener.wait(lambda: self.listener.letters.get(token), f"{what}: a dead letter")
-        self.report.expect(kept == to_bytes(body), f"{what}: the body is unchanged")
-        actual = {key: headers.get(f"caramelo-{key}") for key in ("reason", "queue", "exchange", "routing-key")}
-        expected = {"reason": reason, "queue": queue, "exchange": "bookings", "routing-key": name}
-        self.report.equal(actual, expected, f"{what}: headers")
+        token = self.listener.publish(key, body, answered=False)
+        headers, kept = self.listener.wait(lambda: self.listener.letters.get(token), "a dead letter")
+        assert kept == to_bytes(body)
+        assert [headers[f"caramelo-{name}"] for name in ("reason", "queue", "exchange", "routing-key")] == [reason, queue, "bookings", key]
 
-    # --- names of this run
+    def schedule(self, flight_id: str, days: float, seats: int, **fields: Any) -> None:
+        """Schedules a flight, by default to Cali."""
+        flight = {"flight_id": flight_id, "destination": "Cali", "departs_at": in_days(days), "seats": seats}
+        self.assert_answer("flight.schedule", flight | fields, ok=True)
 
-    def _name(self, label) -> str:
+    def name(self, label: str) -> str:
         return f"{self.run_id}.{label}"
 
-    def _fresh(self, body):
-        """Replaces valid ids and addresses by names of this run."""
-        fresh = dict(body) if isinstance(body, dict) else body
+    def fresh(self, body: dict) -> dict:
+        """Replaces valid ids and addresses by names of this test."""
+        fresh = dict(body)
         for field in ("requests", "flights"):
             if isinstance(fresh.get(field), list):
-                fresh[field] = [self._fresh(element) for element in fresh[field]]
+                fresh[field] = [self.fresh(element) for element in fresh[field]]
         for field in ("request_id", "flight_id", "group_id", "hold_id", "replaces"):
             value = fresh.get(field)
             if isinstance(value, str) and re.fullmatch(r"[\w.-]+", value) and not value.startswith(self.run_id):
-                fresh[field] = self._name(value)
+                fresh[field] = self.name(value)
         if isinstance(fresh.get("request_ids"), list):
-            fresh["request_ids"] = [self._fresh({"request_id": one})["request_id"] for one in fresh["request_ids"]]
+            fresh["request_ids"] = [self.fresh({"request_id": one})["request_id"] for one in fresh["request_ids"]]
         email = fresh.get("email")
         if isinstance(email, str) and re.fullmatch(r"\s*[\w.]{1,64}@[\w.]+\s*", email) and self.run_id not in email:
             fresh["email"] = re.sub(r"^\s*", rf"\g<0>{self.run_id}.", email)
         return fresh
 
-    @staticmethod
-    def _departure(days) -> str:
-        then = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=days)
-        return then.strftime("%Y-%m-%dT%H:%M:%SZ")
+
+def in_days(days: float) -> str:
+    then = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=days)
+    return then.strftime("%Y-%m-%dT%H:%M:%SZ")

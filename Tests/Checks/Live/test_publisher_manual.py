@@ -1,110 +1,73 @@
-#!/usr/bin/python3
-"""Runs the commands of docs/operating/publishers.md as they are written, and observes their effect with the publisher's own login.
-
-Needs Debian's python3-pika, running services at AMQP_URL, `bookings` in PATH, and the management API at ADMIN_URL.
-"""
+"""Runs the commands of docs/operating/publishers.md as they are written, and observes their effect with the publisher's own login."""
 
 import contextlib
+import functools
 import json
-import os
-import pathlib
 import re
+import secrets
 import subprocess
-import sys
-import tempfile
 import threading
 
 import pika
+import pytest
 
-sys.dont_write_bytecode = True
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "PublishedContract"))
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[3] / ".dev" / "generate"))
+from harness import HANG, ROOT, eventually, output_of
 
-from report import Report  # noqa: E402
-from tools import HANG, ROOT  # noqa: E402
+from .users import connect, logs_in, may, publishing
 
 MANUAL = (ROOT / "docs" / "operating" / "publishers.md").read_text(encoding="utf-8")
-NAME = f"shop-managed-{os.getpid()}"
-QUEUE = f"{NAME}.outcomes"
-BROKER = pika.URLParameters(os.environ["AMQP_URL"])
-ACCESS_REFUSED = 403
-ADMIN_URL = os.environ["ADMIN_URL"].replace("//", "//guest:guest@")
 
 
-def commands(heading: str) -> list:
-    """The command lines in a section of the manual, for this check's publisher."""
-    section = MANUAL.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
-    blocks = re.findall(r"```sh\n(.*?)\n *```", section, re.DOTALL)
-    return [line.strip().replace("shop-7", NAME) for block in blocks for line in block.splitlines()]
+class Shop:
+    """A new publisher, and the operator's shell."""
+
+    def __init__(self, env, folder):
+        self.name = f"shop-managed-{secrets.token_hex(4)}"
+        self.queue, self.folder = f"{self.name}.outcomes", folder
+        self.env = env | {"BROKER_ADMIN_URL": env["ADMIN_URL"].replace("//", "//guest:guest@")}
+        self.connect = functools.partial(connect, env["AMQP_URL"], self.name)
+        self.logs_in = functools.partial(logs_in, env["AMQP_URL"], self.name)
+        self.password = self.new_password(*self.commands("Add a publisher"))
+
+    def commands(self, heading):
+        """The command lines in a section of the manual, for this publisher."""
+        section = MANUAL.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+        blocks = re.findall(r"```sh\n(.*?)\n *```", section, re.DOTALL)
+        assert blocks, heading
+        return [line.strip().replace("shop-7", self.name) for block in blocks for line in block.splitlines()]
+
+    def run(self, *lines):
+        assert lines
+        return output_of("bash", "-eo", "pipefail", "-c", "\n".join(lines), env=self.env, cwd=self.folder, stderr=subprocess.STDOUT)
+
+    def new_password(self, *lines):
+        return re.search(rf"^{self.name}: (\w+)$", self.run(*lines), re.MULTILINE)[1]
+
+    def may_book(self, connection, number):
+        body = {"request_id": f"{self.name}.{number}", "passenger_name": "Ana", "passenger_age": 30, "destination": "Cali",
+                "email": f"{self.name}.{number}@example.com"}
+        properties = pika.BasicProperties(user_id=self.name, delivery_mode=2)
+        return may(connection, lambda channel: channel.basic_publish("bookings", "booking.request", json.dumps(body), properties))
+
+    def read_outcomes(self, connection, numbers):
+        """Acknowledges outcomes until those of these requests have arrived. Returns the numbers of all that arrived."""
+        channel, seen = connection.channel(), set()
+        for method, _, body in channel.consume(self.queue, inactivity_timeout=HANG):
+            if method:
+                seen.add(int(json.loads(body)["request_id"].rpartition(".")[2]))
+                channel.basic_ack(method.delivery_tag)
+            if not method or numbers <= seen:
+                break
+        channel.close()
+        return seen
 
 
-def run(*lines: str) -> str:
-    """Runs commands in the current folder, and returns their output and errors."""
-    done = subprocess.run(["bash", "-eo", "pipefail", "-c", "\n".join(lines)], text=True, timeout=HANG,
-                          env={**os.environ, "BROKER_ADMIN_URL": ADMIN_URL}, stdin=subprocess.DEVNULL,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    if done.returncode or not lines:
-        raise SystemExit(f"FAILED  {lines}: status {done.returncode}: {done.stdout}")
-    return done.stdout
-
-
-def password_in(output: str) -> str:
-    return re.search(rf"^{NAME}: (\w+)$", output, re.MULTILINE)[1]
-
-
-def connect(password: str):
-    return pika.BlockingConnection(pika.ConnectionParameters(
-        BROKER.host, BROKER.port, BROKER.virtual_host, pika.PlainCredentials(NAME, password),
-        heartbeat=0, socket_timeout=HANG, stack_timeout=HANG))
-
-
-def logs_in(password: str) -> bool:
-    try:
-        connect(password).close()
-        return True
-    except pika.exceptions.ProbableAuthenticationError:
-        return False
-
-
-def request(channel, number: int) -> None:
-    body = {"request_id": f"{NAME}.{number}", "passenger_name": "Ana", "passenger_age": 30, "destination": "Cali",
-            "email": f"{NAME}.{number}@example.com"}
-    channel.basic_publish("bookings", "booking.request", json.dumps(body), pika.BasicProperties(user_id=NAME, delivery_mode=2))
-
-
-def may_publish(connection, number: int, key: str = "booking.request") -> bool:
-    """Publishes on a new channel: the request with this number, or an empty message with another key."""
-    channel = connection.channel()
-    channel.confirm_delivery()
-    try:
-        request(channel, number) if key == "booking.request" else channel.basic_publish("bookings", key, b"{}")
-    except pika.exceptions.ChannelClosedByBroker as closed:
-        if closed.reply_code != ACCESS_REFUSED:
-            raise
-        return False
-    channel.close()
-    return True
-
-
-def read_outcomes(connection, numbers: set) -> set:
-    """Acknowledges outcomes until those of these requests have arrived. Returns the numbers of all that arrived."""
-    channel, seen = connection.channel(), set()
-    for method, _, body in channel.consume(QUEUE, inactivity_timeout=HANG):
-        if method:
-            seen.add(int(json.loads(body)["request_id"].rpartition(".")[2]))
-            channel.basic_ack(method.delivery_tag)
-        if not method or numbers <= seen:
-            break
-    channel.close()
-    return seen
-
-
-class BusyShop(threading.Thread):
+class BusyChannel(threading.Thread):
     """Sends queries on one channel until the broker stops it. An idle channel would forget its cached permissions."""
 
-    def __init__(self, password: str):
+    def __init__(self, connection):
         super().__init__(daemon=True)
-        self.channel = connect(password).channel()
+        self.channel = connection.channel()
         self.channel.confirm_delivery()
         self.confirmed = threading.Event()
         self.start()
@@ -122,89 +85,76 @@ class BusyShop(threading.Thread):
         return self.confirmed.is_set() and not self.is_alive()
 
 
-def check_pause(report, password: str) -> None:
-    report.heading("a paused publisher publishes nothing, and loses nothing")
-    listener = connect(password)
-    report.expect(may_publish(listener, 1) and may_publish(listener, 2), "a new publisher can publish")
+@pytest.fixture
+def shop(running, tmp_path):
+    shop = Shop(running.env, tmp_path)
+    yield shop
+    with connect(running.env["AMQP_URL"]) as connection:
+        connection.channel().queue_delete(shop.queue)
+
+
+def test_paused_publisher_publishes_nothing_and_loses_nothing(shop):
+    listener = shop.connect(shop.password)
+    assert shop.may_book(listener, 1) and shop.may_book(listener, 2), "a new publisher can publish"
     # This outcome is delivered, but not acknowledged when the connection is closed.
-    next(listener.channel().consume(QUEUE, inactivity_timeout=HANG))
-    shop = BusyShop(password)
-    run(*commands("Pause a publisher"))
-    report.expect(shop.is_stopped(), "a channel that was publishing is closed")
-    with connect(password) as connection:
-        for key in ("booking.request", "query.destinations", f"booking.cancel.{NAME}", ""):
-            report.expect(not may_publish(connection, 3, key), f"the key '{key}' is refused")
-        report.equal(read_outcomes(connection, {1, 2}), {1, 2}, "it reads the outcomes of its confirmed requests")
-        report.expect(re.search(rf"{NAME} +paused", run("bookings publisher list")), "the list shows the pause")
+    next(listener.channel().consume(shop.queue, inactivity_timeout=HANG))
+    busy = BusyChannel(shop.connect(shop.password))
+    shop.run(*shop.commands("Pause a publisher"))
+    assert busy.is_stopped(), "a channel that was publishing is closed"
+    with shop.connect(shop.password) as connection:
+        assert not shop.may_book(connection, 3)
+        for key in ("query.destinations", f"booking.cancel.{shop.name}", ""):
+            assert not may(connection, publishing("bookings", key)), key
+        assert shop.read_outcomes(connection, {1, 2}) == {1, 2}, "it reads the outcomes of its confirmed requests"
+        assert re.search(rf"{shop.name} +paused", shop.run("bookings publisher list")), "the list shows the pause"
 
-        run(*commands("Resume a publisher"))
-        report.expect(may_publish(connection, 4), "after resuming, the same connection can publish")
-        report.equal(read_outcomes(connection, {4}) - {1, 2}, {4}, "the request that was refused has no outcome")
-        report.expect(may_publish(connection, 3), "the refused request can be published again")
-        report.expect(3 in read_outcomes(connection, {3}), "it then has an outcome")
-        report.expect(not may_publish(connection, 0, "flight.cancel"), "resuming grants no further keys")
-
-
-def check_rotation(report, password: str) -> str:
-    report.heading("a rotation locks out the old password and its connections")
-    shop = BusyShop(password)
-    (replace,) = commands("Rotate a password")
-    new_password = password_in(run(replace + " --keep-connections"))
-    report.equal((logs_in(password), logs_in(new_password)), (False, True), "only the new password logs in")
-    shop.confirmed.clear()
-    report.expect(shop.confirmed.wait(HANG), "an open connection works until it is closed")
-    new_password = password_in(run(replace))
-    report.expect(shop.is_stopped(), "the connection with the old password is closed")
-    with connect(new_password) as connection:
-        report.expect(may_publish(connection, 5), "the publisher has kept its permissions")
-        read_outcomes(connection, {5})
-
-    run(commands("Pause a publisher")[0])
-    new_password = password_in(run(replace))
-    with connect(new_password) as connection:
-        report.expect(not may_publish(connection, 6), "a paused publisher stays paused")
-    return new_password
+        shop.run(*shop.commands("Resume a publisher"))
+        assert shop.may_book(connection, 4), "after resuming, the same connection can publish"
+        assert shop.read_outcomes(connection, {4}) - {1, 2} == {4}, "the request that was refused has no outcome"
+        assert shop.may_book(connection, 3), "the refused request can be published again"
+        assert 3 in shop.read_outcomes(connection, {3}), "it then has an outcome"
+        assert not may(connection, publishing("bookings", "flight.cancel")), "resuming grants no further keys"
 
 
-def becomes_empty(connection, list_command: str) -> bool:
-    """Reads the remaining outcomes until the list shows this consumer and no outcomes. The broker's statistics lag."""
-    connection.channel().basic_consume(QUEUE, lambda *_: None, auto_ack=True)
-    for _ in range(HANG):
-        connection.sleep(1)
-        if re.search(rf"{NAME} +paused +current +0 +1", run(list_command)):
-            return True
-    return False
+def test_rotation_locks_out_the_old_password_and_its_connections(shop):
+    busy = BusyChannel(shop.connect(shop.password))
+    (replace,) = shop.commands("Rotate a password")
+    new_password = shop.new_password(replace + " --keep-connections")
+    assert (shop.logs_in(shop.password), shop.logs_in(new_password)) == (False, True), "only the new password logs in"
+    busy.confirmed.clear()
+    assert busy.confirmed.wait(HANG), "an open connection works until it is closed"
+    new_password = shop.new_password(replace)
+    assert busy.is_stopped(), "the connection with the old password is closed"
+    with shop.connect(new_password) as connection:
+        assert shop.may_book(connection, 5), "the publisher has kept its permissions"
+        shop.read_outcomes(connection, {5})
+
+    shop.run(shop.commands("Pause a publisher")[0])
+    new_password = shop.new_password(replace)
+    with shop.connect(new_password) as connection:
+        assert not shop.may_book(connection, 6), "a paused publisher stays paused"
 
 
-def check_removal(report, password: str) -> None:
-    """The publisher is paused already, which is the first step."""
-    report.heading("a removal keeps the bookings")
-    connection = connect(password)
-    look, export, *delete = commands("Remove a publisher")
-    report.expect(becomes_empty(connection, look), "the operator sees that the outcomes have been read")
-    run(export)
-    pages = pathlib.Path(f"{NAME}.jsonl").read_text(encoding="utf-8").splitlines()
+def test_removal_keeps_the_bookings(shop, tmp_path):
+    with shop.connect(shop.password) as connection:
+        assert all(shop.may_book(connection, number) for number in range(1, 6))
+        shop.read_outcomes(connection, set(range(1, 6)))
+    shop.run(shop.commands("Pause a publisher")[0])
+    look, export, *delete = shop.commands("Remove a publisher")
+    connection = shop.connect(shop.password)
+    connection.channel().basic_consume(shop.queue, lambda *_: None, auto_ack=True)
+    # The broker's statistics lag.
+    eventually(lambda: re.search(rf"{shop.name} +paused +current +0 +1", shop.run(look)), "the queue is empty", interval=1)
+    shop.run(export)
+    pages = (tmp_path / f"{shop.name}.jsonl").read_text(encoding="utf-8").splitlines()
     exported = [booking for page in pages for booking in json.loads(page)["bookings"]]
-    report.equal(sorted((booking["request_id"], booking["status"]) for booking in exported),
-                 [(f"{NAME}.{number}", "confirmed") for number in range(1, 6)], "the export has each booking once")
-    run(*delete)
+    assert sorted((booking["request_id"], booking["status"]) for booking in exported) == [
+        (f"{shop.name}.{number}", "confirmed") for number in range(1, 6)]
+    shop.run(*delete)
     with contextlib.suppress(pika.exceptions.AMQPConnectionError):
         connection.sleep(HANG)
-    report.expect(connection.is_closed and not logs_in(password), "the user is disconnected and can't log in")
-    report.expect(NAME not in run(look), "the publisher is no longer listed")
-    run(f"bookings cancel {NAME}.1")
-    statuses = [json.loads(run(f"bookings status {NAME}.{number} --json || true"))["status"] for number in (1, 2)]
-    report.equal(statuses, ["cancelled", "confirmed"], "the bookings stay valid, and a clerk can cancel them")
-
-
-def main() -> int:
-    report = Report("-v" in sys.argv)
-    with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
-        password = password_in(run(*commands("Add a publisher")))
-        check_pause(report, password)
-        check_removal(report, check_rotation(report, password))
-    return report.finish()
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    assert connection.is_closed and not shop.logs_in(shop.password), "the user is disconnected and can't log in"
+    assert shop.name not in shop.run(look), "the publisher is no longer listed"
+    shop.run(f"bookings cancel {shop.name}.1")
+    statuses = [json.loads(shop.run(f"bookings status {shop.name}.{number} --json || true"))["status"] for number in (1, 2)]
+    assert statuses == ["cancelled", "confirmed"], "the bookings stay valid, and a clerk can cancel them"

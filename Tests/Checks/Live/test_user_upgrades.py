@@ -1,15 +1,15 @@
-"""Checks on a real broker that the manual's steps upgrade its users without locking anybody out. `permissions` runs this."""
+"""The manual's steps upgrade the broker's users without locking anybody out."""
 
 import json
 import os
-import subprocess
 
-import pika
+import pytest
 
-import history
-from tools import HANG, ROOT
+from Chart import history
+from harness import HANG, run
 
-SCRIPT = ROOT / "helm" / "publishers"
+from .users import PASSWORD, PUBLISHERS_SCRIPT, connect, logs_in, may, publishing
+
 OLD_KEYS = {"booking.cancel", "booking.group_cancel", "query.booking"}
 NAMED = OLD_KEYS | {"booking.change", "booking.comment", "query.history", "seats.hold", "seats.release"}
 ALWAYS = {"booking.request", "booking.group", "query.quote"}
@@ -18,91 +18,59 @@ NEVER = {"booking.change", "booking.comment", "booking.cancel.other", "query.boo
          "seats.release", "seats.release.other"}
 
 
-def check_publisher(report, broker, vhost: str) -> None:
-    if not history.is_present("moving a publisher of 0.2"):
-        return
-    report.heading("a publisher of 0.2 moves to the keys with its name")
-    name = f"shop-{vhost}"
+def test_publisher_of_0_2_moves_to_the_keys_with_its_name(broker):
+    name = broker.login("shop")
     named = {f"{key}.{name}" for key in NAMED}
 
-    def run(script: str, *options: str) -> str:
+    def apply(script, *options):
         """Imports what a script prints, and returns the new password, if there is one."""
-        done = subprocess.run(["bash", "-c", script, "publishers", *options, name], env={**os.environ, "VHOST": vhost},
-                              capture_output=True, text=True, check=True, timeout=HANG)
-        broker.ask("POST", "definitions", json.loads(done.stdout))
+        done = run("bash", "-c", script, "publishers", *options, name, env=os.environ | {"VHOST": broker.vhost})
+        assert done.returncode == 0, done.stderr
+        broker.import_definitions(json.loads(done.stdout))
         return done.stderr.partition(": ")[2].strip()
 
-    def keys(connection) -> set:
-        return {key for key in OLD_KEYS | named | ALWAYS | NEVER if _may_publish(connection, key)}
+    def keys(connection):
+        return {key for key in OLD_KEYS | named | ALWAYS | NEVER if may(connection, publishing("bookings", key))}
 
-    today = SCRIPT.read_text(encoding="utf-8")
-    password = run(history.read("0.2", "helm/publishers"))
-    try:
-        with broker.connect(name, password) as connection:
-            report.equal(keys(connection), ALWAYS | OLD_KEYS, "the keys of 0.2")
-            _announce(broker, vhost, f"{name}.confirmed", b"before")
-            listener = connection.channel()
+    def announce(body):
+        with connect(broker.url) as administrator:
+            assert may(administrator, lambda channel: channel.basic_publish("booking_outcomes", f"{name}.confirmed", body, mandatory=True))
 
-            report.equal(run(today, "--keep-password", "--old-keys"), "", "step 1 prints no password")
-            report.equal(keys(connection), ALWAYS | OLD_KEYS | named, "after step 1 the open connection has both kinds of keys")
-            report.expect(_logs_in(broker, name, password), "after step 1 the password works")
+    today = PUBLISHERS_SCRIPT.read_text(encoding="utf-8")
+    password = apply(history.read("0.2", "helm/publishers"))
+    with connect(broker.url, name, password) as connection:
+        assert keys(connection) == ALWAYS | OLD_KEYS
+        announce(b"before")
+        listener = connection.channel()
 
-            run(today, "--keep-password")
-            report.equal(keys(connection), ALWAYS | named, "after step 2 the old keys are refused")
-            report.expect(_logs_in(broker, name, password), "after step 2 the password works")
-            # The queue of 0.2 has other arguments than today's.
-            _announce(broker, vhost, f"{name}.confirmed", b"after")
-            outcomes = listener.consume(f"{name}.outcomes", inactivity_timeout=HANG)
-            first = next(outcomes)[2]
-            if report.equal(first, b"before", "its queue has kept the outcome that waited"):
-                report.equal(next(outcomes)[2], b"after", "its queue gets new outcomes")
+        assert apply(today, "--keep-password", "--old-keys") == ""
+        assert keys(connection) == ALWAYS | OLD_KEYS | named
+        assert logs_in(broker.url, name, password)
 
-        new_password = run(today)
-        report.expect(not _logs_in(broker, name, password), "without options the password is replaced")
-        with broker.connect(name, new_password) as connection:
-            report.equal(keys(connection), ALWAYS | named, "without options it has the keys with its name")
-    finally:
-        broker.ask("DELETE", f"users/{name}")
-    for arguments in (["--keep-pasword", name], [name, "--keep-password"], ["--old-keys"], ["--pause", "--resume", name],
-                      ["--rotate", "--old-keys", name]):
-        done = subprocess.run([SCRIPT, *arguments], capture_output=True, text=True, timeout=HANG)
-        report.equal((done.returncode, '"permissions"' in done.stdout), (64, False), f"{' '.join(arguments)} is refused")
+        apply(today, "--keep-password")
+        assert keys(connection) == ALWAYS | named
+        assert logs_in(broker.url, name, password)
+        # The queue of 0.2 has other arguments than today's.
+        announce(b"after")
+        outcomes = listener.consume(f"{name}.outcomes", inactivity_timeout=HANG)
+        assert next(outcomes)[2] == b"before"
+        assert next(outcomes)[2] == b"after"
+
+    new_password = apply(today)
+    assert not logs_in(broker.url, name, password)
+    with connect(broker.url, name, new_password) as connection:
+        assert keys(connection) == ALWAYS | named
 
 
-def check_passwords(report, broker, login: str, password: str) -> None:
-    """Leaves the users of the definitions without passwords."""
-    report.heading("importing the unmodified definitions removes the passwords, as the manual warns")
-    report.expect(_logs_in(broker, login, password), "the password works before the import")
-    broker.ask("POST", "definitions", broker.local_definitions())
-    report.expect(not _logs_in(broker, login, password) and not _logs_in(broker, login, ""), "without hashes nobody logs in")
+@pytest.mark.parametrize("arguments", [
+    "--keep-pasword shop", "shop --keep-password", "--old-keys", "--pause --resume shop", "--rotate --old-keys shop"])
+def test_wrong_usage_prints_no_definitions(arguments):
+    done = run(PUBLISHERS_SCRIPT, *arguments.split())
+    assert done.returncode == 64 and '"permissions"' not in done.stdout
 
 
-def _may_publish(connection, key: str) -> bool:
-    # A new channel, because an open one remembers what it was allowed.
-    channel = connection.channel()
-    channel.confirm_delivery()
-    try:
-        channel.basic_publish("bookings", key, b"{}")
-    except pika.exceptions.ChannelClosedByBroker as closed:
-        if closed.reply_code != 403:
-            raise
-        return False
-    channel.close()
-    return True
-
-
-def _announce(broker, vhost: str, key: str, body: bytes) -> None:
-    credentials = broker.parameters.credentials
-    broker.ask("PUT", f"permissions/{vhost}/{credentials.username}", {"configure": ".*", "write": ".*", "read": ".*"})
-    with broker.connect(credentials.username, credentials.password) as connection:
-        channel = connection.channel()
-        channel.confirm_delivery()
-        channel.basic_publish("booking_outcomes", key, body, mandatory=True)
-
-
-def _logs_in(broker, login: str, password: str) -> bool:
-    try:
-        broker.connect(login, password).close()
-        return True
-    except pika.exceptions.ProbableAuthenticationError:
-        return False
+def test_unmodified_definitions_remove_the_passwords_as_the_manual_warns(broker):
+    login = broker.login("operator")
+    assert logs_in(broker.url, login, PASSWORD)
+    broker.import_definitions(broker.local_definitions())
+    assert not logs_in(broker.url, login, PASSWORD) and not logs_in(broker.url, login, "")

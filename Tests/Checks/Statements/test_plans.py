@@ -1,37 +1,40 @@
-#!/usr/bin/python3
 """Checks that every statement of the services finds what it needs by an index, so that it stays quick when tables have grown.
 
 Reads the plans that PostgreSQL has logged (auto_explain, as JSON) while the services worked. Their sessions have `enable_seqscan = off`,
-so a table is read whole only where no index fits. Usage: check LOG, with DATABASE_URL.
+so a table is read whole only where no index fits. Run it after the tests that cause the work: pytest Live Examples Statements.
 """
 
-import collections
 import json
-import os
-import re
-import subprocess
-import sys
+from pathlib import Path
 from typing import Any, Iterator
+
+from harness import psql
 
 # Those that stay small, or are read whole once an hour; see docs/operating/growth.md.
 SMALL_TABLES = {"announcements", "checkpoints", "destinations", "drains", "forgotten", "group_askers", "leases",
-                "epochs", "heartbeat", "inbox_number_seq", "installation", "lineage", "logins", "refused_keys", "schema_versions", "unannounced"}
+                "epochs", "heartbeat", "inbox_number_seq", "installation", "lineage", "logins", "refused_keys",
+                "schema_versions", "unannounced"}
+# Idle services run far fewer different statements, and the tests in Live cause more.
+MIN_STATEMENTS = 100
 
 Plan = dict[str, Any]
 
 
-def logged_plans(path: str) -> Iterator[tuple[str, Plan]]:
-    """The statements with their plans. An entry of the log goes on in lines that begin with a tab."""
+def logged_plans(path: Path) -> Iterator[tuple[str, Plan]]:
+    """The statements with their plans. An entry of the log goes on in lines that begin with a tab.
+
+    The last entry is left out, because PostgreSQL may still be writing it.
+    """
     entry: list[str] = []
     with open(path, encoding="utf-8", errors="replace") as log:
-        for line in [*log, ""]:
+        for line in log:
             if line.startswith("\t"):
                 entry.append(line[1:])
                 continue
             if entry and entry[0].startswith("{"):
                 plan = json.loads("".join(entry), strict=False)
                 yield plan["Query Text"], plan["Plan"]
-            entry = [] if re.search(r"  plan:$", line) else ["no plan"]
+            entry = [] if line.endswith("  plan:\n") else ["no plan"]
 
 
 def faults(node: Plan, partial: set[str], is_limited: bool = False, parent: str = "") -> Iterator[str]:
@@ -49,24 +52,13 @@ def faults(node: Plan, partial: set[str], is_limited: bool = False, parent: str 
         yield from faults(child, partial, is_limited and kind in ("Limit", "LockRows", "Subquery Scan", "Result"), table)
 
 
-def main() -> None:
-    question = "SELECT indexrelid::regclass FROM pg_index WHERE indpred IS NOT NULL"
-    partial = set(subprocess.run(["psql", "-XAtq", "-d", os.environ["DATABASE_URL"], "-c", question],
-                                 check=True, capture_output=True, text=True).stdout.split())
-    found: dict[str, set[str]] = collections.defaultdict(set)
-    statements: set[str] = set()
-    for text, plan in logged_plans(sys.argv[1]):
-        statement = " ".join(text.split())
-        if "pg_" in statement:  # PostgreSQL's own tables
-            continue
-        statements.add(statement)
-        found[statement].update(faults(plan, partial))
-    wrong = {statement: problems for statement, problems in found.items() if problems}
-    for statement, problems in wrong.items():
-        print(f"FAILED  {', '.join(sorted(problems))}: {statement[:1500]}")
-    print(f"{len(statements)} statements, {len(wrong)} without an index")
-    if wrong or not statements:
-        sys.exit(1)
-
-
-main()
+def test_every_statement_uses_an_index(running):
+    partial = set(psql(running.env["DATABASE_URL"], "SELECT indexrelid::regclass FROM pg_index WHERE indpred IS NOT NULL").split())
+    found: dict[str, set[str]] = {}
+    for text, plan in logged_plans(running.servers.postgres_log):
+        if "pg_" not in text:  # PostgreSQL's own tables
+            found.setdefault(" ".join(text.split()), set()).update(faults(plan, partial))
+    wrong = [f"{', '.join(sorted(problems))}: {statement[:1500]}" for statement, problems in found.items() if problems]
+    assert not wrong, "\n".join(wrong)
+    count = len(found)
+    assert count >= MIN_STATEMENTS, "the services have hardly worked; run Tests/Checks/Live first, in the same run"

@@ -1,0 +1,1 @@
+"""Tests of the SQL that the services have run during other tests."""
