@@ -1,56 +1,34 @@
 """A headless Chromium, driven over the DevTools protocol as far as a test of pages needs it."""
 
 import base64
+import contextlib
 import itertools
 import json
+import os
 import pathlib
-import subprocess
-import tempfile
-import time
-import urllib.request
 
-import websocket
+import pytest
 
-# Seconds after which a wait counts as a hang.
-HANG = 300
+from harness import HANG, WEB, eventually
+
+from .looks import CONTRAST, LABELS, SCREENS
 
 
 class Browser:
-    """One tab. Collects what it logs and asks for."""
+    """The tab of the Chromium with this profile, for the site at `url`. Collects what the tab logs and requests."""
 
-    def __init__(self):
-        self.folder = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
-        # Root has no sandbox; without /dev/shm a container's small one is of no matter.
-        self.process = subprocess.Popen(
-            ["chromium", "--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--no-proxy-server",
-             "--remote-debugging-port=0", "--remote-allow-origins=*", "--no-first-run", "--disable-extensions",
-             "--disable-background-networking", "--disable-component-update", "--disable-default-apps", "--disable-sync",
-             f"--user-data-dir={self.folder.name}", "about:blank"],
-            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        self.numbers, self.events = itertools.count(1), []
-        self.requests, self.complaints = [], []
-        self.socket = websocket.create_connection(self._tab(), timeout=HANG, suppress_origin=True)
+    def __init__(self, profile: pathlib.Path, url: str) -> None:
+        self.url, self.numbers = url, itertools.count(1)
+        self.requests, self.complaints, self.expected_complaints = [], [], []
+        file = profile / "DevToolsActivePort"
+        port = eventually(lambda: file.exists() and file.read_text().split(), "Chromium listens")[0]
+        tabs = eventually(lambda: [tab for tab in json.load(WEB.open(f"http://127.0.0.1:{port}/json", timeout=HANG))
+                                   if tab["type"] == "page"], "Chromium has a tab")
+        self.socket = pytest.importorskip("websocket").create_connection(
+            tabs[0]["webSocketDebuggerUrl"], timeout=HANG, suppress_origin=True)
         for domain in ("Page", "Runtime", "Log", "Network"):
             self.call(f"{domain}.enable")
-
-    def _tab(self) -> str:
-        file, end = pathlib.Path(self.folder.name, "DevToolsActivePort"), time.monotonic() + HANG
-        while time.monotonic() < end:
-            if file.exists() and file.read_text().strip():
-                port = file.read_text().split()[0]
-                opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-                tabs = json.load(opener.open(f"http://127.0.0.1:{port}/json", timeout=HANG))
-                for tab in tabs:
-                    if tab["type"] == "page":
-                        return tab["webSocketDebuggerUrl"]
-            time.sleep(0.2)
-        raise RuntimeError("Chromium did not start")
-
-    def close(self) -> None:
-        self.socket.close()
-        self.process.terminate()
-        self.process.wait(30)
-        self.folder.cleanup()
+        self.look()
 
     def call(self, method: str, **parameters):
         number = next(self.numbers)
@@ -83,22 +61,19 @@ class Browser:
             raise RuntimeError(f"{expression}: {answer['exceptionDetails']}")
         return answer["result"].get("value")
 
-    def until(self, expression: str, seconds: float = HANG):
+    def until(self, expression: str) -> None:
         """Waits until an expression is true."""
-        end = time.monotonic() + seconds
-        while time.monotonic() < end:
-            try:
-                value = self.run(expression)
-                if value:
-                    return value
-            except RuntimeError:
-                pass  # The page is just being loaded.
-            time.sleep(0.1)
-        raise AssertionError(f"not within {seconds} s: {expression}\n{self.text()[:600]}")
+        def holds() -> bool:
+            with contextlib.suppress(RuntimeError):  # The page is being loaded.
+                assert self.run(expression), self.text()[:600]
+                return True
+            return False
 
-    def open(self, url: str) -> None:
+        eventually(holds, expression)
+
+    def open(self, path: str) -> None:
         self.run("window.old = true")
-        self.call("Page.navigate", url=url)
+        self.call("Page.navigate", url=self.url + path)
         self.until("!window.old && document.readyState == 'complete'")
 
     def text(self) -> str:
@@ -107,16 +82,20 @@ class Browser:
     def path(self) -> str:
         return self.run("location.pathname + location.search")
 
-    def key(self, name: str, text: str = "", modifiers: int = 0) -> None:
-        codes = {"Tab": 9, "Enter": 13, " ": 32, "ArrowDown": 40}
-        known = {"key": name, "code": {" ": "Space"}.get(name, name), "windowsVirtualKeyCode": codes.get(name, 0),
-                 "modifiers": modifiers}
-        text = text or {"Enter": "\r", " ": " "}.get(name, "")
+    def key(self, name: str) -> None:
+        code, number, text = {"Tab": ("Tab", 9, ""), "Enter": ("Enter", 13, "\r"), " ": ("Space", 32, " ")}[name]
+        known = {"key": name, "code": code, "windowsVirtualKeyCode": number}
         self.call("Input.dispatchKeyEvent", type="keyDown", **known, **({"text": text} if text else {}))
         self.call("Input.dispatchKeyEvent", type="keyUp", **known)
 
     def type(self, text: str) -> None:
         self.call("Input.insertText", text=text)
+
+    def fill(self, name: str, text: str) -> None:
+        """Goes to a field by Tab, and replaces its text."""
+        self.tab_to(name)
+        self.run("document.activeElement.select()")
+        self.type(text)
 
     def focused(self) -> str:
         """The focused element's name for people."""
@@ -138,11 +117,15 @@ class Browser:
         field = self.call("Runtime.evaluate", expression=f"document.querySelector({json.dumps(selector)})")["result"]
         self.call("DOM.setFileInputFiles", files=[str(file)], objectId=field["objectId"])
 
-    def press(self, name: str, key: str = "Enter") -> None:
-        """Goes to an element by Tab, and presses a key that leads to another page."""
+    def press(self, name: str) -> None:
+        """Goes to a link or button by Tab, and follows it."""
         self.tab_to(name)
+        self.submit()
+
+    def submit(self) -> None:
+        """Presses Enter, and waits for the next page."""
         self.run("window.old = true")
-        self.key(key)
+        self.key("Enter")
         self.until("!window.old && document.readyState == 'complete'")
 
     def look(self, width: int = 1280, height: int = 900, dark: bool = False) -> None:
@@ -150,6 +133,18 @@ class Browser:
         self.call("Emulation.setEmulatedMedia",
                   features=[{"name": "prefers-color-scheme", "value": "dark" if dark else "light"}])
 
-    def picture(self, file) -> None:
-        data = self.call("Page.captureScreenshot", format="png", captureBeyondViewport=False)["data"]
-        pathlib.Path(file).write_bytes(base64.b64decode(data))
+    def assert_readable(self, name: str, *texts: str) -> None:
+        """Waits for the texts, and checks the page's width, contrast and labels on each kind of screen."""
+        for text in texts:
+            self.until(f"document.body.innerText.includes({json.dumps(text)})")
+        for kind, screen in SCREENS.items():
+            self.look(*screen)
+            wide = self.run("document.documentElement.scrollWidth - document.documentElement.clientWidth")
+            assert wide <= 0, f"{name} is {wide} pixels too wide for a {kind}"
+            assert not (poor := self.run(CONTRAST)), f"{name}, {kind}: hard to read: {poor}"
+            if folder := os.environ.get("CARAMELO_TEST_SCREENSHOTS"):
+                os.makedirs(folder, exist_ok=True)
+                data = self.call("Page.captureScreenshot", format="png", captureBeyondViewport=False)["data"]
+                pathlib.Path(folder, f"{name}-{kind}.png").write_bytes(base64.b64decode(data))
+        self.look()
+        assert not (unnamed := self.run(LABELS)), f"{name}: without a name: {unnamed}"

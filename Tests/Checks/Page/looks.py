@@ -1,5 +1,8 @@
 """Questions to a page about how it looks, as expressions for a browser."""
 
+# Width, height, and whether the colours are dark.
+SCREENS = {"desk": (1280, 900, False), "night": (1280, 900, True), "phone": (360, 740, False), "phone-night": (360, 740, True)}
+
 # Texts that stand out too little from what is behind them: less than 4.5 : 1, or 3 : 1 where they are large (WCAG 2.2, AA).
 CONTRAST = """
 (() => {
@@ -40,19 +43,3 @@ LABELS = """
   .filter((e) => !(e.labels && e.labels.length) && !e.getAttribute("aria-label") && !e.innerText.trim())
   .map((e) => e.outerHTML.slice(0, 80))
 """
-
-
-def look_at(browser, name, pictures) -> None:
-    """Looks at a page as it is: on a desk and on a phone, by day and by night. Pictures are kept in a folder, if one is given."""
-    for kind, width, height, dark in (("desk", 1280, 900, False), ("night", 1280, 900, True),
-                                      ("phone", 360, 740, False), ("phone-night", 360, 740, True)):
-        browser.look(width, height, dark)
-        wide = browser.run("document.documentElement.scrollWidth - document.documentElement.clientWidth")
-        assert wide <= 0, f"{name} is {wide} pixels too wide for a {kind}"
-        poor = browser.run(CONTRAST)
-        assert not poor, f"{name}, {kind}: hard to read: {poor}"
-        if pictures:
-            browser.picture(pictures / f"{name}-{kind}.png")
-    browser.look()
-    unnamed = browser.run(LABELS)
-    assert not unnamed, f"{name}: without a name: {unnamed}"
