@@ -1,22 +1,27 @@
 """Flights, carts and crashes for the tests of the examples checkout.py and manage.py."""
 
+import contextlib
 import io
 import json
 import os
 import signal
 import sys
-import time
 import traceback
-import unittest
 import uuid
 from unittest.mock import patch
 
-import psycopg2
+import pytest
 
-import checkout
-import shop
-import workflow
-from bank import Bank
+from harness import HANG, ROOT, eventually
+
+pytest.importorskip("pika")
+pytest.importorskip("psycopg2")
+with patch.object(sys, "path", [str(ROOT / "Shared/Examples/python"), *sys.path]):
+    import checkout
+    import manage
+    import shop
+    import workflow
+    from bank import Bank
 
 FARE, TAX, PET_TAX = 10000005, 800000, 4000000
 ANA = {"passenger_name": "Ana Gómez", "passenger_age": 34, "email": "checkout@example.com"}
@@ -45,23 +50,20 @@ def kill_at(point):
         setattr(owner, name, wrap(getattr(owner, name)))
 
 
-def wait_until(condition):
-    while not condition():
-        time.sleep(0.05)
+class Stage(contextlib.ExitStack):
+    """Within its `with` block, the examples use the publisher's login."""
 
-
-class Stage(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        with patch.object(shop, "URL", os.environ["OPERATOR_URL"] + "?heartbeat=0"):
-            cls.operator = shop.Shop()
-        cls.addClassCleanup(cls.operator.connection.close)
-        cls.bank = Bank()
-        database = psycopg2.connect(os.environ["SHOP_DATABASE"])
-        database.autocommit = True
-        cls.rows = database.cursor()
+    def __init__(self, operator_url, publisher_url):
+        super().__init__()
+        with patch.object(shop, "URL", operator_url):
+            self.operator = shop.Shop()
+        self.enter_context(patch.object(shop, "URL", publisher_url))
+        self.publisher, self.bank = shop.Shop(), Bank()
+        self.rows = self.bank.rows
+        for owner in (self.operator, self.publisher, self.rows):
+            self.callback(owner.connection.close)
         for table in TABLES:
-            cls.rows.execute(workflow.TABLE.format(table))
+            self.rows.execute(workflow.TABLE.format(table))
 
     def sql(self, statement):
         self.rows.execute(statement)
@@ -76,11 +78,14 @@ class Stage(unittest.TestCase):
             {"flight_id": f"{self.order}-{number}", "destination": "Cali"} for number in range(flights)]}
         self.schedule(FARE)
 
+    def key(self):
+        return self.sql("SELECT id FROM checkouts")[0][0]
+
     def schedule(self, fare):
         for flight in self.cart["flights"]:
-            self.assertEqual(self.operator.ask("flight.schedule", {
+            assert self.operator.ask("flight.schedule", {
                 **flight, "origin": self.order, "departs_at": "2099-03-15T15:00:00Z", "base_fare": fare, "tax": TAX,
-                "seats": len(self.cart["passengers"])}), {"ok": True})
+                "seats": len(self.cart["passengers"])}) == {"ok": True}
 
     def seats(self, field):
         return sum(self.operator.ask("query.flight", {"flight_id": flight["flight_id"]})[field]
@@ -93,6 +98,9 @@ class Stage(unittest.TestCase):
     def run_checkout(self, *arguments, **options):
         return self.run_example(checkout, *arguments, **options)
 
+    def manage(self, *arguments, **options):
+        return self.run_example(manage, *arguments, **options)
+
     def run_example(self, example, *arguments, point=None, seconds=1800):
         """Runs an example in a child process. Returns its exit status and output."""
         reader, writer = os.pipe()
@@ -102,6 +110,7 @@ class Stage(unittest.TestCase):
                 sys.stdin, sys.stdout = io.StringIO(json.dumps(self.cart)), open(writer, "w", buffering=1)
                 sys.stderr = sys.stdout
                 os.environ["HOLD_SECONDS"] = str(seconds)
+                signal.alarm(HANG)
                 kill_at(point)
                 os._exit(workflow.run(example.main, list(arguments)))
             finally:
@@ -113,18 +122,18 @@ class Stage(unittest.TestCase):
         return os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]), printed
 
     def crash(self, point, **options):
-        self.assertEqual(self.run_checkout("buy", self.order, point=point, **options), (-signal.SIGKILL, ""))
+        assert self.run_checkout("buy", self.order, point=point, **options) == (-signal.SIGKILL, "")
         self.wait_for_locks()
 
     def wait_for_locks(self):
         """Waits until PostgreSQL has noticed that the process is gone."""
-        wait_until(lambda: not self.sql("""SELECT 1 FROM pg_locks JOIN pg_database d ON d.oid = database
+        eventually(lambda: not self.sql("""SELECT 1 FROM pg_locks JOIN pg_database d ON d.oid = database
             WHERE locktype = 'advisory' AND datname = current_database()"""))
 
-    def expect_recovery(self, state, reason="", payment=None, taken=0):
+    def assert_recovery(self, state, reason="", payment=None, taken=0):
         """Runs `recover`, and checks the order, the payment (charged, refunded) and the seats."""
         status, printed = self.run_checkout("recover")
-        self.assertEqual(status, 0, printed)
-        self.assertEqual(self.sql("SELECT state, sale ->> 'reason' FROM checkouts"), [(state, reason)])
-        self.assertEqual(self.sql("SELECT charged, refunded FROM payments"), [payment] if payment else [])
-        self.assertEqual((self.seats("seats_taken"), self.seats("seats_held")), (taken, 0))
+        assert status == 0, printed
+        assert self.sql("SELECT state, sale ->> 'reason' FROM checkouts") == [(state, reason)]
+        assert self.sql("SELECT charged, refunded FROM payments") == ([payment] if payment else [])
+        assert (self.seats("seats_taken"), self.seats("seats_held")) == (taken, 0)

@@ -1,5 +1,5 @@
 # Compiles and runs the examples of the present folder. A program is `simplest`, `robust` or `shop`; in Python also
-# `shop_async` and `checkout`, and in Swift `booking` only.
+# `shop_async`, and in Swift `booking` only.
 
 readonly JARS=/usr/share/java GO_LIBRARIES=/usr/share/gocode
 export CLASSPATH=$JARS/amqp-client.jar:$JARS/slf4j-api.jar:$JARS/slf4j-nop.jar:$JARS/gson.jar:$JARS/postgresql.jar
@@ -39,7 +39,7 @@ missing_for() {
             ;;
     esac
     case $1/$2 in
-        python/shop | python/checkout) needs python3-psycopg2 "$python" -c 'import psycopg2' ;;
+        python/shop) needs python3-psycopg2 "$python" -c 'import psycopg2' ;;
         python/shop_async) needs python3-aio-pika "$python" -c 'import aio_pika, psycopg2' ;;
         java/shop) needs libpostgresql-jdbc-java test -e "$JARS/postgresql.jar" ;;
         go/shop) needs golang-github-lib-pq-dev test -d "$GO_LIBRARIES/src/github.com/lib/pq" ;;

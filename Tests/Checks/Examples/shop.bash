@@ -3,10 +3,7 @@
 : "${DATABASE_URL:?is a PostgreSQL server}"
 
 # check_shop LANGUAGE PROGRAM
-check_shop() { with_shop run_shop "$@"; }
-
-# with_shop COMMAND...: runs the command with a new publisher's login and a new database of orders.
-with_shop() {
+check_shop() {
     local database admin_url=$AMQP_URL
     add_publisher
     database=${publisher//-/_}
@@ -23,7 +20,7 @@ END
             \"phone\": \"+57 300 1234567\", \"language\": \"en\"}' WHERE request_id = '$publisher.8'"
     fi
     # The driver for Go wants TLS unless told otherwise.
-    AMQP_URL=$publisher_url PGSSLMODE=disable "$@"
+    AMQP_URL=$publisher_url PGSSLMODE=disable run_shop "$@"
     psql -X -q -d "$DATABASE_URL" -c "DROP DATABASE $database WITH (FORCE)" </dev/null
     remove_publisher
 }

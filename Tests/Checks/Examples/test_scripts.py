@@ -1,0 +1,15 @@
+"""The examples and the shops in each language, checked by the Bash scripts `check` and `shops`."""
+
+import pytest
+
+from harness import run_check
+
+SCRIPTS = [f"check {language}" for language in ("swift", "python", "java", "go", "shell")]
+SCRIPTS += [f"shops {program}" for program in ("python", "async", "java", "go", "shell")]
+
+
+@pytest.mark.parametrize("example_script", SCRIPTS, ids=lambda script: script.replace(" ", "-"))
+def test_script(script_result, example_script):
+    status, log = script_result(example_script)
+    assert status == 0, log.read_text(errors="replace")
+    run_check("cat", log)  # Reports the script's skips.
