@@ -1,83 +1,82 @@
-"""A virtual host in the private broker at ADMIN_URL, and the commands under test."""
+"""A virtual host in a private broker, and the commands under test."""
 
-import base64
 import json
 import os
 import subprocess
-import time
-import urllib.parse
-import urllib.request
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
 
 import pika
 
-from tools import HANG, ROOT
+from harness import HANG, ROOT, Servers, output_of, run
 
-ADMIN_URL = os.environ["ADMIN_URL"]
-PORT = int(os.environ["AMQP_PORT"])
 # This name needs escaping in URLs, in JSON and in the templates.
 VHOST = 'aerolínea/"a" @&'
-SHIPPED = json.loads((ROOT / "helm/caramelo/files/definitions.json").read_text(encoding="utf-8"))
 PASSWORD = 'contraseña "@/'
+SHIPPED = json.loads((ROOT / "helm/caramelo/files/definitions.json").read_text(encoding="utf-8"))
+# The user for each role. Another application has the user `stats`.
+USERS = {user["name"]: user["name"] for user in SHIPPED["users"]} | {"stats": "our-stats"}
+SETUP = ("broker", "setup")
 
 
-def quote(text):
-    return urllib.parse.quote(text, safe="")
+class Broker:
+    def __init__(self, servers: Servers, binaries: Path) -> None:
+        self.api, self.env, self.binaries = servers.api, servers.env, binaries
+        self.logins = {"AMQP_URL_" + role.upper().replace("-", "_"): self.url(user) for role, user in USERS.items()}
 
+    def reset(self) -> None:
+        """Removes the virtual host and its users, and creates the other application's user."""
+        for section, kept in ("vhosts", "/"), ("users", "guest"):
+            for name in {item["name"] for item in self.api("GET", section)} - {kept}:
+                self.api("DELETE", section, name)
+        self.api("PUT", "users", "stats", password="theirs", tags="")
 
-def api(method, *path, **body):
-    request = urllib.request.Request(
-        f"{ADMIN_URL}/api/{'/'.join(map(quote, path))}", json.dumps(body).encode() if method in ("PUT", "POST") else None,
-        {"Authorization": "Basic " + base64.b64encode(b"guest:guest").decode(), "Content-Type": "application/json"}, method=method)
-    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=HANG) as response:
-        return json.loads(response.read() or "null")
+    def install(self) -> None:
+        """Sets up a new virtual host, and adds the other application's objects to it."""
+        self.reset()
+        self.bookings(*SETUP, **self.logins)
+        self.api("PUT", "permissions", VHOST, "stats", configure="^theirs$", write="", read="")
+        self.api("PUT", "queues", VHOST, "theirs", durable=True)
+        self.api("POST", "bindings", VHOST, "e", "booking_notifications", "q", "theirs")
+        self.api("PUT", "policies", VHOST, "theirs", pattern="^theirs$", definition={"max-length": 5})
+        self.api("PUT", "users", "admin", password="secret", tags="administrator")
 
+    def import_publishers(self, *arguments: str) -> None:
+        self.api("POST", "definitions", **json.loads(output_of(ROOT / "helm/publishers", *arguments, env=os.environ | {"VHOST": VHOST})))
 
-def snapshot():
-    """Everything that is defined in the broker, as a set of JSON texts."""
-    return {json.dumps([section, item], sort_keys=True)
-            for section, items in api("GET", "definitions").items() if isinstance(items, list) for item in items}
+    def snapshot(self) -> set[str]:
+        """Everything that is defined in the broker, as JSON texts."""
+        return {json.dumps([section, item], sort_keys=True)
+                for section, items in self.api("GET", "definitions").items() if isinstance(items, list) for item in items}
 
+    def publish(self, exchange: str, key: str) -> None:
+        self.api("POST", "exchanges", VHOST, exchange, "publish", routing_key=key, payload="{}", payload_encoding="string", properties={})
 
-def url(user, password=PASSWORD):
-    return f"amqp://{user}:{quote(password)}@127.0.0.1:{PORT}/{quote(VHOST)}"
+    def url(self, user: str, password: str = PASSWORD) -> str:
+        return f"amqp://{user}:{quote(password, safe='')}@127.0.0.1:{self.env['AMQP_PORT']}/{quote(VHOST, safe='')}"
 
+    def admin_url(self, login: str) -> str:
+        return self.env["ADMIN_URL"].replace("//", f"//{login}@")
 
-def run(program, *arguments, **variables):
-    environment = {"BROKER_ADMIN_URL": ADMIN_URL.replace("//", "//guest:guest@"), "ADMIN_URL": ADMIN_URL, "AMQP_URL": url("monitor")}
-    return subprocess.run([f"{os.environ['CARAMELO_TEST_BINARIES']}/{program}", *arguments], env={**environment, **variables},
-                          capture_output=True, text=True, timeout=HANG, stdin=subprocess.DEVNULL)
+    def run(self, program: str, *arguments: str, **settings: str) -> subprocess.CompletedProcess[str]:
+        env = {"BROKER_ADMIN_URL": self.admin_url("guest:guest"), "ADMIN_URL": self.env["ADMIN_URL"], "AMQP_URL": self.url("monitor")}
+        return run(self.binaries / program, *arguments, env=env | settings)
 
+    def bookings(self, *arguments: str, **settings: str) -> list[Any]:
+        """Runs a command that must succeed, and returns its JSON lines."""
+        done = self.run("bookings", *arguments, "--json", **settings)
+        assert done.returncode == 0, done
+        return [json.loads(line) for line in done.stdout.splitlines()]
 
-def bookings(*arguments, **variables):
-    """Runs a command that must succeed, and returns its JSON lines."""
-    done = run("bookings", *arguments, "--json", **variables)
-    if done.returncode:
-        raise SystemExit(f"FAILED  {done}")
-    return [json.loads(line) for line in done.stdout.splitlines()]
+    def connect(self, user: str, password: str = PASSWORD) -> pika.BlockingConnection:
+        return pika.BlockingConnection(pika.ConnectionParameters(
+            "127.0.0.1", int(self.env["AMQP_PORT"]), VHOST, pika.PlainCredentials(user, password),
+            heartbeat=0, socket_timeout=HANG, stack_timeout=HANG))
 
-
-def expect_refusal(report, status, text, *arguments, **variables):
-    before = snapshot()
-    done = run("bookings", *arguments, **variables)
-    report.expect(done.returncode == status and text in done.stderr and not done.stdout, f"{arguments} says '{text}'", done)
-    report.equal(snapshot() ^ before, set(), "the refused command changes nothing")
-
-
-def connect(user, password=PASSWORD):
-    return pika.BlockingConnection(pika.ConnectionParameters(
-        "127.0.0.1", PORT, VHOST, pika.PlainCredentials(user, password), heartbeat=0, socket_timeout=HANG, stack_timeout=HANG))
-
-
-def logs_in(user, password=PASSWORD):
-    try:
-        connect(user, password).close()
-        return True
-    except pika.exceptions.AMQPConnectionError:
-        return False
-
-
-def eventually(condition):
-    deadline = time.monotonic() + HANG
-    while not (result := condition()) and time.monotonic() < deadline:
-        time.sleep(0.5)
-    return result
+    def logs_in(self, user: str, password: str = PASSWORD) -> bool:
+        try:
+            self.connect(user, password).close()
+            return True
+        except pika.exceptions.AMQPConnectionError:
+            return False

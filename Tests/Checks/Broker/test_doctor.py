@@ -1,20 +1,23 @@
 """`dead-letter doctor`, run as the user monitor."""
 
-import contextlib
 import json
 import threading
 
-from broker import SHIPPED, VHOST, api, bookings, connect, eventually, run
+import pytest
+
+from harness import eventually
+
+from .broker import SETUP, SHIPPED, VHOST
 
 
-def doctor(*arguments):
-    return run("dead-letter", "doctor", *arguments, AMQP_TOPOLOGY="check")
+def doctor(broker, *arguments):
+    return broker.run("dead-letter", "doctor", *arguments, AMQP_TOPOLOGY="check")
 
 
-@contextlib.contextmanager
-def traffic():
-    """Consumes the services' queues, and sends up to 500 messages per second through a retry queue. Yields the deliveries."""
-    connection, stop, deliveries = connect("guest", "guest"), threading.Event(), []
+@pytest.fixture
+def traffic(broker):
+    """Consumes the services' queues, and sends up to 500 messages per second through a retry queue."""
+    connection, stop, deliveries = broker.connect("guest", "guest"), threading.Event(), []
     channel = connection.channel()
     for queue in SHIPPED["queues"]:
         if queue["arguments"]["x-queue-type"] == "quorum" and not queue["name"].startswith("retry."):
@@ -31,44 +34,43 @@ def traffic():
 
     thread = threading.Thread(target=publish, daemon=True)
     thread.start()
-    yield deliveries
+    eventually(lambda: b"retried" in deliveries, "messages return from the retry queue")
+    yield
     stop.set()
     thread.join()
     connection.close()
 
 
-def expect_findings(report, wanted):
+def wait_for_findings(broker, wanted):
     """Waits for exactly these subjects, each with a part of its problem. The broker's statistics lag."""
-    found = {}
-
     def matches():
-        done = doctor("--json")
-        found.clear()
-        found.update({finding["subject"]: finding["problem"] for finding in map(json.loads, done.stdout.splitlines())})
-        return done.returncode == bool(wanted) and found.keys() == wanted.keys() and all(wanted[key] in found[key] for key in wanted)
+        done = doctor(broker, "--json")
+        found = {finding["subject"]: finding["problem"] for finding in map(json.loads, done.stdout.splitlines())}
+        assert found.keys() == wanted.keys() and all(wanted[key] in found[key] for key in wanted), found
+        return done.returncode == bool(wanted)
 
-    report.expect(eventually(matches), f"the findings are {list(wanted)}", found)
+    eventually(matches, f"the findings are {wanted}", interval=0.5)
 
 
-def check_doctor(report):
-    report.heading("the doctor is silent on a busy broker, and finds faults that setup repairs")
-    version = [int(part) for part in api("GET", "overview")["rabbitmq_version"].split(".")[:2]]
-    bookings("publisher", "add", "shop-9")
-    with traffic() as deliveries:
-        report.expect(eventually(lambda: b"retried" in deliveries), "messages return from the retry queue")
-        expect_findings(report, {})
-        report.equal("Before RabbitMQ 3.13" in doctor().stdout, version < [3, 13], "only an old broker causes a warning")
-        for binding in api("GET", "bindings", VHOST):
-            if binding["source"] and binding["destination"] in ("booking_outcomes", "shop-9.outcomes"):
-                api("DELETE", "bindings", VHOST, "e", binding["source"], binding["destination_type"][0], binding["destination"],
-                    binding["properties_key"])
-        api("PUT", "policies", VHOST, "default", pattern=r"\.requests$", priority=1, definition={"max-in-memory-length": 0})
-        api("DELETE", "policies", VHOST, "caramelo-commands")
-        expect_findings(report, {
-            "binding event_bundles → booking_outcomes": "is missing", "binding booking_outcomes → shop-9.outcomes": "is missing",
-            "policy caramelo-door": "is displaced by the policy default", "policy caramelo-commands": "is not in effect"})
-        bookings("broker", "setup", "--policy-priority", "2")
-        report.equal(bookings("broker", "setup"), [], "a later setup keeps the priority")
-        expect_findings(report, {})
-        api("POST", "exchanges", VHOST, "retry.5s", "publish", routing_key="missing", payload="", payload_encoding="string", properties={})
-        expect_findings(report, {"queue retry.5s": "can't leave"})
+def test_is_silent_on_a_busy_broker_and_finds_faults_that_setup_repairs(broker, earlier_publishers, traffic):
+    broker.bookings("publisher", "add", "shop-9")
+    wait_for_findings(broker, {})
+    version = [int(part) for part in broker.api("GET", "overview")["rabbitmq_version"].split(".")[:2]]
+    assert ("Before RabbitMQ 3.13" in doctor(broker).stdout) == (version < [3, 13])
+
+    for binding in broker.api("GET", "bindings", VHOST):
+        if binding["source"] and binding["destination"] in ("booking_outcomes", "shop-9.outcomes"):
+            broker.api("DELETE", "bindings", VHOST, "e", binding["source"], binding["destination_type"][0], binding["destination"],
+                       binding["properties_key"])
+    broker.api("PUT", "policies", VHOST, "default", pattern=r"\.requests$", priority=1, definition={"max-in-memory-length": 0})
+    broker.api("DELETE", "policies", VHOST, "caramelo-commands")
+    wait_for_findings(broker, {
+        "binding event_bundles → booking_outcomes": "is missing", "binding booking_outcomes → shop-9.outcomes": "is missing",
+        "policy caramelo-door": "is displaced by the policy default", "policy caramelo-commands": "is not in effect"})
+
+    broker.bookings(*SETUP, "--policy-priority", "2")
+    assert broker.bookings(*SETUP) == [], "a later setup must keep the priority"
+    wait_for_findings(broker, {})
+
+    broker.publish("retry.5s", "missing")
+    wait_for_findings(broker, {"queue retry.5s": "can't leave"})
