@@ -1,117 +1,87 @@
-"""Private servers, and the services with the broker users and the topology mode of production."""
+"""The services with the broker users and the topology mode of production."""
 
-import base64
 import contextlib
 import json
 import os
-import pathlib
-import re
 import socket
-import subprocess
 import threading
-import urllib.request
 import uuid
+from collections.abc import Iterator
+from pathlib import Path
 
 import pika
 
-from installation import WEB, output_of, todays_programs
-from releases import HANG, wait_until
-from services import DEFAULT
+from harness import DEFAULT_SERVICES, ROOT, Installation, Servers, Service, eventually, psql, run
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
 PASSWORD = "only-for-this-test"
 
 
-def unused_port():
+def unused_port() -> int:
     """A port below the ephemeral range, so that no outgoing connection takes it before its server starts."""
     for port in range(10_000 + os.getpid() % 1_000, 12_000):
         with socket.socket() as probe, contextlib.suppress(OSError):
             probe.bind(("127.0.0.1", port))
             return port
-    raise SystemExit("FAILED  no port is free")
+    raise OSError("no port is free")
 
 
-class Deployment(contextlib.ExitStack):
-    def __init__(self, folder):
-        super().__init__()
-        self.folder = folder
-        self.targets = folder / "targets.json"
-        self.metrics_port = unused_port()
-        self.processes, self.ports = {}, {}
+class Deployment(Installation):
+    def __init__(self, servers: Servers, binaries: Path) -> None:
+        super().__init__(servers, binaries, "deployment")
+        self.targets = self.folder / "targets.json"
+        self.metrics_port = servers.settings["CARAMELO_BROKER_METRICS_PORT"]
+        self.replicas: dict[str, Service] = {}
 
-    def install(self):
-        self.callback(self.servers, "stop", "--remove")
-        self.servers("start")
-        self.env = dict(line.split("=", 1) for line in (self.folder / "servers" / "env").read_text().splitlines())
+    def install(self) -> None:
         self.import_definitions()
-        for name in DEFAULT:
-            self.start(name)
+        for name in DEFAULT_SERVICES:
+            self.deploy(name)
 
-    def servers(self, action, *arguments):
-        subprocess.run([ROOT / "Shared/Tools/Servers/servers", action, self.folder / "servers", *arguments], check=True,
-                       env={**os.environ, "CARAMELO_BROKER_METRICS_PORT": str(self.metrics_port)}, stdout=subprocess.DEVNULL)
-
-    def manage(self, method, path, body=None):
-        headers = {"authorization": f"Basic {base64.b64encode(b'guest:guest').decode()}", "content-type": "application/json"}
-        data = json.dumps(body).encode() if body else None
-        WEB.open(urllib.request.Request(f"{self.env['ADMIN_URL']}/api/{path}", data, headers, method=method), timeout=HANG).close()
-
-    def import_definitions(self):
+    def import_definitions(self) -> None:
         definitions = json.loads((ROOT / "helm/caramelo/files/definitions.json").read_text())
         definitions["users"] = [{"name": user["name"], "password": PASSWORD, "tags": user["tags"]} for user in definitions["users"]]
-        self.manage("POST", "definitions", definitions)
+        self.servers.api("POST", "definitions", **definitions)
 
-    def sql(self, script):
-        output_of("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-d", self.env["DATABASE_URL"], input=script.encode())
+    def sql(self, script: str) -> None:
+        psql(self.env["DATABASE_URL"], script)
 
-    def amqp_url(self, user):
+    def amqp_url(self, user: str) -> str:
         return f"amqp://{user}:{PASSWORD}@127.0.0.1:{self.env['AMQP_PORT']}/"
 
-    def launch(self, name, command, environment=None):
-        with open(self.folder / f"{name}.log", "wb") as log:
-            process = subprocess.Popen(command, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
-        self.callback(process.wait)
-        self.callback(process.kill)
-        return process
-
-    def start(self, name, **settings):
+    def deploy(self, name: str, **settings: str) -> None:
         """Starts a service, or replaces its replica."""
         self.remove(name)
-        self.processes[name] = self.launch(name, [todays_programs() / name], {
-            **self.env, "AMQP_URL": self.amqp_url(name), "AMQP_TOPOLOGY": "check", "HTTP_PORT": "0", "LOG_FORMAT": "json", **settings})
-        log = self.folder / f"{name}.log"
-        self.ports[name] = wait_until(f"{name} listens", lambda: re.search(r'"port":"(\d+)"', log.read_text(errors="replace")))[1]
+        self.replicas[name] = self.start(name, AMQP_URL=self.amqp_url(name), AMQP_TOPOLOGY="check", **settings)
         self.write_targets()
 
-    def remove(self, name):
+    def remove(self, name: str) -> None:
         """Stops a service and removes its target, like scaling a Deployment to zero."""
-        if process := self.processes.pop(name, None):
-            process.terminate()
-            process.wait(HANG)
-            del self.ports[name]
+        if replica := self.replicas.pop(name, None):
+            replica.stop()
             self.write_targets()
 
-    def write_targets(self):
+    def write_targets(self) -> None:
         draft = self.targets.with_suffix(".new")
-        draft.write_text(json.dumps([{"targets": [f"127.0.0.1:{port}"], "labels": {"service": name}}
-                                     for name, port in self.ports.items()]))
+        draft.write_text(json.dumps([{"targets": [replica.url.removeprefix("http://")], "labels": {"service": name}}
+                                     for name, replica in self.replicas.items()]))
         draft.replace(self.targets)
 
-    def health(self):
-        """The output of `bookings health`, which is also kept in health.log."""
-        text = subprocess.run([todays_programs() / "bookings", "health"], env={"AMQP_URL": self.amqp_url("operator")},
-                              stdout=subprocess.PIPE, text=True, timeout=HANG).stdout
-        (self.folder / "health.log").write_text(text)
-        return text
+    def wait_for_health(self, text: str) -> None:
+        def says_it() -> bool:
+            done = run(self.binaries / "bookings", "health", env={"AMQP_URL": self.amqp_url("operator")})
+            assert text in done.stdout, done.stdout + done.stderr
+            return True
+
+        eventually(says_it, f"`bookings health` says {text!r}")
 
     @contextlib.contextmanager
-    def bookings(self, per_second):
+    def bookings(self, per_second: int) -> Iterator[None]:
         """Sends requests in the background, whenever the broker accepts them."""
         example = json.loads((ROOT / "Shared/AsyncAPI/examples/booking.request.minimal.json").read_text())
         parameters = pika.URLParameters(self.amqp_url("upstream") + "%2F?heartbeat=0&blocked_connection_timeout=1")
         done = threading.Event()
 
-        def send():
+        def send() -> None:
             while not done.wait(0.2):
                 with contextlib.suppress(pika.exceptions.AMQPError), pika.BlockingConnection(parameters) as connection:
                     channel = connection.channel()

@@ -5,7 +5,7 @@ It yields the labels of a critical alert, and a text in the output of `bookings 
 
 import signal
 
-from installation import redis
+from harness import redis
 
 
 def not_ready(service):
@@ -13,51 +13,51 @@ def not_ready(service):
 
 
 def queue_deleted(system):
-    system.manage("DELETE", "queues/%2F/notifier.settled")
+    system.servers.api("DELETE", "queues", "/", "notifier.settled")
     yield not_ready("booking-intake"), "the queue 'notifier.settled' is missing"
     system.import_definitions()
 
 
 def publishing_denied(system):
-    system.manage("PUT", "topic-permissions/%2F/candy-accounting", {"exchange": "bookings", "write": "^$", "read": "^$"})
+    system.servers.api("PUT", "topic-permissions", "/", "candy-accounting", exchange="bookings", write="^$", read="^$")
     # A channel caches its permissions.
-    system.start("candy-accounting")
+    system.deploy("candy-accounting")
     yield not_ready("candy-accounting"), "refused for user 'candy-accounting'"
     system.import_definitions()
 
 
 def wrong_database(system):
-    system.start("booking-intake", DATABASE_URL=system.env["DATABASE_URL"] + "_mistyped")
+    system.deploy("booking-intake", DATABASE_URL=system.env["DATABASE_URL"] + "_mistyped")
     yield not_ready("booking-intake"), "bookings_mistyped"
-    system.start("booking-intake")
+    system.deploy("booking-intake")
 
 
 def broker_down(system):
-    system.servers("stop", "rabbitmq")
+    system.servers.control("stop", "rabbitmq")
     yield not_ready("pricing"), "the broker can't be reached"
-    system.servers("start", "rabbitmq")
+    system.servers.control("start", "rabbitmq")
 
 
 def scaled_to_zero(system):
     system.remove("pricing")
     yield 'alertname="CarameloServiceMissing",service="pricing"', "pricing consumes nothing"
-    system.start("pricing")
+    system.deploy("pricing")
 
 
 def replica_frozen(system):
-    system.processes["pricing"].send_signal(signal.SIGSTOP)
+    system.replicas["pricing"].process.send_signal(signal.SIGSTOP)
     yield 'alertname="CarameloServiceDown",service="pricing"', "problem: pricing"
-    system.processes["pricing"].send_signal(signal.SIGCONT)
+    system.replicas["pricing"].process.send_signal(signal.SIGCONT)
 
 
 def exchange_deleted(system):
-    system.manage("DELETE", "exchanges/%2F/booking_outcomes")
+    system.servers.api("DELETE", "exchanges", "/", "booking_outcomes")
     yield not_ready("booking-intake"), "missing: booking_outcomes"
     system.import_definitions()
 
 
 def binding_deleted(system):
-    system.manage("DELETE", "bindings/%2F/e/event_bundles/q/booking-intake.priced/bundled.booking.priced")
+    system.servers.api("DELETE", "bindings", "/", "e", "event_bundles", "q", "booking-intake.priced", "bundled.booking.priced")
     yield not_ready("pricing"), "no queue is bound for 'bundled.booking.priced'"
     system.import_definitions()
 
@@ -87,5 +87,4 @@ def requests_fail(system):
 
 
 QUICK = [queue_deleted, publishing_denied, wrong_database, broker_down]
-ALL = [*QUICK, scaled_to_zero, replica_frozen, exchange_deleted, binding_deleted, redis_full, database_read_only, standby_absent,
-       requests_fail]
+LONG = [scaled_to_zero, replica_frozen, exchange_deleted, binding_deleted, redis_full, database_read_only, standby_absent, requests_fail]
