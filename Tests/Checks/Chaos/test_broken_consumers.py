@@ -1,43 +1,53 @@
-#!/usr/bin/env bash
-# Runs the chaos command with broken consumers in the place of two services, and fails unless it names each of their faults:
-#   Tests/Fakes/Broken/check FOLDER [OPTION OF CHAOS...]
-# `./dev test tools` runs it; CARAMELO_TEST_BINARIES has the programs, CARAMELO_TEST_SERVERS starts servers
-set -euo pipefail
+"""Runs caramelo-chaos with the broken services of Tests/Fakes/Broken. It must name each of their faults."""
 
-readonly folder=$1/broken binaries=${CARAMELO_TEST_BINARIES:?./dev test sets it}
-here=$(realpath "$(dirname "$0")")
+import json
+import os
+import re
+import tempfile
+from pathlib import Path
 
-fail() {
-    tail -n 40 "$folder/run.log" >&2
-    echo "FAILED: $*"
-    exit 1
-}
+import pytest
 
-# finds FAULT PATTERN: a finding, as "kind: subject: problem", matches the regular expression.
-finds() {
-    local count
-    count=$(jq -r '.findings[] | "\(.kind): \(.subject): \(.problem)"' "$folder/report.json" | grep -cE "$2") ||
-        fail "nothing shows that $1"
-    echo "  $1: $count findings"
-}
+from harness import ROOT, run
+from harness.servers import SCRIPT
 
-# breaks OPTION...: the chaos command finds errors.
-breaks() {
-    local status=0
-    CARAMELO_TEST_FOLDER=$folder "$binaries/caramelo-chaos" --seed 1 --patience 5 --report "$folder" "$@" \
-        >"$folder/run.log" 2>&1 || status=$?
-    ((status == 1)) || fail "the chaos command ended with status $status"
-}
 
-mkdir -p "$folder"
-breaks --seconds 15 --faults gaps,kill-several --rate 200 \
-    --replace "booking-intake=$binaries/broken-intake" --replace "stats=$binaries/broken-stats" "${@:2}"
-finds "requests are acknowledged before they are stored" '^lost: .*: has no outcome'
-finds "events count twice" '^duplicated: report'
-finds "seats are taken without a lock" '^(lost: .* seats taken, not|unexpected: .* seats are taken, of) '
-finds "requests ignore holds" '^(oversold|dishonoured): '
-finds "trip.change leaves out half of the bookings" '^partial: .*-t[0-9]+: '
+@pytest.fixture(scope="module", params=[
+    pytest.param([], id="inside"), pytest.param(["--from-outside"], id="outside", marks=pytest.mark.long)])
+def find_errors(request, binaries, scratch):
+    """A function that runs the command, and returns its findings as lines of the form `kind: subject: problem`."""
+    def find(*options):
+        folder = Path(tempfile.mkdtemp(prefix="broken-", dir=scratch))
+        folder.chmod(0o755)
+        env = os.environ | {"CARAMELO_TEST_FOLDER": folder, "CARAMELO_TEST_BINARIES": binaries, "CARAMELO_TEST_SERVERS": SCRIPT}
+        done = run(binaries / "caramelo-chaos", "--seed", "1", "--patience", "5", "--rate", "200", "--report", folder,
+                   *options, *request.param, env=env, cwd=ROOT, timeout=None)
+        (folder / "run.log").write_text(done.stdout + done.stderr)
+        assert done.returncode == 1, done.stdout + done.stderr
+        report = json.loads((folder / "report.json").read_text())
+        return "\n".join("{kind}: {subject}: {problem}".format_map(finding) for finding in report["findings"])
 
-# By itself and without faults, so that nothing else can be the cause.
-breaks --seconds 6 --faults none --rate 200 --replace "booking-intake=$here/swaps_changes.py" "${@:2}"
-finds "two changes of a booking are swapped" '^misordered: .*-k[0-9]+: '
+    return find
+
+
+@pytest.fixture(scope="module")
+def findings(find_errors, binaries):
+    return find_errors("--seconds", "15", "--faults", "gaps,kill-several",
+                       "--replace", f"booking-intake={binaries}/broken-intake", "--replace", f"stats={binaries}/broken-stats")
+
+
+@pytest.mark.parametrize("pattern", [
+    pytest.param(r"^lost: .*: has no outcome", id="requests are acknowledged before they are stored"),
+    pytest.param(r"^duplicated: report", id="events count twice"),
+    pytest.param(r"^(lost: .* seats taken, not|unexpected: .* seats are taken, of) ", id="seats are taken without a lock"),
+    pytest.param(r"^(oversold|dishonoured): ", id="requests ignore holds"),
+    pytest.param(r"^partial: .*-t[0-9]+: ", id="trip.change leaves out half of the bookings"),
+])
+def test_fault_is_found(findings, pattern):
+    assert re.search(pattern, findings, re.MULTILINE)
+
+
+def test_swapped_changes_are_found(find_errors):
+    # By itself and without faults, so that nothing else can be the cause.
+    findings = find_errors("--seconds", "6", "--faults", "none", "--replace", f"booking-intake={ROOT}/Tests/Fakes/Broken/swaps_changes.py")
+    assert re.search(r"^misordered: .*-k[0-9]+: ", findings, re.MULTILINE)

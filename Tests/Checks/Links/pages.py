@@ -1,23 +1,24 @@
-#!/usr/bin/env python3
-"""Checks that relative links in the Markdown files resolve, that the manual's indexes list every page, and that every
-page and anchor in released.txt still exists. When you rename a released heading, keep its anchor as <a id="old"></a>.
-"""
+"""Reads the links and anchors of the Markdown files, and records those of a release."""
 
-import argparse
+import functools
 import pathlib
 import re
-import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
+from harness import ROOT
+
 # What other programs have put here, with manuals of their own.
 OTHERS = {".build", ".git", ".local"}
-INDEXES = [ROOT / "docs" / "README.md", ROOT / "docs" / "reference" / "messages.md", ROOT / "docs" / "upgrading.md"]
 RELEASED = pathlib.Path(__file__).resolve().with_name("released.txt")
-RELEASED_HEADER = "# Released pages, each followed by its anchors. Run `Tests/Checks/Links/check --record` at each release."
+RELEASED_HEADER = "# Released pages, each followed by its anchors. Tests/Checks/Releases/record adds to this file."
 LINK = re.compile(r"\]\(([^()\s]+)\)")
 HEADING = re.compile(r"#+ +(.*?) *#*")
 EXPLICIT_ANCHOR = re.compile(r'<a id="([^"]+)"></a>')
 CODE = re.compile(r"(`+).*?\1")
+
+
+def all_pages() -> list[pathlib.Path]:
+    folders = [path for path in ROOT.iterdir() if path.is_dir() and path.name not in OTHERS]
+    return sorted([*ROOT.glob("*.md"), *(path for folder in folders for path in folder.rglob("*.md"))])
 
 
 def prose(path: pathlib.Path) -> list[str]:
@@ -34,6 +35,7 @@ def prose(path: pathlib.Path) -> list[str]:
     return lines
 
 
+@functools.cache
 def anchors(path: pathlib.Path) -> set[str]:
     """The anchors that GitHub generates for a file's headings, and the file's explicit anchors."""
     explicit: set[str] = set()
@@ -68,63 +70,16 @@ def links(path: pathlib.Path) -> list[str]:
     return [link for line in prose(path) for link in LINK.findall(CODE.sub("", line))]
 
 
-def unlisted() -> list[pathlib.Path]:
-    """The pages of the manual to which no index leads, except released pages that only point to their new place."""
-    listed = {(index.parent / link.partition("#")[0]).resolve() for index in INDEXES for link in links(index)}
-    pages = {path for path in (ROOT / "docs").rglob("*.md") if not path.read_text(encoding="utf-8").startswith("# Moved\n")}
-    return sorted(pages - listed - {INDEXES[0]})
-
-
 def released_anchors() -> dict[str, set[str]]:
     """The recorded anchors of each released page, by the page's path in the repository."""
     rows = [line.split() for line in RELEASED.read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
     return {row[0]: set(row[1:]) for row in rows if row}
 
 
-def broken_released_links() -> list[str]:
-    """A message for each released page or anchor that no longer exists."""
-    messages = []
-    for page, names in released_anchors().items():
-        if not (ROOT / page).is_file():
-            messages.append(f"{page}: this released page is missing; keep it with a link to the new location")
-            continue
-        for name in sorted(names - anchors(ROOT / page)):
-            messages.append(f'{page}: a released anchor is missing; keep its heading or add <a id="{name}"></a>')
-    return messages
-
-
-def record(pages: list[pathlib.Path]) -> None:
+def record_pages() -> None:
     """Adds the pages and their current anchors to released.txt. Existing entries are never removed."""
     released = released_anchors()
-    for path in pages:
+    for path in all_pages():
         released.setdefault(path.relative_to(ROOT).as_posix(), set()).update(anchors(path))
     lines = [" ".join([page, *sorted(released[page])]) for page in sorted(released)]
     RELEASED.write_text("\n".join([RELEASED_HEADER, *lines, ""]), encoding="utf-8")
-
-
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--record", action="store_true", help="add the current pages and anchors to released.txt")
-    arguments = parser.parse_args()
-    folders = [path for path in ROOT.iterdir() if path.is_dir() and path.name not in OTHERS]
-    pages = sorted([*ROOT.glob("*.md"), *(path for folder in folders for path in folder.rglob("*.md"))])
-    if arguments.record:
-        record(pages)
-        return 0
-    failures = 0
-    for path in pages:
-        for link in links(path):
-            if wrong := problem(path, link):
-                failures += 1
-                print(f"{path.relative_to(ROOT)}: {link}: {wrong}")
-    for path in unlisted():
-        failures += 1
-        print(f"{path.relative_to(ROOT)}: docs/README.md does not list it")
-    for message in broken_released_links():
-        failures += 1
-        print(message)
-    return 1 if failures else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
