@@ -1,13 +1,16 @@
 """Compares what commands print as JSON: the names and types of the fields, or their values. More fields may come."""
 
+from collections.abc import Iterator
+from typing import Any
+
 TYPES = {dict: "object", list: "array", str: "string", bool: "boolean", int: "number", float: "number", type(None): "null"}
 
 
-def fields_of(values):
+def fields_of(values: list[Any]) -> dict[str, str]:
     """The types that each path has in any of the values, such as {".bookings[].status": "string"}."""
-    found = {}
+    found: dict[str, set[str]] = {}
 
-    def visit(path, value):
+    def visit(path: str, value: Any) -> None:
         found.setdefault(path or ".", set()).add(TYPES[type(value)])
         if isinstance(value, dict):
             for name, field in value.items():
@@ -21,7 +24,7 @@ def fields_of(values):
     return {path: " or ".join(sorted(types)) for path, types in sorted(found.items())}
 
 
-def field_differences(recorded, values):
+def field_differences(recorded: dict[str, str], values: list[Any]) -> Iterator[str]:
     today = fields_of(values)
     for path, types in recorded.items():
         if path not in today:
@@ -30,7 +33,7 @@ def field_differences(recorded, values):
             yield f"{path} is {today[path]} instead of {types}"
 
 
-def value_differences(recorded, today, path=""):
+def value_differences(recorded: Any, today: Any, path: str = "") -> Iterator[str]:
     if isinstance(recorded, dict) and isinstance(today, dict):
         for name, value in recorded.items():
             if name in today:

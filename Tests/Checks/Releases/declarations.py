@@ -7,11 +7,11 @@ import json
 import pathlib
 import re
 import tempfile
+from collections.abc import Iterator
+from typing import Any
 
-from installation import output_of
-from releases import ROOT
+from harness import ROOT, output_of
 
-WITHOUT_LIBRARY = ["0.1"]
 PRODUCT = ["CarameloClient", "CarameloContract"]
 # Of these, only the types count that the product's declarations name, directly or through each other.
 BELOW = ["CarameloAMQP", "CarameloConnections"]
@@ -21,7 +21,7 @@ DERIVED = {"==(_:_:)", "!=(_:_:)", "hash(into:)", "hashValue", "init(from:)", "e
 DERIVED_FOR_ENUMS = {"init(rawValue:)", "rawValue", "allCases"}
 
 
-def read_graphs(modules):
+def read_graphs(modules: pathlib.Path) -> tuple[dict[str, Any], list[Any]]:
     """The symbols by their ids, each with its module, and the relationships between them."""
     target = json.loads(output_of("swiftc", "-print-target-info"))["target"]["triple"]
     symbols, relationships = {}, []
@@ -38,7 +38,7 @@ def read_graphs(modules):
     return symbols, relationships
 
 
-def exposed(symbols):
+def exposed(symbols: dict[str, Any]) -> set[str]:
     """The symbols of the product, and the types below it that they name, with their members."""
     found = {id for id, symbol in symbols.items() if symbol["module"] in PRODUCT}
     while True:
@@ -52,7 +52,7 @@ def exposed(symbols):
         found |= more
 
 
-def split_parameters(text):
+def split_parameters(text: str) -> tuple[str, list[str], str]:
     """Splits `f(a: A, b: [B: C] = [:]) -> D` into `f`, its parameters and ` -> D`."""
     head, _, rest = text.partition("(")
     parameters, depth, start = [], 0, 0
@@ -66,11 +66,11 @@ def split_parameters(text):
     return head, [parameter for parameter in parameters if parameter], rest[start:]
 
 
-def is_callable(text):
+def is_callable(text: str) -> re.Match[str] | None:
     return re.match(r"([@\w]+ )*(func |init\b|subscript\b)", text)
 
 
-def spellings(symbol):
+def spellings(symbol: dict[str, Any]) -> Iterator[str]:
     """The declaration without inner names of parameters and without default values. A setter is a line of its own."""
     text = "".join("\0" if part["kind"] == "internalParam" else part["spelling"] for part in symbol["declarationFragments"])
     text = " ".join(text.replace(" \0", "").replace("\0", "_").split())
@@ -92,7 +92,7 @@ def spellings(symbol):
     yield text
 
 
-def declarations_of(modules):
+def declarations_of(modules: pathlib.Path) -> list[str]:
     symbols, relationships = read_graphs(modules)
     ids = exposed(symbols)
     enums = {tuple(symbol["pathComponents"]) for symbol in symbols.values() if symbol["kind"]["identifier"] == "swift.enum"}

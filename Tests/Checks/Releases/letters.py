@@ -3,24 +3,28 @@
 import base64
 import datetime
 import zlib
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
 
 import pika
 
-from installation import manage
-from releases import HANG, read_json_lines, write_json_lines
+from harness import HANG, Installation
+
+from .releases import read_json_lines, write_json_lines
 
 # The broker adds these at a delivery.
 OF_DELIVERY = {"x-stream-offset", "x-delivery-count", "x-acquired-count"}
 
 
-def connect(installation):
-    parameters = pika.URLParameters(installation.amqp_url)
+def connect(installation: Installation) -> pika.BlockingConnection:
+    parameters = pika.URLParameters(installation.env["AMQP_URL"])
     parameters.heartbeat = 0
     parameters.socket_timeout = parameters.stack_timeout = HANG
     return pika.BlockingConnection(parameters)
 
 
-def to_json(value):
+def to_json(value: Any) -> Any:
     if isinstance(value, bytes):
         # Only large bodies, so that the others can be searched.
         name, data = ("$zlib", zlib.compress(value, 9)) if len(value) > 10_000 else ("$bytes", value)
@@ -32,7 +36,7 @@ def to_json(value):
     return value
 
 
-def from_json(value):
+def from_json(value: Any) -> Any:
     match value:
         case {"$zlib": text}:
             return zlib.decompress(base64.b64decode(text))
@@ -45,30 +49,29 @@ def from_json(value):
     return value
 
 
-def save_letters(installation, folder):
+def save_letters(installation: Installation, folder: Path) -> None:
     """A line for each queue, followed by one for each of its messages. The services must have ended."""
     lines = []
     with connect(installation) as connection:
-        for queue in sorted(manage("GET", f"queues/{installation.name}"), key=lambda queue: queue["name"]):
+        for queue in sorted(installation.servers.api("GET", "queues", installation.name), key=lambda queue: queue["name"]):
             if queue["name"].startswith("dead-letter.store"):
                 lines.append({"queue": queue["name"], "arguments": queue["arguments"]})
                 lines += messages_in(queue, connection.channel())
     write_json_lines(folder / "letters.jsonl", lines)
 
 
-def messages_in(queue, channel):
+def messages_in(queue: dict[str, Any], channel: Any) -> Iterator[Any]:
     channel.basic_qos(prefetch_count=10_000)
     channel.basic_publish("", queue["name"], b"the end", pika.BasicProperties(message_id="end"))
     arguments = {"x-stream-offset": "first"} if queue["type"] == "stream" else {}
     for _, properties, body in channel.consume(queue["name"], arguments=arguments, inactivity_timeout=HANG):
-        if body is None:
-            raise SystemExit(f"FAILED  {queue['name']} delivers nothing")
+        assert body is not None, f"{queue['name']} delivers nothing"
         if body == b"the end":
             return
         yield to_json({"body": body, "properties": {name: value for name, value in vars(properties).items() if value}})
 
 
-def load_letters(installation, folder):
+def load_letters(installation: Installation, folder: Path) -> None:
     with connect(installation) as connection:
         channel = connection.channel()
         channel.confirm_delivery()

@@ -1,71 +1,67 @@
 """Runs the lists of commands in the folder `scripts`. A line is `RELEASE VERB COMMAND`; docs/internals/release-checks.md explains them."""
 
-import collections
 import json
-import os
 import shutil
-import signal
 import subprocess
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any
 
-from releases import HANG, HERE, lines_of, versions, wait_until
+from harness import Installation, eventually, run
+
+from .releases import HERE, VERSIONS, lines_of
 
 SCRIPTS = HERE / "scripts"
-Result = collections.namedtuple("Result", "status output errors")
+# The scripts whose exit statuses and JSON fields are recorded.
+COMMAND_SCRIPTS = ["commands", "chaos"]
+TOOLS = ["amqp-publish", "jq"]
+Result = subprocess.CompletedProcess[str]
 
 
-def run_script(name, installation, version=None):
+def versions_of(script: str) -> list[str]:
+    """The releases that know the script's first line."""
+    return VERSIONS[VERSIONS.index(lines_of(SCRIPTS / f"{script}.txt")[0].split()[0]):]
+
+
+def run_script(script: str, installation: Installation, version: str | None = None) -> dict[str, Result]:
     """Runs the lines that a release knows, or all. Returns the result of each `check`, by its command."""
+    def shell(command: str) -> Result:
+        return run("bash", "-o", "pipefail", "-c", f'source "$0"; {command}', SCRIPTS / "functions.bash",
+                   cwd=installation.folder, env=installation.env)
+
     shutil.copytree(SCRIPTS / "files", installation.folder, dirs_exist_ok=True)
-    known = version and versions()[:versions().index(version) + 1]
     results = {}
-    for line in lines_of(SCRIPTS / name):
+    for line in lines_of(SCRIPTS / f"{script}.txt"):
         since, verb, command = line.split(None, 2)
-        if known and since not in known:
+        if version and since not in VERSIONS[:VERSIONS.index(version) + 1]:
             continue
         if verb == "check" and command not in results:
-            results[command] = run(command, installation)
+            results[command] = shell(command)
         elif verb == "do":
-            result = run(command, installation)
-            if result.status:
-                raise SystemExit(f"FAILED  {command}: status {result.status}: {result.output}{result.errors}")
+            result = shell(command)
+            assert result.returncode == 0, result
         elif verb == "until":
-            wait_until(f"{command}; the logs are in {installation.folder}", lambda: run(command, installation).status == 0)
+            eventually(lambda: shell(command).returncode == 0, command)
         else:
-            raise SystemExit(f"FAILED  {name}: an unknown verb, or the same check twice: {line}")
+            raise ValueError(f"{script}.txt: an unknown verb, or the same check twice: {line}")
     return results
 
 
-def run(command, installation):
-    with subprocess.Popen(
-            ["bash", "-o", "pipefail", "-c", f'source "$0"; {command}', SCRIPTS / "functions.bash"],
-            cwd=installation.folder, env=installation.environment, start_new_session=True, stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE, stderr=subprocess.PIPE, encoding="utf-8", errors="replace") as shell:
-        try:
-            output, errors = shell.communicate(timeout=HANG)
-        except subprocess.TimeoutExpired:
-            raise SystemExit(f"FAILED  no end after {HANG} s: {command}")
-        finally:
-            if shell.poll() is None:
-                os.killpg(shell.pid, signal.SIGKILL)
-    return Result(shell.returncode, output, errors)
-
-
-def json_in(result):
+def json_in(result: Result) -> list[Any]:
     """The values that a command printed, one a line; none if it printed anything else."""
     try:
-        return [json.loads(line) for line in result.output.split("\n") if line]
+        return [json.loads(line) for line in result.stdout.split("\n") if line]
     except ValueError:
         return []
 
 
-def compare(recorded, results, differences_of):
-    """Yields how today's results differ from the recorded ones: in their status, or as the function says."""
+def compare(recorded: list[Any], results: dict[str, Result], key: str, differences: Callable[[Any, Any], Iterable[str]]) -> Iterator[str]:
+    """Yields how today's results differ from the recorded ones: in their status, or in what is recorded under the key."""
     for entry in recorded:
         command = entry["command"]
         result = results.get(command)
         if not result:
             yield f"{command} | is recorded, but no longer in the script"
-        elif result.status != entry["status"]:
-            yield f"{command} | status {result.status} instead of {entry['status']}"
+        elif result.returncode != entry["status"]:
+            yield f"{command} | status {result.returncode} instead of {entry['status']}"
         else:
-            yield from (f"{command} | {difference}" for difference in differences_of(entry, json_in(result)))
+            yield from (f"{command} | {difference}" for difference in differences(entry[key], json_in(result)))

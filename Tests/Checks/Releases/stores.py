@@ -2,9 +2,11 @@
 
 import json
 import re
+from pathlib import Path
 
-from installation import output_of, psql, redis
-from releases import read_json_lines, write_json_lines, write_lines
+from harness import Installation, psql, redis
+
+from .releases import read_json_lines, write_json_lines, write_lines
 
 # Comments, and what only some versions of the server or of psql know.
 NOT_PORTABLE = re.compile(r"--( .*)?|\\(un)?restrict .*|SET transaction_timeout .*|")
@@ -40,25 +42,25 @@ end
 """
 
 
-def save_postgres(installation, folder):
-    dump = output_of("pg_dump", "--no-owner", "--no-privileges", "-d", installation.database_url, encoding="utf-8")
+def save_postgres(installation: Installation, folder: Path) -> None:
+    dump = installation.servers.control("postgres", "pg_dump", "--no-owner", "--no-privileges", "-d", installation.env["DATABASE_URL"])
     write_lines(folder / "postgres.sql", (line for line in dump.split("\n") if not NOT_PORTABLE.fullmatch(line)))
 
 
-def load_postgres(installation, folder):
-    psql(installation.database_url, (folder / "postgres.sql").read_text(encoding="utf-8"))
+def load_postgres(installation: Installation, folder: Path) -> None:
+    psql(installation.env["DATABASE_URL"], (folder / "postgres.sql").read_text(encoding="utf-8"))
 
 
-def save_redis(installation, folder):
-    write_json_lines(folder / "redis.jsonl", sorted(json.loads(redis(installation.redis_url, "EVAL", SAVE, "0"))))
+def save_redis(installation: Installation, folder: Path) -> None:
+    write_json_lines(folder / "redis.jsonl", sorted(json.loads(redis(installation.env["REDIS_URL"], "EVAL", SAVE, "0"))))
 
 
-def load_redis(installation, folder):
+def load_redis(installation: Installation, folder: Path) -> None:
     keys = json.dumps(read_json_lines(folder / "redis.jsonl"))
-    redis(installation.redis_url, "-x", "EVAL", LOAD, "0", input=keys.encode())
+    redis(installation.env["REDIS_URL"], "-x", "EVAL", LOAD, "0", input=keys)
 
 
-def figures_control(installation):
+def figures_control(installation: Installation) -> dict[str, str]:
     """The hash `stats:control`, which says in which format the figures are, and since when."""
-    flat = redis(installation.redis_url, "HGETALL", "stats:control").split("\n")
+    flat = redis(installation.env["REDIS_URL"], "HGETALL", "stats:control").split("\n")
     return dict(zip(flat[::2], flat[1::2]))

@@ -1,24 +1,28 @@
-#!/usr/bin/python3
-"""Checks that the commands of scripts/commands.txt have the exit status and the JSON fields that each release had, and that
-the released subcommands, flags and settings still exist. docs/internals/release-checks.md says what it needs.
-"""
+"""The programs keep their released subcommands, flags and settings, and the exit statuses and JSON fields of their commands."""
 
-from answers import field_differences
-from flags import flags_of
-from installation import TOOLS, Installation, todays_programs
-from releases import Verdict, lines_of, read_json_lines, recordings, require, versions
-from script import compare, run_script
+import pytest
 
-require("the commands of the releases", *TOOLS)
-verdict = Verdict()
-with Installation(todays_programs()) as installation:
-    flags = set(flags_of(installation))
-    installation.start()
-    results = run_script("commands.txt", installation)
-for version in versions():
-    released = lines_of(recordings(version) / "flags.txt")
-    verdict.judge(version, "flags", len(released), [f"{flag} | is gone" for flag in released if flag not in flags])
-    recorded = read_json_lines(recordings(version) / "commands.jsonl")
-    differences = compare(recorded, results, lambda entry, values: field_differences(entry["fields"], values))
-    verdict.judge(version, "commands", len(recorded), list(differences))
-verdict.exit()
+from harness import require
+
+from .answers import field_differences
+from .flags import flags_of
+from .installation import installation_for_scripts
+from .releases import HERE, assert_intended, lines_of, read_json_lines
+from .script import COMMAND_SCRIPTS, TOOLS, compare, run_script, versions_of
+
+
+def test_released_flags_exist(servers, binaries):
+    with installation_for_scripts(servers, binaries) as installation:
+        gone = set(lines_of(HERE / "flags.txt")) - flags_of(installation)
+    assert_intended("flags", {"all": [f"{flag} | is gone" for flag in gone]})
+
+
+@pytest.mark.parametrize("script", COMMAND_SCRIPTS)
+def test_statuses_and_fields_are_as_recorded(servers, binaries, script):
+    require(*TOOLS)
+    with installation_for_scripts(servers, binaries) as installation:
+        installation.start_all()
+        results = run_script(script, installation)
+    assert_intended(script, {
+        version: compare(read_json_lines(HERE / version / f"{script}.jsonl"), results, "fields", field_differences)
+        for version in versions_of(script)})

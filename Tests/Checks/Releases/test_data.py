@@ -1,39 +1,33 @@
-#!/usr/bin/python3
-"""Checks that the data which each release has stored opens whole: today's services answer scripts/questions.txt as that release
-did, and then go on with scripts/afterwards.txt. docs/internals/release-checks.md says what it needs.
-"""
+"""Today's services open the data that each release has stored, answer as that release did, and go on working."""
 
-import importlib.util
-import sys
+import pytest
 
-from answers import value_differences
-from installation import TOOLS, Installation, todays_programs
-from releases import Verdict, read_json_lines, recordings, require, versions
-from script import compare, run_script
-from stores import figures_control, load_postgres, load_redis
+from harness import require
 
-require("the data of the releases", *TOOLS)
-if not importlib.util.find_spec("pika"):
-    print("skipped: the data of the releases: python3-pika is not installed")
-    sys.exit(0)
-from letters import load_letters
+from .answers import value_differences
+from .installation import installation_for_scripts
+from .releases import HERE, VERSIONS, assert_intended, read_json_lines
+from .script import TOOLS, compare, run_script
+from .stores import figures_control, load_postgres, load_redis
 
-verdict = Verdict()
-for version in versions():
-    folder = recordings(version)
-    with Installation(todays_programs()) as installation:
+pytest.importorskip("pika", reason="python3-pika is not installed")
+from .letters import load_letters  # noqa: E402
+
+
+@pytest.mark.parametrize("version", VERSIONS)
+def test_stored_data_opens(servers, binaries, version):
+    require(*TOOLS)
+    with installation_for_scripts(servers, binaries) as installation:
         for load in load_postgres, load_redis, load_letters:
-            load(installation, folder)
+            load(installation, HERE / version)
         before = figures_control(installation)
-        installation.start()
-        results = run_script("questions.txt", installation, version)
-        recorded = read_json_lines(folder / "answers.jsonl")
-        differences = list(compare(recorded, results, lambda entry, values: value_differences(entry["answer"], values)))
+        installation.start_all()
+        results = run_script("questions", installation, version)
+        recorded = read_json_lines(HERE / version / "answers.jsonl")
+        assert_intended("data", {version: compare(recorded, results, "answer", value_differences)})
         # Counting again from PostgreSQL would hide that the keys in Redis were not understood. `zone` names their format.
         after = figures_control(installation)
-        if after["zone"] == before.get("zone") and after["base"] != before["base"]:
-            differences.append("the figures were counted from nothing, although their format is the same")
-        verdict.judge(version, "data", len(recorded), differences)
-        run_script("afterwards.txt", installation)
-        print(f"ok      {version} | data | new bookings, cancellations and replays work", flush=True)
-verdict.exit()
+        if after["zone"] == before.get("zone"):
+            assert after["base"] == before["base"], "the statistics were rebuilt, although their format is the same"
+        run_script("afterwards", installation)
+        installation.stop_all()

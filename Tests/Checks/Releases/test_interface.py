@@ -1,14 +1,10 @@
-#!/usr/bin/python3
-"""Checks that the Swift library's public interface only grows: each release's declarations are still there, no enum of the latest
-release has another case, and no protocol another requirement. It reads the modules in $CARAMELO_TEST_BINARIES/Modules.
-"""
+"""The Swift library keeps every released declaration. No released enum gains a case, and no protocol a requirement."""
 
 import collections
 import re
 
-from declarations import WITHOUT_LIBRARY, declarations_of, is_callable, split_parameters
-from installation import todays_programs
-from releases import Verdict, lines_of, recordings, versions
+from .declarations import declarations_of, is_callable, split_parameters
+from .releases import HERE, assert_intended, lines_of
 
 
 def takes_same_calls(old, new):
@@ -58,13 +54,6 @@ def additions(released, today):
             yield f"{line} | is new"
 
 
-verdict = Verdict()
-today = declarations_of(todays_programs() / "Modules")
-for version in versions():
-    if version not in WITHOUT_LIBRARY:
-        released = lines_of(recordings(version) / "interface.txt")
-        differences = list(removals(released, today))
-        if version == versions()[-1]:
-            differences += additions(released, today)
-        verdict.judge(version, "interface", len(released), differences)
-verdict.exit()
+def test_interface_is_compatible(binaries):
+    released, today = lines_of(HERE / "interface.txt"), declarations_of(binaries / "Modules")
+    assert_intended("interface", {"all": [*removals(released, today), *additions(released, today)]})

@@ -62,3 +62,13 @@ watch_bookings() {
     cat watched
     return "$status"
 }
+
+# chaos OPTION...: a short run. Later options win.
+chaos() {
+    caramelo-chaos --seed 1 --seconds 3 --rate 50 --patience $((HANG / 3)) "$@" | tee -a chaos.log
+}
+
+# Prints a chaos report on one line, without the keys that depend on the course of the run.
+report_fields() {
+    jq -c '(.counts.commands, .counts.outcomes, .waitsByFault) |= with_entries(.key = "NAME") | .counts.unanswered |= with_entries(empty)'
+}

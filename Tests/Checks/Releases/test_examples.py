@@ -1,0 +1,9 @@
+"""The example programs of each release work with today's services and library."""
+
+from harness import run_check
+
+from .releases import HERE
+
+
+def test_released_examples_work(running):
+    run_check(HERE / "examples", env=running.env)
