@@ -36,7 +36,7 @@ def test_users_keep_the_keys_of_a_release(version, user):
              for binding in json.loads(released)["bindings"] if binding["source"] == "bookings"}
     assert "booking.request" in bound
     before, today = _allowed(released, user, bound), _allowed(read(DEFINITIONS), user, bound)
-    assert before <= today
+    assert before - today == set()
     # New keys may be granted. A key that the last release refused stays refused.
     if version == list(history.RELEASES)[-1]:
         assert today == before

@@ -66,14 +66,14 @@ def test_dashboard_is_valid_and_limited_to_one_namespace(dashboard):
 def test_every_queried_metric_exists(queries, instruments):
     for place, query in queries.items():
         # Names of recording rules have colons.
-        assert set(METRIC.findall(re.sub(r"[a-z_]+:[a-z0-9_:]+", "", query))) - LABELS <= set(instruments), place
+        assert set(METRIC.findall(re.sub(r"[a-z_]+:[a-z0-9_:]+", "", query))) - LABELS - set(instruments) == set(), place
 
 
 @pytest.mark.parametrize("path", SCRAPE_CONFIGURATIONS)
 def test_queried_metrics_of_rabbitmq_are_scraped(queries, path):
     queried = {name for query in queries.values() for name in re.findall(r"rabbitmq_detailed_queue_(\w+)", query)}
     (families,) = re.findall(r"family: \[(.*?)\]", read(path))
-    assert queried <= {name for family in families.split(", ") for name in FAMILIES[family]}
+    assert queried - {name for family in families.split(", ") for name in FAMILIES[family]} == set()
 
 
 def test_no_query_matches_a_bucket_or_quantile_literally(queries):
@@ -84,14 +84,14 @@ def test_no_query_matches_a_bucket_or_quantile_literally(queries):
 def test_every_metric_is_described(instruments):
     described = re.findall(r'^        "([a-z._]+)":', source("Shared", "MetricDescriptions.swift"), re.MULTILINE)
     assert set(described) == set(instruments.values())
-    assert set(instruments) <= set(re.findall(r"`(\w+)`", read("docs/reference/metrics.md")))
+    assert set(instruments) - set(re.findall(r"`(\w+)`", read("docs/reference/metrics.md"))) == set()
 
 
 @pytest.mark.parametrize("runbook", RUNBOOKS)
 def test_every_alert_is_in_the_runbook(runbook):
     headings = {re.sub(r"[^a-z0-9-]", "", line.strip("# \n").lower().replace(" ", "-"))
                 for line in read(runbook).splitlines() if line.startswith("#")}
-    assert {rule["annotations"]["runbook_url"].partition("#")[2] for rule in RULES if "alert" in rule} <= headings
+    assert {rule["annotations"]["runbook_url"].partition("#")[2] for rule in RULES if "alert" in rule} - headings == set()
 
 
 def test_promtool_accepts_all_rules_and_queries(promtool, queries, tmp_path):

@@ -27,7 +27,7 @@ FIELDS = {
 
 
 def assert_fields(kind, node, place, *required):
-    assert {key for key in node.keys() if not key.startswith("x-")} <= set(FIELDS[kind].split()), f"{place}: {kind}"
+    assert {key for key in node.keys() if not key.startswith("x-")} - set(FIELDS[kind].split()) == set(), f"{place}: {kind}"
     assert not [name for name in required if node.get(name) is None], f"{place}: missing in the {kind}"
 
 
@@ -100,12 +100,12 @@ def test_queues_expect_what_their_bindings_carry():
     topics = {exchange for exchange, _ in carried}
     for (exchange, key), messages in expected.items():
         if exchange in topics and key not in ("", "#"):
-            assert carried[exchange, key] <= messages, (exchange, key)
+            assert carried[exchange, key] - messages == set(), (exchange, key)
 
 
 def test_every_public_channel_has_an_operation():
     public = {name for name, channel in CONTRACT.channels.items() if "x-internal" not in channel and channel["address"] is not None}
-    assert public <= {operation["channel"]["$ref"].rsplit("/", 1)[1] for operation in DOCUMENT["operations"].values()}
+    assert public - {operation["channel"]["$ref"].rsplit("/", 1)[1] for operation in DOCUMENT["operations"].values()} == set()
 
 
 def test_document_has_every_channel_and_message():
@@ -113,4 +113,4 @@ def test_document_has_every_channel_and_message():
     listed = {reference["$ref"]: name for name, reference in DOCUMENT["channels"].items()}
     assert listed == {reference: reference.rsplit("/", 1)[1] for reference in channels}
     used = {message["$ref"] for channel in channels.values() for message in channel.get("messages", {}).values()}
-    assert set(CONTRACT.messages()) <= used
+    assert set(CONTRACT.messages()) - used == set()

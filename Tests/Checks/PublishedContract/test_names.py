@@ -57,7 +57,7 @@ def test_headers_of_dead_letters():
 def test_reasons_for_dead_letters():
     """The list is open, so the schema has it in a description."""
     reasons = cases("Validation/Problems", "Reason").union(re.findall(r'= "(\w+)"', enum_body(text(), "DeadLetterReason")))
-    assert reasons <= set(re.findall(r"\w+", LETTER_HEADERS["caramelo-reason"]["description"]))
+    assert reasons - set(re.findall(r"\w+", LETTER_HEADERS["caramelo-reason"]["description"])) == set()
 
 
 # A public enum gets no new case, so newer codes and reasons are cases of SaleRefusal, or string literals. The schemas

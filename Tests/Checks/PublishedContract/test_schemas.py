@@ -19,9 +19,9 @@ def test_references_resolve_and_reach_every_schema():
         if not name.startswith("examples/"):
             for reference, siblings in _walk_references(content):
                 used.add(CONTRACT.resolve(reference, name)[1])
-                assert siblings <= ANNOTATIONS, f"{name}: {reference}"
+                assert siblings - ANNOTATIONS == set(), f"{name}: {reference}"
             CONTRACT.inlined(content, name)  # Raises for a cycle.
-    assert {name for name in CONTRACT.files if name.startswith("schemas/")} <= used
+    assert {name for name in CONTRACT.files if name.startswith("schemas/")} - used == set()
 
 
 @pytest.mark.parametrize("name", CONTRACT.schema_names)
@@ -32,9 +32,9 @@ def test_schema_is_valid(name):
     assert schema["$id"] == f"https://caramelo.example/schemas/{name}.json"
     assert schema["title"] and schema["description"]
     for place, part in _subschemas(schema, name):
-        assert set(part) <= KEYWORDS, place
+        assert set(part) - KEYWORDS == set(), place
         if part.get("type") == "object":
-            assert set(part.get("required", [])) <= set(part.get("properties", {})), place
+            assert set(part.get("required", [])) - set(part.get("properties", {})) == set(), place
             assert "additionalProperties" in part, place
 
 
@@ -49,7 +49,7 @@ def test_examples_are_valid():
 
 def test_every_message_has_two_examples():
     schemas = [CONTRACT.schema_of(path) for path in CONTRACT.examples()]
-    assert {name for name in CONTRACT.schema_names if schemas.count(name) < 2} <= {"common", "properties", "headers"}
+    assert {name for name in CONTRACT.schema_names if schemas.count(name) < 2} - {"common", "properties", "headers"} == set()
 
 
 def test_invalid_examples_are_invalid_in_the_expected_fields():
