@@ -63,7 +63,9 @@ extension [Route.Sender] {
 }
 
 /// A route with the reader of its message, so that the compiler checks the type of its handler.
-package struct TypedRoute<Message: Sendable>: Sendable {
+///
+/// It is a class because the compiler would otherwise generate code that copies every field of every route with the table.
+package final class TypedRoute<Message: Sendable>: Sendable {
     package let route: Route
     package let read: @Sendable ([UInt8]) throws(CommandError) -> Message
 

@@ -6,7 +6,7 @@
 /// A new command can use an existing queue, because a replica that does not know a command leaves it for a newer
 /// replica (docs/internals/compatibility.md#unknown-commands).
 @dynamicMemberLookup
-package struct RouteTable: Sendable {
+package final class RouteTable: Sendable {
     package static let routes = RouteTable()
 
     /// All routes. They are collected from the sections' properties, so a new route needs no entry in a second list.
