@@ -3,11 +3,11 @@
 demo_command() {
     local keep='' open='' folder=$local/demo status=0
     read_flags demo "keep open" "$@"
-    CARAMELO_WITHOUT_TESTS=1 setup_and_fetch python3-aiosmtpd
+    CARAMELO_TARGETS=demo setup_and_fetch python3-aiosmtpd
     take_folder "$folder"
     # Not optimised: that would take twice as long to build, and a demonstration is quick enough without.
     step "Building (some minutes the first time), and starting RabbitMQ, PostgreSQL and Redis meanwhile"
-    CARAMELO_WITHOUT_TESTS=1 run compile_and_start_servers "$folder"
+    CARAMELO_TARGETS=demo run compile_and_start_servers "$folder"
     step "Starting the services and a local mail server"
     export_servers "$folder"
     start_mailbox "$folder"
@@ -81,11 +81,9 @@ sell_flights() {
     "${sale[@]}" verdict || return
 
     say ""
-    step "Also checking 300 other messages, including duplicates and invalid requests"
-    caramelo-demo --count 300 --timeout 300 &>logs/messages.log || fail_with_output logs/messages.log "the check failed"
     [[ -n $is_kept ]] || return 0
-    step "Importing a year of earlier bookings for the statistics page"
-    import_history &>logs/history.log || fail_with_output logs/history.log "the import failed"
+    step "Adding a year of earlier bookings and some dead letters for the pages"
+    add_samples &>logs/samples.log || fail_with_output logs/samples.log "the sample data could not be added"
 }
 
 demo_heading() { say "" "$bold$1$plain"; }
@@ -107,7 +105,6 @@ survive_crash() {
     wait "$buyers"
 }
 
-# Gives the statistics page something to show.
-import_history() {
-    caramelo-demo --history >history.csv && bookings import --history history.csv
+add_samples() {
+    caramelo-demo samples >history.csv && bookings import --history history.csv
 }
