@@ -28,6 +28,8 @@ package final class PostgresPool: Sendable {
     private let telemetry = PoolTelemetry()
     private let state = Locked(State())
 
+    var waitingCount: Int { state.withLock { $0.waiters.count } }
+
     /// Does not connect yet.
     /// - Parameters:
     ///   - url: libpq's URI, as for `PostgresConnection`.

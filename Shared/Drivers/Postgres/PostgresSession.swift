@@ -18,7 +18,7 @@ struct PostgresSession {
 
     /// Our statements find a few rows by their keys, so one plan is right for all parameters. Without these settings
     /// PostgreSQL may keep a plan from when a table was small, and scan the whole table ever after.
-    /// Tests/Checks/Statements/check inspects each plan.
+    /// Tests/Checks/Statements inspects each plan.
     private static let plans = [
         ("plan_cache_mode", "force_generic_plan"), ("enable_seqscan", "off"), ("enable_mergejoin", "off"),
         ("jit", "off"),

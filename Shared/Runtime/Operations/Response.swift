@@ -38,7 +38,9 @@ package struct Response: Sendable {
     }
 
     /// Sends the browser to another page.
-    package static func redirect(to address: String) -> Response { Response(.seeOther, ["Location": address], text: "") }
+    package static func redirect(to address: String) -> Response {
+        Response(.seeOther, ["Location": address], text: "")
+    }
 
     /// Refuses a method at a path that has others.
     package static func methodNotAllowed(allowed: [String]) -> Response {

@@ -15,25 +15,31 @@ final class SharedDeclaration: Sendable {
     /// The maximum wait. A waiting connection sends no heartbeats, and the broker closes it after two missed ones.
     private static let maxWait = Duration.seconds(AMQPConnection.Limits.heartbeatSeconds)
 
+    private let now: @Sendable () -> ContinuousClock.Instant
+
+    init(now: @escaping @Sendable () -> ContinuousClock.Instant = { .now }) { self.now = now }
+
     /// Runs `declare`, or waits while another thread does.
-    func once(_ declare: () throws(AMQPError) -> Void) throws(AMQPError) {
-        let end = ContinuousClock.now + Self.maxWait
+    /// - Parameter pause: blocks the thread between two checks.
+    func once(_ declare: () throws(AMQPError) -> Void, pause: () -> Void = { usleep(5_000) }) throws(AMQPError) {
+        let end = now() + Self.maxWait
         while true {
             let isDone = times.withLock { times -> Bool? in
-                if let ended = times.ended, .now - ended < Self.validity { return true }
-                if let answered = times.answered, .now - answered < Self.replyTimeout, .now < end { return nil }
-                times.answered = .now
+                let now = now()
+                if let ended = times.ended, now - ended < Self.validity { return true }
+                if let answered = times.answered, now - answered < Self.replyTimeout, now < end { return nil }
+                times.answered = now
                 return false
             }
             if isDone == true { return }
             if isDone == false { break }
-            usleep(5_000)
+            pause()
         }
         defer { times.withLock { $0.answered = nil } }
         try declare()
-        times.withLock { $0.ended = .now }
+        times.withLock { $0.ended = now() }
     }
 
     /// Tells the waiting connections that the broker is replying, however slowly.
-    func noteReply() { times.withLock { if $0.answered != nil { $0.answered = .now } } }
+    func noteReply() { times.withLock { if $0.answered != nil { $0.answered = now() } } }
 }

@@ -1,4 +1,5 @@
 import CarameloConnections
+import CarameloSupport
 import Synchronization
 import Testing
 
@@ -12,7 +13,7 @@ struct PoolTests {
     }
 
     // The connections connect only on use, so most of this needs no server.
-    private func pool(size: Int, waitLimit: Duration = .seconds(30)) -> PostgresPool {
+    private func pool(size: Int, waitLimit: Duration = .hang) -> PostgresPool {
         PostgresPool(url: serverURL ?? "postgres://", applicationName: "tests", size: size, waitLimit: waitLimit)
     }
 
@@ -29,6 +30,7 @@ struct PoolTests {
                             $0.most = max($0.most, $0.now)
                             $0.seen.insert(ObjectIdentifier(connection))
                         }
+                        try await eventually("three borrowers") { lent.state.withLock(\.most) >= 3 }
                         try await Task.sleep(for: .milliseconds(2))
                         lent.state.withLock { $0.now -= 1 }
                     }
@@ -70,18 +72,14 @@ struct PoolTests {
     func fair() async throws {
         let pool = pool(size: 1)
         let record = Record()
-        try await withThrowingTaskGroup { group in
+        var callers: [Task<Void, any Error>] = []
+        try await pool.with { _ in
             for number in 0..<6 {
-                group.addTask {
-                    try await pool.with { _ in
-                        record.state.withLock { $0.order.append(number) }
-                        if number == 0 { try await Task.sleep(for: .milliseconds(300)) }
-                    }
-                }
-                try await Task.sleep(for: .milliseconds(30))
+                callers.append(Task { try await pool.with { _ in record.state.withLock { $0.order.append(number) } } })
+                try await eventually("caller \(number) waits") { pool.waitingCount == number + 1 }
             }
-            try await group.waitForAll()
         }
+        for caller in callers { try await caller.value }
         #expect(record.state.withLock(\.order) == [0, 1, 2, 3, 4, 5])
     }
 
@@ -98,7 +96,7 @@ struct PoolTests {
         let pool = pool(size: 1)
         try await pool.with { _ in
             let waiting = Task { try await pool.with { _ in } }
-            try await Task.sleep(for: .milliseconds(50))
+            try await eventually("the task waits") { pool.waitingCount == 1 }
             waiting.cancel()
             await #expect(throws: CancellationError.self) { try await waiting.value }
             let late = Task {

@@ -12,7 +12,7 @@ let serverURL = TestEnvironment.hasDatabases ? TestEnvironment.value("DATABASE_U
 let serverIsMissing = Comment(rawValue: TestEnvironment.databaseHint)
 
 /// A connection of the test's own.
-func connect(_ option: String = "", statementLimit: Duration = .seconds(30)) -> PostgresConnection {
+func connect(_ option: String = "", statementLimit: Duration = .hang) -> PostgresConnection {
     var url = serverURL ?? ""
     if !option.isEmpty { url += (url.contains("?") ? "&" : "?") + option }
     return PostgresConnection(

@@ -7,14 +7,16 @@ struct TransactionTests {
     @Test("All statements take effect together")
     func commit() async throws {
         try await withAccounts { table in
-            let db = connect()
-            let sum = try await db.transaction { db throws(PostgresError) in
+            let (barrier, reader) = (try await Barrier(), connect())
+            async let transfer: Void = connect().transaction { db throws(PostgresError) in
                 _ = try db.query("UPDATE \(table) SET balance = balance - 10 WHERE id = 1")
+                try barrier.wait(db)
                 _ = try db.query("UPDATE \(table) SET balance = balance + 10 WHERE id = 2")
-                return try db.number("SELECT sum(balance) FROM \(table)")
             }
-            #expect(sum == 200)
-            #expect(try await connect().number("SELECT balance FROM \(table) WHERE id = 2") == 110)
+            let changed = "SELECT count(*) FROM \(table) WHERE balance <> 100"
+            try await barrier.open(after: 1) { () async throws in #expect(try await reader.number(changed) == 0) }
+            try await transfer
+            #expect(try await reader.number(changed) == 2)
         }
     }
 
@@ -111,18 +113,19 @@ struct TransactionTests {
     @Test("Of two transactions in a deadlock one is repeated, and both succeed")
     func deadlock() async throws {
         try await withAccounts { table in
-            let attempts = Counter()
+            let (barrier, attempts) = (try await Barrier(), Counter())
             @Sendable func move(from: Int, to: Int) async throws {
                 try await connect().transaction { db throws(PostgresError) in
                     attempts.count()
                     let sql = "UPDATE \(table) SET balance = balance + $2 WHERE id = $1"
                     _ = try db.query(sql, [.int(from), -10])
-                    _ = try db.query("SELECT pg_sleep(0.4)")
+                    try barrier.wait(db)
                     _ = try db.query(sql, [.int(to), 10])
                 }
             }
             async let there: Void = move(from: 1, to: 2)
             async let back: Void = move(from: 2, to: 1)
+            try await barrier.open(after: 2)
             _ = try await (there, back)
             #expect(attempts.value > 2)
             #expect(try await connect().number("SELECT count(*) FROM \(table) WHERE balance = 100") == 2)
@@ -132,16 +135,18 @@ struct TransactionTests {
     @Test("A serialization failure is repeated")
     func serialization() async throws {
         try await withAccounts { table in
+            let barrier = try await Barrier()
             @Sendable func add() async throws {
                 try await connect().transaction { db throws(PostgresError) in
                     _ = try db.query("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE")
                     let balance = try db.number("SELECT balance FROM \(table) WHERE id = 1")
-                    _ = try db.query("SELECT pg_sleep(0.1)")
+                    try barrier.wait(db)
                     _ = try db.query("UPDATE \(table) SET balance = $1 WHERE id = 1", [.int(balance + 1)])
                 }
             }
             try await withThrowingTaskGroup { group in
                 for _ in 0..<3 { group.addTask { try await add() } }
+                try await barrier.open(after: 3)
                 try await group.waitForAll()
             }
             #expect(try await connect().number("SELECT balance FROM \(table) WHERE id = 1") == 103)

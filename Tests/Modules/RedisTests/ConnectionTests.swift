@@ -1,3 +1,4 @@
+import CarameloSupport
 import Testing
 
 @testable import CarameloRedis
@@ -73,8 +74,13 @@ struct ConnectionTests {
             let redis = try connect()
             let id = try #require(try await redis.command("CLIENT", "ID").int)
             var waiting: Task<RedisReply, any Error>?
-            if !isIdle { waiting = Task { try await redis.command("BLPOP", key, "60") } }
-            try await Task.sleep(for: .milliseconds(isIdle ? 0 : 500))
+            if !isIdle {
+                waiting = Task { try await redis.command("BLPOP", key, "300") }
+                try await eventually("the command blocks") {
+                    try await connect().command("CLIENT", "LIST", "ID", String(id)).string?.contains("cmd=blpop")
+                        == true
+                }
+            }
             _ = try await connect().command("CLIENT", "KILL", "ID", String(id))
             if let waiting {
                 let error = await #expect(throws: RedisError.self) { try await waiting.value }

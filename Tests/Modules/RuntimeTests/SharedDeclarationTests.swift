@@ -1,46 +1,62 @@
 import CarameloAMQP
-import Foundation
 import Testing
 
 @testable import CarameloRuntime
 
 @Suite("Connections that open together") struct SharedDeclarationTests {
-    private let shared = SharedDeclaration()
+    private let clock = ManualClock()
+    private let shared: SharedDeclaration
 
-    /// Whether a second connection declares the topology, too, while the first one's declaration does `meanwhile`.
-    private func declares(meanwhile: @escaping @Sendable () throws(AMQPError) -> Void) async -> Bool {
-        await withCheckedContinuation { continuation in
-            Thread.detachNewThread {
-                try? shared.once { () throws(AMQPError) in
-                    Thread.detachNewThread {
-                        var hasDeclared = false
-                        try? shared.once { hasDeclared = true }
-                        continuation.resume(returning: hasDeclared)
-                    }
-                    try meanwhile()
-                }
+    init() { shared = SharedDeclaration { [clock] in clock.now } }
+
+    /// The seconds for which a second connection waits for a running declaration before it takes over.
+    /// - Parameter replies: how often the broker replies to the first connection, once a second.
+    private func secondsUntilTakeover(replies: Int) throws -> Int? {
+        var (seconds, takeover) = (0, Int?.none)
+        try shared.once { () throws(AMQPError) in
+            try shared.once {
+                takeover = seconds
+            } pause: {
+                seconds += 1
+                clock.advance(seconds: 1)
+                if seconds <= replies { shared.noteReply() }
             }
         }
+        return takeover
     }
 
-    @Test("leave the declaration to the first, also if the broker is slow")
-    func slow() async {
-        let hasDeclared = await declares {
-            for _ in 0..<30 {
-                usleep(100_000)
-                shared.noteReply()
-            }
+    private func declaresAtOnce() throws -> Bool {
+        var hasDeclared = false
+        try shared.once {
+            hasDeclared = true
+        } pause: {
+            Issue.record("it waits although no declaration is running")
+            clock.advance(seconds: 1)
         }
-        #expect(!hasDeclared)
+        return hasDeclared
     }
 
-    @Test("don't wait for one that gets no answer")
-    func silent() async {
-        #expect(await declares { sleep(8) })
+    @Test("wait for the first while the broker replies, and take over after 2 s of silence", arguments: [0, 3])
+    func slow(replies: Int) throws {
+        #expect(try secondsUntilTakeover(replies: replies) == replies + 2)
+    }
+
+    @Test("wait for one heartbeat interval at most")
+    func endless() throws {
+        #expect(try secondsUntilTakeover(replies: 1_000) == Int(AMQPConnection.Limits.heartbeatSeconds))
+    }
+
+    @Test("share a declaration for a second after its end, however long it took")
+    func finished() throws {
+        try shared.once { clock.advance(seconds: 3) }
+        #expect(try !declaresAtOnce())
+        clock.advance(seconds: 1)
+        #expect(try declaresAtOnce())
     }
 
     @Test("declare again if the first fails")
-    func failed() async {
-        #expect(await declares { () throws(AMQPError) in throw AMQPError(.connectionLost, "the node is gone") })
+    func failed() throws {
+        try? shared.once { () throws(AMQPError) in throw AMQPError(.connectionLost, "the node is gone") }
+        #expect(try declaresAtOnce())
     }
 }
