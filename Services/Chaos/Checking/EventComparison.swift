@@ -17,13 +17,9 @@ package struct EventComparison {
 
     /// - Parameters:
     ///   - events: the events that the probe listened to.
-    ///   - duplicateIDs: request ids that were sent more than once, in a run without failures. Nothing is redelivered
-    ///     there, so a repeated event comes from a duplicate. Cancellations may repeat, since they are retried.
     ///   - mayBeMissing: events whose cause was lost with a deleted queue.
-    package init(
-        _ oracle: Oracle, _ seen: SeenEvents, events: Set<String> = allEvents, duplicateIDs: Set<String> = [],
-        mayBeMissing: Set<String> = []
-    ) {
+    package init(_ oracle: Oracle, _ seen: SeenEvents, events: Set<String> = allEvents, mayBeMissing: Set<String> = [])
+    {
         self.oracle = oracle
         self.seen = seen
         self.events = events
@@ -32,13 +28,6 @@ package struct EventComparison {
         for (id, booking) in oracle.bookings { check(id, booking) }
         for id in seen.byRequest.keys where oracle.bookings[id] == nil {
             differences.append(Difference(id, "has events, but no request"))
-        }
-        for id in duplicateIDs {
-            let again = (seen.byRequest[id] ?? [:]).filter {
-                $0.key != "booking.cancelled" && seen.events[$0.value]?.copies != 1
-            }
-            if again.isEmpty { continue }
-            differences.append(Difference(id, "a twin published \(again.keys.sorted()) again", .duplicated))
         }
         for (id, changes) in seen.changes where !seen.hasAllChanges(id) {
             differences.append(Difference(id, "its changes were announced as \(changes.keys.sorted())", .lost))

@@ -54,6 +54,21 @@ struct RequestTests {
         }
     }
 
+    @Test(
+        "publishes each event once for duplicates within a batch, before the price, and after the outcome",
+        arguments: ["San Andrés", "Nowhere"], [30, 131])
+    func duplicateEvents(destination: String, age: Int) async throws {
+        try await Intake.with { intake in
+            var request = SampleRequest()
+            (request.destination, request.age) = (destination, age)
+            let batch = try await intake.handle([request.message, request.message])
+            #expect(batch.map(\.messages.isEmpty) == [false, true])
+            #expect(try await intake.handle(request.message).messages.isEmpty)
+            try await intake.price(batch[0])
+            #expect(try await intake.handle(request.message).messages.isEmpty)
+        }
+    }
+
     @Test("publishes the outcome of a redelivered request again")
     func redelivered() async throws {
         try await Intake.with { intake in

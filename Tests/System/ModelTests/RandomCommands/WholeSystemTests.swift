@@ -63,8 +63,8 @@ struct WholeSystemTests {
         var sent = 0
         var chains = 0
         var trips = 0
-        /// The number of requests with each id.
-        var requests: [String: Int] = [:]
+        /// The ids of the requests.
+        var requests: Set<String> = []
         /// The ids of the records.
         var records: Set<String> = []
 
@@ -74,12 +74,12 @@ struct WholeSystemTests {
             chains += phase.chains.count
             sent += phase.trips.flatMap(\.commands).count
             trips += phase.trips.count
-            for id in phase.chains.requestIDs + phase.trips.flatMap(\.requestIDs) { requests[id] = 1 }
+            requests.formUnion(phase.chains.requestIDs + phase.trips.flatMap(\.requestIDs))
             for issued in phase.issued {
                 switch issued.command {
-                case .request(let request): requests[request.id, default: 0] += 1
+                case .request(let request): requests.insert(request.id)
                 case .record(let record): records.insert(record.request.id)
-                case .group(let group): for request in group.requests { requests[request.id] = 1 }
+                case .group(let group): requests.formUnion(group.requests.map(\.id))
                 case .cancel, .cancelGroup, .change, .comment, .end, .set, .schedule, .trip, .unreadable: break
                 }
             }
@@ -130,8 +130,7 @@ struct WholeSystemTests {
             $0.value.outcome?.status == .confirmed && $0.value.flight != nil && $0.value.departs == nil
         }
         #expect(withoutDeparture.isEmpty, "confirmed bookings on a flight, but without its departure")
-        let duplicateIDs = Set(history.requests.filter { $0.value > 1 }.keys)
-        expectNone(EventComparison(oracle, seen, duplicateIDs: duplicateIDs).differences, "events", seed)
+        expectNone(EventComparison(oracle, seen).differences, "events", seed)
         let answers = observations.bookings.filter { id, told in
             !history.records.contains(id)
                 && seen.event("booking.\(told.outcome?.status.rawValue ?? "")", of: id)?.string("event_id")
@@ -181,7 +180,7 @@ struct WholeSystemTests {
             .init(days: days[2], publisher: Publishers.names[0]),
         ]
         observations.ledgers = try await observer.ledgers(ledgers)
-        observations.bookings = try await observer.bookings(history.records.union(history.requests.keys))
+        observations.bookings = try await observer.bookings(history.records.union(history.requests))
         observations.flights = try await observer.flights(oracle.flights.keys)
         observations.customers = try await observer.customers(Set(rejected).union(oracle.customers.keys))
         observations.destinations = try await observer.destinations()
