@@ -53,14 +53,14 @@ func service(_ name: String, _ dependencies: [Target.Dependency] = [], hasFiles:
         path: "Services/" + name, swiftSettings: strict, plugins: hasFiles ? ["CarameloEmbedFiles"] : [])
 }
 
-/// What tests share, in `Tests/<path>`.
-func testing(_ path: String, _ dependencies: [Target.Dependency] = [], except files: [String] = []) -> Target {
+/// A library for tools or tests.
+func support(_ path: String, _ dependencies: [Target.Dependency] = [], except files: [String] = []) -> Target {
     .target(
         name: module(path), dependencies: dependencies + ["CarameloLocking"], path: path, exclude: files,
         swiftSettings: strict)
 }
 
-/// A program for tests and measurements, in `Tests/<folder>`.
+/// A program that is not a service.
 func tool(
     _ name: String, in folder: String, _ dependencies: [Target.Dependency], except files: [String] = []
 ) -> Target {
@@ -201,123 +201,132 @@ let package = Package(
                 "CarameloHealth", "CarameloHistory", "CarameloLanguages", "CarameloLedger", "CarameloLocking",
                 "CarameloManagement", "CarameloTime", "CarameloWorkbook", arguments, signals,
             ], path: "Services/Bookings", swiftSettings: strict),
-
-        testing("Tests/Fakes/MailServer", ["CarameloSupport"], except: ["server.py"]),
-        testing(
-            "Tests/Support",
-            [
-                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloContract",
-                "CarameloCGlibc", "CarameloHTTP", "CarameloPostgres", "CarameloRuntime", arguments, signals,
-            ], except: ["moving_address.py", "extra-server"]),
-        testing("Services/Chaos/Model"),
-        testing(
-            "Services/Chaos/Checking",
-            ["CarameloAMQP", "CarameloClient", "CarameloContract", "CarameloModel", "CarameloSupport"]),
-
-        tool(
-            "caramelo-demo", in: "Shared/Tools/Demo",
-            ["CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloContract", arguments]),
-        tool(
-            "caramelo-chaos", in: "Services/Chaos/Command",
-            [
-                "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
-                "CarameloHealth", "CarameloLanguages", "CarameloModel", "CarameloPostgres", "CarameloRuntime",
-                "CarameloSupport", arguments,
-            ]),
-        tool(
-            "caramelo-bench", in: "Shared/Tools/Bench",
-            [
-                "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
-                "CarameloRuntime", "CarameloSupport", arguments,
-                .product(name: "Histogram", package: "hdrhistogram-swift"),
-            ]),
-        tool("caramelo-routes", in: "Shared/Tools/Routes", ["CarameloContract"]),
-        tool("poison-consumer", in: "Tests/Fakes/Poison", ["CarameloContract", "CarameloRuntime", log]),
-
-        tests("Connections", ["CarameloAMQP", "CarameloPostgres", "CarameloRedis", "CarameloSMTP", "CarameloSupport"]),
-        tests("Contract", ["CarameloClient", "CarameloSupport"]),
-        tests("AMQP"),
-        tests("Postgres", ["CarameloConnections", "CarameloSupport"]),
-        tests("Redis", ["CarameloConnections", "CarameloSupport"]),
-        tests("SMTP", ["CarameloConnections", "CarameloMailServer", "CarameloSupport"]),
-        tests("CommandLine", ["CarameloContract"]),
-        tests("Time", ["CarameloContract", "CarameloSupport"]),
-        tests(
-            "Runtime",
-            [
-                "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloLocking", "CarameloSupport", log,
-                coreMetrics,
-                lifecycle, nioCore, nioHTTP,
-            ]),
-        tests(
-            "DeadLetter",
-            ["CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloRuntime", "CarameloSupport"]),
-        tests(
-            "Stats",
-            [
-                "CarameloContract", "CarameloLanguages", "CarameloRedis", "CarameloRuntime", "CarameloSupport",
-                "CarameloHistory", "CarameloTime", "CarameloWebPages", "CarameloWorkbook", log,
-            ]),
-        tests("Assistant", ["CarameloContract", "CarameloLanguages", "CarameloTime"], except: ["questions.txt"]),
-        tests(
-            "BookingIntake",
-            [
-                "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloPostgres", "CarameloRuntime",
-                "CarameloSupport", "CarameloTime", log,
-            ], except: ["comments.json"]),
-        tests(
-            "Notifier",
-            [
-                "CarameloAMQP", "CarameloContract", "CarameloMailServer", "CarameloRuntime", "CarameloSMTP",
-                "CarameloSupport", "CarameloTime", log,
-            ]),
-        tests(
-            "Bookings",
-            [
-                "CarameloClient", "CarameloCWorkbook", "CarameloContract", "CarameloHealth", "CarameloHistory",
-                "CarameloLanguages", "CarameloLedger", "CarameloTime", "CarameloWorkbook",
-            ]),
-        tests(
-            "Model", in: "System",
-            ["CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloSupport"]),
-        tests(
-            "Chaos", of: "caramelo-chaos",
-            ["CarameloAMQP", "CarameloChecking", "CarameloContract", "CarameloModel", "CarameloSupport"]),
-        tests("Bench", of: "caramelo-bench", ["CarameloAMQP", "CarameloContract", "CarameloSupport"]),
-        tests(
-            "Integration", in: "System", of: "CarameloSupport",
-            ["CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloMailServer"]),
-        tests("Cluster", in: "System", of: "CarameloSupport", ["CarameloAMQP", "CarameloClient", "CarameloContract"]),
     ]
 )
 
-// Whoever only runs the system needs no programs for tests and measurements but the demo's.
-if Context.environment["CARAMELO_WITHOUT_TESTS"] != nil {
-    let folders = ["Tests/", "Services/Chaos/", "Shared/Tools/"]
-    package.targets.removeAll { folders.contains(where: ($0.path ?? "").hasPrefix) && $0.name != "caramelo-demo" }
-}
+// MARK: Tools and tests
 
-// The group `quick` builds only the tests that it runs.
-if Context.environment["CARAMELO_QUICK_TESTS_ONLY"] != nil {
-    let others = ["caramelo-bench", "BenchTests", "ClusterTests", "PostgresTests", "RedisTests", "SMTPTests"]
-    package.targets.removeAll { others.contains($0.name) }
-    package.targets.first { $0.name == "IntegrationTests" }?.exclude = ["Faults", "Letters", "Services", "Statistics"]
-}
+let harness = support(
+    "Shared/Tools/Harness",
+    [
+        "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloContract",
+        "CarameloCGlibc", "CarameloHTTP", "CarameloPostgres", "CarameloRuntime", arguments, signals,
+    ])
+let demo = tool(
+    "caramelo-demo", in: "Shared/Tools/Demo",
+    ["CarameloClient", "CarameloCommandLine", "CarameloContract", arguments])
+let bench = tool(
+    "caramelo-bench", in: "Shared/Tools/Bench",
+    [
+        "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
+        "CarameloRuntime", "CarameloHarness", arguments,
+        .product(name: "Histogram", package: "hdrhistogram-swift"),
+    ])
+let chaos = [
+    support("Services/Chaos/Model"),
+    support(
+        "Services/Chaos/Checking",
+        ["CarameloAMQP", "CarameloClient", "CarameloContract", "CarameloModel", "CarameloHarness"]),
+    tool(
+        "caramelo-chaos", in: "Services/Chaos/Command",
+        [
+            "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
+            "CarameloHealth", "CarameloLanguages", "CarameloModel", "CarameloPostgres", "CarameloRuntime",
+            "CarameloHarness", arguments,
+        ]),
+]
 
-// Consumers that break a promise, for the proof that the chaos command notices; nobody else builds them.
-if Context.environment["CARAMELO_BROKEN_CONSUMERS"] != nil {
+/// What the default tier of `./dev test` needs.
+let editTests = [
+    tool("caramelo-routes", in: "Shared/Tools/Routes", ["CarameloContract"]),
+    support("Tests/Fakes/MailServer", ["CarameloSupport"], except: ["server.py"]),
+    support(
+        "Tests/Support", ["CarameloAMQP", "CarameloContract", "CarameloHarness", "CarameloRuntime"],
+        except: ["moving_address.py", "extra-server"]),
+    tests("Connections", ["CarameloAMQP", "CarameloPostgres", "CarameloRedis", "CarameloSMTP", "CarameloSupport"]),
+    tests("Contract", ["CarameloClient", "CarameloSupport"]),
+    tests("AMQP"),
+    tests("CommandLine", ["CarameloContract"]),
+    tests("Time", ["CarameloContract", "CarameloSupport"]),
+    tests(
+        "Runtime",
+        [
+            "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloLocking", "CarameloSupport", log,
+            coreMetrics,
+            lifecycle, nioCore, nioHTTP,
+        ]),
+    tests(
+        "DeadLetter",
+        ["CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloRuntime", "CarameloSupport"]),
+    tests(
+        "Stats",
+        [
+            "CarameloContract", "CarameloLanguages", "CarameloRedis", "CarameloRuntime", "CarameloSupport",
+            "CarameloHistory", "CarameloTime", "CarameloWebPages", "CarameloWorkbook", log,
+        ]),
+    tests("Assistant", ["CarameloContract", "CarameloLanguages", "CarameloTime"], except: ["questions.txt"]),
+    tests(
+        "BookingIntake",
+        [
+            "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloPostgres", "CarameloRuntime",
+            "CarameloSupport", "CarameloTime", log,
+        ], except: ["comments.json"]),
+    tests(
+        "Notifier",
+        [
+            "CarameloAMQP", "CarameloContract", "CarameloMailServer", "CarameloRuntime", "CarameloSMTP",
+            "CarameloSupport", "CarameloTime", log,
+        ]),
+    tests(
+        "Bookings",
+        [
+            "CarameloClient", "CarameloCWorkbook", "CarameloContract", "CarameloHealth", "CarameloHistory",
+            "CarameloLanguages", "CarameloLedger", "CarameloTime", "CarameloWorkbook",
+        ]),
+    tests("Smoke", in: "System", of: "CarameloSupport", ["CarameloClient", "CarameloContract", "CarameloMailServer"]),
+]
+
+let otherTests = [
+    tests("Postgres", ["CarameloConnections", "CarameloSupport"]),
+    tests("Redis", ["CarameloConnections", "CarameloSupport"]),
+    tests("SMTP", ["CarameloConnections", "CarameloMailServer", "CarameloSupport"]),
+    tool("poison-consumer", in: "Tests/Fakes/Poison", ["CarameloContract", "CarameloRuntime", log]),
+    tests(
+        "Model", in: "System",
+        ["CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloSupport"]),
+    tests(
+        "Chaos", in: "System", of: "caramelo-chaos",
+        ["CarameloAMQP", "CarameloChecking", "CarameloContract", "CarameloModel", "CarameloSupport"]),
+    tests("Bench", in: "System", of: "caramelo-bench", ["CarameloAMQP", "CarameloContract", "CarameloSupport"]),
+    tests(
+        "Integration", in: "System", of: "CarameloSupport",
+        ["CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloContract", "CarameloMailServer"]),
+    tests("Cluster", in: "System", of: "CarameloSupport", ["CarameloAMQP", "CarameloClient", "CarameloContract"]),
+]
+
+/// Services with deliberate defects, which the chaos verifier must find.
+func brokenServices() -> [Target] {
     let runtime: [Target.Dependency] = ["CarameloRuntime", "CarameloContract", "CarameloTime", log, metrics, arguments]
     let intake = tool(
         "broken-intake", in: "Tests/Fakes/Broken/Intake",
         runtime + ["CarameloAMQP", "CarameloConnections", "CarameloPostgres", lifecycle],
         except: ["Service/Storage/Flights/SeatCounts.swift", "Service/Commands/Ordered/TripChangeCommand.swift"])
     intake.plugins = ["CarameloEmbedFiles"]
-    package.targets += [intake, tool("broken-stats", in: "Tests/Fakes/Broken/Stats", runtime + ["CarameloRedis"])]
+    return [intake, tool("broken-stats", in: "Tests/Fakes/Broken/Stats", runtime + ["CarameloRedis"])]
 }
 
-// Without optimisation these loops over bytes would take most of the services' time in a whole run of the tests.
-if Context.environment["CARAMELO_OPTIMISED_BYTES"] != nil {
-    for target in package.targets where ["CarameloContract", "CarameloAMQP", "CarameloPostgres"].contains(target.name) {
-        target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
-    }
+// SwiftPM builds either one product or all targets, and links all tests into one program. `./dev` therefore selects the
+// targets that a command needs besides the services and `bookings`.
+let usualTargets = [harness, demo, bench] + chaos + editTests + otherTests
+switch Context.environment["CARAMELO_TARGETS"] {
+case "services": break
+case "demo": package.targets += [demo]
+case "products": package.targets += [harness] + chaos
+case "bench": package.targets += [harness, bench] + chaos
+case "edit": package.targets += [harness] + editTests
+case "all": package.targets += usualTargets + brokenServices()
+default: package.targets += usualTargets
+}
+if package.targets.contains(where: { $0.name == "caramelo-chaos" }) {
+    package.products.append(.executable(name: "caramelo-chaos", targets: ["caramelo-chaos"]))
 }

@@ -17,8 +17,8 @@ COPY . .
 # The programs share Swift's runtime (25 MB), so it is not linked into each. ./dev generate writes their list.
 RUN --mount=type=cache,target=/source/.build,sharing=locked \
     set -eu; mkdir -p /stage/bin /stage/lib; \
+    CARAMELO_TARGETS=products swift build --build-system native -c release -debug-info-format none -Xlinker -s; \
     for product in booking-intake pricing candy-accounting stats notifier dead-letter assistant bookings caramelo-chaos; do \
-        swift build --build-system native -c release --product "$product" -Xlinker -s; \
         cp ".build/release/$product" /stage/bin/; \
     done; \
     sh Services/check-exports /stage/bin/*; \

@@ -1,8 +1,8 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloHarness
 import CarameloLocking
 import CarameloModel
-import CarameloSupport
 import Foundation
 
 /// Collects the events that the system publishes. Its queues are durable and it reconnects by itself, so it misses none

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// The chaos command: breaks everything under load, and reports whether anything was lost or done twice.
@@ -13,9 +13,9 @@ struct Chaos: LongRun {
         abstract:
             "Breaks everything under load, repairs it, and reports what was lost, done twice or out of order.",
         discussion: """
-            It starts its own servers and services. The same seed sends the same commands and schedules the same faults, but the \
-            order in which things happen differs. With --amqp-url it sends the load to services that run elsewhere, breaks \
-            nothing, and cancels its bookings at the end.
+            With --amqp-url it sends the load to an installation, injects no faults, and cancels its bookings at the end. \
+            Started by ./dev chaos in a source checkout, it runs its own servers and services, and injects the faults below. \
+            The same seed sends the same commands and schedules the same faults, but the order of events differs.
 
             Faults:
             \(Fault.allCases.map { "  \($0.rawValue): \($0.description)" }.joined(separator: "\n"))

@@ -1,8 +1,8 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
+import CarameloHarness
 import CarameloModel
-import CarameloSupport
 import Foundation
 
 /// A run against services that already run. It books destinations for tests, breaks nothing, and cancels all its

@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// What `bookings health` reported during a run, and the progress that a listener saw at the same times.

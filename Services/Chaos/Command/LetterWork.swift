@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloContract
+import CarameloHarness
 import CarameloModel
-import CarameloSupport
 import Foundation
 
 /// Works on dead letters during a run, as people do: discards one after the other, and takes that back. What a list has

@@ -1,9 +1,9 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
+import CarameloHarness
 import CarameloLocking
 import CarameloModel
-import CarameloSupport
 import Foundation
 
 /// Sends the commands at a steady rate, and records what came back.

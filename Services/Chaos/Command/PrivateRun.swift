@@ -1,8 +1,8 @@
 import CarameloChecking
 import CarameloContract
+import CarameloHarness
 import CarameloLocking
 import CarameloModel
-import CarameloSupport
 import Foundation
 
 /// A run with faults, on its own servers and services.
@@ -25,6 +25,9 @@ struct PrivateRun {
     private static let maxCopies = 10
 
     func run() async throws -> Verdict {
+        guard !TestEnvironment.serversScript.isEmpty else {
+            throw TestFailure("use --amqp-url to test an installation, or ./dev chaos in a source checkout")
+        }
         log.line("Starting servers and \(setup.replicas) of every service")
         // Proxies take much of the processors, and only faults of the network need them.
         let routes = Set(faults.flatMap(\.routes))

@@ -3,8 +3,8 @@ import CarameloChecking
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloHarness
 import CarameloModel
-import CarameloSupport
 import Foundation
 
 /// The parts of every run: the commands, the client that sends them, and the probe and queries that observe the system.

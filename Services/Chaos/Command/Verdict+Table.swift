@@ -1,5 +1,5 @@
-import CarameloSupport
 import CarameloCommandLine
+import CarameloHarness
 
 extension Verdict {
     /// Prints the counts and the first findings.

@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 /// How fast the services process a backlog that built up while none of them ran.
 struct Backlog: Codable, Sendable {

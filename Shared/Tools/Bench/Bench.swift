@@ -1,7 +1,7 @@
 import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// The benchmark command.

@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloContract
+import CarameloHarness
 import CarameloLocking
-import CarameloSupport
 
 /// The destinations and flights of a run. They are its own, so the system's figures about them are those of the run.
 final class Catalog: Sendable {

@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloContract
+import CarameloHarness
 import CarameloLocking
-import CarameloSupport
 
 /// What operators and the services do with a large database, each while bookings go on.
 struct Chores {
@@ -96,7 +96,7 @@ struct Chores {
     }
 
     private func program(_ path: String, _ arguments: String...) async throws {
-        let done = try await CarameloSupport.run(path, arguments, environment: system.environment, within: Self.day)
+        let done = try await CarameloHarness.run(path, arguments, environment: system.environment, within: Self.day)
         guard done.status == 0 else { throw TestFailure("\(arguments): \(done.errors)") }
     }
 

@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloChecking
 import CarameloClient
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// A run against services that already run. It only sends load, and cancels all its flights and bookings at the end.

@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 
 /// Runs statements with psql, because our own connections cancel a statement after 30 s.
 func executeSQL(on databaseURL: String, _ statements: String...) async throws {

@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
-import CarameloSupport
+import CarameloHarness
 
 /// The latency of `query.flights` by route, week and party size, with a number of stored flights.
 struct FlightSearch: Codable, Sendable {

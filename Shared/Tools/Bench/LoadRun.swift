@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 /// Measures throughput and latency.
 struct LoadRun: Sendable {

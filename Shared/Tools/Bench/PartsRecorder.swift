@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 
 /// Records the resources that the parts of the system use during a measurement.
 struct PartsRecorder {

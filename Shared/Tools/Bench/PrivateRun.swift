@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 /// A run with its own services on the private servers.
 struct PrivateRun: Sendable {

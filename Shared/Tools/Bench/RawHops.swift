@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloHarness
 import CarameloLocking
-import CarameloSupport
 import Synchronization
 
 /// Measures the broker's limit: messages take the way of a booking through quorum queues, with the same client library,

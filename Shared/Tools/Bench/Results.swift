@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// The results of a run. Its property names are the keys of `bench.json` and `scaling.json`.

@@ -1,8 +1,8 @@
 import CarameloAMQP
 import CarameloClient
 import CarameloCommandLine
+import CarameloHarness
 import CarameloLocking
-import CarameloSupport
 
 /// A connection to one measured system: it sends commands and records their outcomes.
 final class Session: Sendable {

@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// The measured system: the services with their default settings, on the private servers.

@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloHarness
 import CarameloRuntime
-import CarameloSupport
 
 /// The time from the start of a service's process until it receives its first message.
 struct StartUp: Codable, Sendable {

@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 /// Fills the database as after five years of use.
 struct StoredBookings {

@@ -7,22 +7,6 @@ package struct PrivateServers: Sendable {
     package let folder: String
     private let watchdog: Watchdog
 
-    /// Runs `body` with new servers, and removes them afterwards.
-    package static func with(
-        _ name: String, only server: String? = nil, hasPowerCuts: Bool = false, test: String = #function,
-        file: String = #fileID,
-        _ body: (PrivateServers) async throws -> Void
-    ) async throws {
-        try await Gate.pass(test, file, isLong: true) {
-            let own = try await PrivateServers(name, only: server, hasPowerCuts: hasPowerCuts)
-            try await attempt {
-                try await body(own)
-            } finally: {
-                await own.stop()
-            }
-        }
-    }
-
     /// Starts the servers and waits until each answers.
     /// - Parameters:
     ///   - name: the name of their folder.

@@ -37,9 +37,9 @@ package enum TestEnvironment {
         atexit { print("SKIPPED: the tests of running services. Each \(TestEnvironment.hint).") }
         return false
     }()
-    package static let hint = "needs RabbitMQ and the services: use ./dev test GROUP or ./dev test --filter NAME"
+    package static let hint = "needs RabbitMQ and the services: use ./dev test ci or ./dev test --filter NAME"
 
-    /// Tests take more cases (`./dev test --all`).
+    /// Tests take more cases (`./dev test release`).
     package static let isThorough = value("ALL") == "1"
     /// Services and command-line programs log in at the broker as users with the least permissions.
     package static let hasBrokerUsers = value("BROKER_USERS") == "1"

@@ -55,27 +55,6 @@ package final class TestSystem: Sendable {
         }
     }
 
-    /// Runs `body` with a new system whose services are ready, and removes the system afterwards.
-    /// - Parameter isLong: the test waits for a minute or so, and begins before the others.
-    package static func with(
-        _ services: [String] = services, servers: Servers? = nil,
-        hasBrokerUsers: Bool = TestEnvironment.hasBrokerUsers, environment: [String: String] = [:],
-        isLong: Bool = false, test: String = #function, file: String = #fileID,
-        _ body: (TestSystem) async throws -> Void
-    ) async throws {
-        try await Gate.pass(test, file, isLong: isLong) {
-            let system = try await TestSystem(
-                servers: servers, hasBrokerUsers: hasBrokerUsers, environment: environment)
-            try await attempt {
-                for service in services { try system.start(service) }
-                try await system.ready()
-                try await body(system)
-            } finally: {
-                await system.stop()
-            }
-        }
-    }
-
     /// The login of ``client``.
     package var login: String { users?.name("operator") ?? "guest" }
 
@@ -86,13 +65,15 @@ package final class TestSystem: Sendable {
     @discardableResult
     package func start(_ service: String, environment more: [String: String] = [:]) throws -> ServiceProcess {
         var environment = environment
-        // Other programs take the notifier's place.
-        if users != nil {
-            environment["AMQP_URL"] = amqpURL(
-                of: (Self.services + ["assistant"]).contains(service) ? service : "notifier")
-        }
+        let isFake = !(Self.services + ["assistant"]).contains(service)
+        // A fake takes the notifier's place.
+        if users != nil { environment["AMQP_URL"] = amqpURL(of: isFake ? "notifier" : service) }
+        environment.merge(more) { $1 }
+        // Release builds have neither fakes nor crash points.
+        let needsDebugBuild = isFake || environment["CARAMELO_CRASH_POINTS"] != nil
         let process = try ServiceProcess(
-            service, environment: environment.merging(more) { $1 }, in: TestEnvironment.folder + "/services/" + name)
+            service, binary: needsDebugBuild ? projectFile(".build/debug/" + service).path : nil,
+            environment: environment, in: TestEnvironment.folder + "/services/" + name)
         running.withLock { $0[service, default: []].append(process) }
         return process
     }

@@ -1,7 +1,7 @@
 import CarameloAMQP
+import CarameloHarness
 import CarameloLocking
 import CarameloModel
-import CarameloSupport
 
 /// Sends the rounds of trips, and records their replies and the replies to `query.trip`.
 package final class TripSender: Sendable {

@@ -1,9 +1,9 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
+import CarameloHarness
 import CarameloLocking
 import CarameloModel
-import CarameloSupport
 
 /// Sends checkouts beside the main load. Like a web shop, it repeats each step until the step has a reply.
 final class CheckoutLoad: Sendable {

@@ -1,7 +1,7 @@
 import CarameloClient
+import CarameloHarness
 import CarameloHealth
 import CarameloLanguages
-import CarameloSupport
 
 /// Checks after the load that every required service is running and has processed its backlog.
 struct FinalHealth {

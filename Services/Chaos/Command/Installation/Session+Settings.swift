@@ -1,8 +1,8 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
+import CarameloHarness
 import CarameloModel
-import CarameloSupport
 
 /// Detects the settings of an existing installation from its replies, because no query returns them.
 extension Session {

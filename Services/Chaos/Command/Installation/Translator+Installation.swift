@@ -1,7 +1,7 @@
 import CarameloChecking
 import CarameloClient
 import CarameloContract
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 extension Translator {

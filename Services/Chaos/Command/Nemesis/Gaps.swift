@@ -1,6 +1,6 @@
 import CarameloChecking
 import CarameloClient
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// Kills services in the gaps between the steps of their work, in every gap again and again while there is time.

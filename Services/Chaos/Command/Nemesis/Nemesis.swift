@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 
 /// Injects faults by a schedule that follows from the seed alone, and repairs them.
 struct Nemesis: Sendable {

@@ -1,5 +1,5 @@
+import CarameloHarness
 import CarameloLocking
-import CarameloSupport
 import Foundation
 import Glibc
 

@@ -1,6 +1,6 @@
 import ArgumentParser
 import CarameloChecking
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// Replaces the replicas of all services under load, one after the other, as an update does.

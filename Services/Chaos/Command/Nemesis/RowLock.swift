@@ -1,7 +1,7 @@
 import CarameloChecking
+import CarameloHarness
 import CarameloModel
 import CarameloPostgres
-import CarameloSupport
 
 /// The fault `row-locked`: an open transaction locks two bookings, two flights and a customer, as a forgotten psql
 /// session would. Commands that need those rows must wait without being lost, and no other command may wait for them.

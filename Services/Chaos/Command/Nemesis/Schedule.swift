@@ -1,7 +1,7 @@
 import CarameloChecking
 import CarameloContract
+import CarameloHarness
 import CarameloRuntime
-import CarameloSupport
 
 /// The faults of a run with their times and targets. They follow from the seed alone.
 struct Schedule: Sendable {

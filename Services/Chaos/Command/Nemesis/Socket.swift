@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 import Foundation
 import Glibc
 

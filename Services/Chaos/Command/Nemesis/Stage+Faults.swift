@@ -1,6 +1,6 @@
 import CarameloContract
+import CarameloHarness
 import CarameloRuntime
-import CarameloSupport
 import Foundation
 
 extension Stage {

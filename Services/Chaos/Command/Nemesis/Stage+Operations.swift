@@ -1,6 +1,6 @@
 import CarameloContract
+import CarameloHarness
 import CarameloPostgres
-import CarameloSupport
 
 /// Routine operations. Each lasts until `meanwhile` returns.
 extension Stage {

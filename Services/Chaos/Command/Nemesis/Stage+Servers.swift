@@ -1,5 +1,5 @@
+import CarameloHarness
 import CarameloPostgres
-import CarameloSupport
 import Foundation
 
 extension Stage {

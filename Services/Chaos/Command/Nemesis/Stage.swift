@@ -1,5 +1,5 @@
 import CarameloClient
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// The system under test: private servers, the services' replicas, and the proxies between them.

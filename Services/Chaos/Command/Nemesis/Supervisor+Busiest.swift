@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 
 extension Supervisor {
     /// The replica of a service that takes the most messages now. In a lull it is the one that has taken the most.

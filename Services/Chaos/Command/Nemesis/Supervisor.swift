@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// Runs the replicas of the services, and restarts each a moment after it ends, as Kubernetes would.

@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 
 /// A service and a server that it connects to.
 struct Route: Hashable, Sendable, CustomStringConvertible {

@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 extension Report {
     /// The order of the columns. Gaps that don't occur are left out.

@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 /// The geometry of the timeline's plot: panels below each other with the same time axis. Lengths are in pixels.
 struct Plot {

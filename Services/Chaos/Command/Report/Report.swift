@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 
 /// Makes the page of a run.
 enum Report {

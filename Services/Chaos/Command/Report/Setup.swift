@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 
 extension Report {
     /// Shows the options of the run, and the command that repeats it.

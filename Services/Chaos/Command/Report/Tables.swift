@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 extension Report {
     /// Shows the counts and explains them.

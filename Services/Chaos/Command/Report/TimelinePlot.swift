@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 extension Report {
     /// Draws the rates, the backlog and the faults over time.

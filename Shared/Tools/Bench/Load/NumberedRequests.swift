@@ -1,5 +1,5 @@
 import CarameloChecking
-import CarameloSupport
+import CarameloHarness
 
 /// Makes the requests of a run by number. The same number gives the same request, apart from the run's prefix.
 struct NumberedRequests: Sendable {

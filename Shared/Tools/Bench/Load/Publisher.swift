@@ -1,6 +1,6 @@
 import CarameloAMQP
 import CarameloContract
-import CarameloSupport
+import CarameloHarness
 
 /// Publishes the commands of a batch on its own connection: persistent, mandatory and with confirms.
 struct Publisher: Sendable {

@@ -1,6 +1,6 @@
 import CarameloAMQP
 import CarameloContract
-import CarameloSupport
+import CarameloHarness
 
 /// Writes the commands of a script as messages, and judges what comes back.
 struct ScriptMessages: Sendable {

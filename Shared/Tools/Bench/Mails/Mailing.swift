@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 
 /// How fast notifier mails the confirmations that wait for it, to a ``SlowMailServer``.
 struct Mailing: Codable, Sendable {

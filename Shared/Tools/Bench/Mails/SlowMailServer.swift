@@ -1,5 +1,5 @@
+import CarameloHarness
 import CarameloLocking
-import CarameloSupport
 import Foundation
 
 /// An SMTP server on loopback that takes every mail after a delay. It reads only the `Message-ID`: the mail server of

@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// A plot with a logarithmic axis in milliseconds. Lengths are in pixels.

@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 /// The tables about the searches of `browse`. They have no rows if that kind was not measured.
 extension Results {

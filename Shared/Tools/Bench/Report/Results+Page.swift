@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 extension Results {

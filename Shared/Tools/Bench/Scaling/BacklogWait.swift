@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 /// How long one publisher's commands wait while booking-intake processes another publisher's backlog of the same kind.
 struct BacklogWait: Codable, Sendable {

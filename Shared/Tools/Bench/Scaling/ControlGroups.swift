@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// The place in the cgroup hierarchy in which this user can create cgroups with a CPU limit.

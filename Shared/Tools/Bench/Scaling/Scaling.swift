@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 /// The results of `--scaling`.
 struct Scaling: Codable, Sendable {

@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 
 /// Measures what additional replicas of booking-intake gain, and how one publisher's backlog delays another publisher.
 struct ScalingRun: Sendable {

@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 import Foundation
 
 /// A failure behind the broker. The raw values stand in `why.json`.

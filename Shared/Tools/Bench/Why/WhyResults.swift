@@ -1,5 +1,5 @@
 import CarameloCommandLine
-import CarameloSupport
+import CarameloHarness
 
 /// The waiting times of callers during each disturbance. Its property names are the keys of `why.json`.
 struct WhyResults: Codable, Sendable {

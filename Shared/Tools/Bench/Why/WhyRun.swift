@@ -1,4 +1,4 @@
-import CarameloSupport
+import CarameloHarness
 
 /// Measures what callers notice of one disturbance after the other, under a steady load.
 struct WhyRun: Sendable {
