@@ -1,17 +1,34 @@
 # Compiles, and makes the Debian package.
 
-# Debug builds are quicker like this. Backtraces still have lines; for a debugger use `swift build`.
+# These flags only shorten the build. Backtraces still have lines; for a debugger use `swift build`.
 readonly QUICKLY=(
-    -debug-info-format none -Xswiftc -gline-tables-only -Xswiftc -use-ld=lld -Xswiftc -index-ignore-system-modules
-    -Xswiftc -whole-module-optimization -Xswiftc -no-emit-module-separately-wmo -Xswiftc -num-threads -Xswiftc 2
+    -debug-info-format none -Xswiftc -gline-tables-only
     -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
 )
+# The compiler reads further flags from this file. SwiftPM does not, so a change of the file causes no rebuild.
+readonly compilation_mode=$root/.build/compilation-mode
+readonly DEBUG_FLAGS=(-Xswiftc -use-ld=lld -Xswiftc -index-ignore-system-modules -Xswiftc "@$compilation_mode")
+
+# A new clone compiles each module as a whole, which saves a third of the time. From the first edit on, modules are
+# compiled file by file, so that further edits recompile only the affected files. The mode never changes back: the
+# compiler's records of incremental builds (*.priors) would not match the object files.
+choose_compilation_mode() {
+    mkdir -p "$root/.build"
+    if [[ ! -e $compilation_mode ]]; then
+        say -whole-module-optimization -no-emit-module-separately-wmo -num-threads 1 \
+            -Xfrontend -enable-single-module-llvm-emission >"$compilation_mode"
+    fi
+    if compgen -G "$root/.build/*/debug/*.build/*.priors" >/dev/null ||
+        [[ -n $(find Services Shared Tests -name '*.swift' -newer "$compilation_mode" -print -quit) ]]; then
+        : >"$compilation_mode"
+    fi
+}
 
 # Runs SwiftPM: swiftpm build|package ARGUMENT...
-# Every command gets the same variables, so that the demo, the tests and the tools share one build. The compiler is faster
-# with huge pages. The scripts rely on the folders of the native build system, which is not the default from Swift 6.4 on.
+# The compiler is faster with huge pages. The scripts rely on the folders of the native build system, which is not the
+# default from Swift 6.4 on.
 swiftpm() {
-    CARAMELO_OPTIMISED_BYTES=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 \
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864 \
         swift "$1" --build-system native "${@:2}"
 }
 
@@ -36,14 +53,20 @@ setup_and_fetch() {
 compile() {
     local log=$local/build.log
     mkdir -p "$local"
-    [[ $* == *"-c release"* ]] || set -- "$@" "${QUICKLY[@]}"
-    if with_progress 30 "$log" swiftpm build "$@"; then
+    if [[ $* != *"-c release"* ]]; then
+        choose_compilation_mode
+        set -- "$@" "${DEBUG_FLAGS[@]}"
+    fi
+    if with_progress build_progress "$log" swiftpm build "$@" "${QUICKLY[@]}"; then
         grep -F ': warning: ' "$log" | grep -F -e "$root/Services/" -e "$root/Shared/" -e "$root/Tests/" | sort -u | head || true
         return
     fi
     grep -m 10 -A 8 'error:' "$log" >&2 || tail -n 40 "$log" >&2
     die "the build failed; all of its output is in ${log#"$root/"}"
 }
+
+# The compiler comments on its flags for every module.
+build_progress() { grep -avE '^(remark|warning): |^$' "$1" | tail -n 1; }
 
 # Compiles while the servers of folder $1 start: building needs the CPUs, starting mostly waits.
 compile_and_start_servers() {
@@ -66,14 +89,12 @@ build_command() {
 
 # The package contains Swift's runtime, so its programs are linked apart from the others, in a folder of their own.
 package_command() {
-    local debug='' configuration=release folder=$root/.build/package product
+    local debug='' configuration=release folder=$root/.build/package
     read_flags package debug "$@"
     if [[ -n $debug ]]; then configuration=debug; fi
     setup dpkg-dev python3
     step "Building ($configuration; several minutes the first time)"
-    for product in "${SERVICES[@]}" bookings; do
-        run compile -c "$configuration" --static-swift-stdlib --scratch-path "$folder" --product "$product"
-    done
+    CARAMELO_TARGETS=products run compile -c "$configuration" --static-swift-stdlib --scratch-path "$folder"
     step "Packing"
     run "$root/Services/Package/build" "$folder/$configuration" "$local/package"
 }

@@ -4,7 +4,7 @@ up_command() {
     local release='' configuration=debug folder=$local/up
     read_flags up release "$@"
     if [[ -n $release ]]; then configuration=release; fi
-    CARAMELO_WITHOUT_TESTS=1 setup_and_fetch
+    CARAMELO_TARGETS=services setup_and_fetch
     lock_folder "$folder"
     if any_service_runs "$folder"; then
         say "Already running, and left as it is. To run what you have changed since: ./dev down, then ./dev up"
@@ -12,7 +12,7 @@ up_command() {
         starting=$folder
     fi
     step "Building ($configuration), and starting RabbitMQ, PostgreSQL and Redis meanwhile"
-    CARAMELO_WITHOUT_TESTS=1 run compile_and_start_servers "$folder" -c "$configuration"
+    CARAMELO_TARGETS=services run compile_and_start_servers "$folder" -c "$configuration"
     step "Starting the services"
     export_servers "$folder"
     curl -fsS --noproxy '*' -u guest:guest -H 'Content-Type: application/json' \
