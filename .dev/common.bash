@@ -15,11 +15,11 @@ say() { printf '%s\n' "$@"; }
 # Prints what happens next, with the time since the start.
 step() { printf '%s[%d:%02d] %s%s\n' "$bold" $((SECONDS / 60)) $((SECONDS % 60)) "$*" "$plain"; }
 
-# Writes a command's output to a log, and prints the log's last line at an interval: with_progress SECONDS LOG COMMAND...
+# Writes a command's output to a log, and prints twice a minute what a function makes of the log:
+# with_progress FUNCTION LOG COMMAND...
 with_progress() {
-    "${@:3}" 2>&1 | tee "$2" | until timeout --foreground "$1" cat >/dev/null; do
-        # The compiler comments on its flags for every module.
-        printf '  %d:%02d  %.120s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$(grep -avE '^(remark|warning): |^$' "$2" | tail -n 1)"
+    "${@:3}" 2>&1 | tee "$2" | until timeout --foreground 30 cat >/dev/null; do
+        printf '  %d:%02d  %.120s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$("$1" "$2")"
     done
 }
 

@@ -3,7 +3,7 @@
 readonly SOURCES=(Package.swift Services Shared Tests)
 # Types are checked outside of Tests only, and not in these files, which are older than that check.
 readonly UNTYPED_PYTHON=(
-    Shared/Examples/python/{robust,simplest}.py .dev/generate/{chart,definitions,kustomize,tools}.py
+    Shared/Examples/python/{robust,simplest}.py .dev/generate/{chart,definitions,kustomize}.py
 )
 
 format_command() {
@@ -14,7 +14,7 @@ format_command() {
 
 lint_command() {
     read_flags lint '' "$@"
-    setup "${LINTERS[@]}"
+    setup_for lint
     lint
 }
 
@@ -34,11 +34,11 @@ lint() {
         mypy --strict --follow-imports=silent --ignore-missing-imports --no-error-summary --cache-dir="$local/mypy" \
             --config-file=.dev/mypy.ini "$file" || status=1
     done
-    Tests/Checks/Links/check || status=1
+    python_tests Links || status=1
     return "$status"
 }
 
-# The optimizer can break Mutex in asynchronous code; see Locked.swift. The tools are built as releases too.
+# The optimizer can break Mutex in asynchronous code; see Locked.swift.
 has_no_mutex() {
     grep -rnw Mutex --include='*.swift' --exclude=Locked.swift --exclude-dir=.build Services Shared || return 0
     say "Error: use Locked instead of Mutex"

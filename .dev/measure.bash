@@ -1,24 +1,17 @@
 # The commands that break and measure the system, each with servers of its own or against services elsewhere.
 
-# Runs the chaos program with servers in a folder, and with the programs that CARAMELO_CONFIGURATION names (debug):
-# break_everything FOLDER ARGUMENT...
-break_everything() {
-    local binaries=$root/.build/${CARAMELO_CONFIGURATION:-debug}
-    CARAMELO_TEST_SERVERS=$servers CARAMELO_TEST_FOLDER=$1 CARAMELO_TEST_BINARIES=$binaries \
-        "$binaries/caramelo-chaos" "${@:2}"
-}
-
 chaos_command() {
     local folder=$local/chaos-run configuration=${CARAMELO_CONFIGURATION:-debug} status=0
-    setup "${CHAOS[@]}"
+    setup_for chaos
     step "Building ($configuration)"
-    run compile -c "$configuration"
+    CARAMELO_TARGETS=products run compile -c "$configuration"
+    export CARAMELO_TEST_BINARIES=$root/.build/$configuration
     if has_option '--help|-h|--amqp-url' "$@"; then
         # It replaces this script: after Ctrl-C it still cancels its bookings there, and takes the time it needs.
-        CARAMELO_TEST_BINARIES=$root/.build/$configuration exec "$root/.build/$configuration/caramelo-chaos" "$@"
+        exec "$CARAMELO_TEST_BINARIES/caramelo-chaos" "$@"
     fi
     take_folder "$folder"
-    run break_everything "$folder" "$@" || status=$?
+    CARAMELO_TEST_SERVERS=$servers CARAMELO_TEST_FOLDER=$folder run chaos "$@" || status=$?
     if ((status != 0 && status != 2)); then keep_logs "$folder"; fi
     return "$status"
 }
@@ -30,7 +23,7 @@ bench_command() {
     if has_option --json "$@"; then exec >&2; fi
     setup
     step "Building (release; several minutes the first time)"
-    run compile -c release
+    CARAMELO_TARGETS=bench run compile -c release
     # As above: it still cancels its bookings.
     if has_option '--help|-h|--against' "$@"; then exec "$program" "$@" >&"$results"; fi
     "$program" "$@" --dry-run || return

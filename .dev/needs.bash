@@ -1,64 +1,81 @@
-# What each group of tests installs and builds.
+# Installs and builds what the columns PROGRAMS and NEEDS of tiers.bash name.
 
-readonly MAIL=(python3-aiosmtpd openssl)
-readonly POWER_CUTS=(fuse3 libfuse3-dev)
-readonly CHAOS=(faketime iproute2 iptables "${POWER_CUTS[@]}")
-readonly CONTRACT=(python3-yaml python3-jsonschema)
-readonly INTEGRATION=("${MAIL[@]}" "${POWER_CUTS[@]}" faketime pgbouncer prometheus python3-venv)
-readonly EXAMPLES=(
-    amqp-tools openssl python3-pika python3-aio-pika python3-psycopg2
-    golang-go golang-github-rabbitmq-amqp091-go-dev golang-github-lib-pq-dev
-    default-jdk-headless "$JAVA_CLIENT" libslf4j-java libgoogle-gson-java libpostgresql-jdbc-java
+readonly MAIL='python3-aiosmtpd openssl' POWER_CUTS='fuse3 libfuse3-dev' PYTEST='python3-pytest python3-yaml'
+# The Debian packages of each need, besides the libraries and servers.
+declare -rA PACKAGES_OF=(
+    [lint]="shellcheck mypy pyflakes3 $PYTEST"
+    [mail]=$MAIL
+    [power]=$POWER_CUTS
+    [chaos]="faketime iproute2 iptables $POWER_CUTS"
+    [integration]="$MAIL faketime pgbouncer prometheus python3-venv"
+    [contract]="$PYTEST python3-jsonschema"
+    [pika]="$PYTEST python3-pika"
+    [alerts]="$PYTEST $MAIL prometheus python3-pika"
+    [browser]='chromium python3-websocket'
+    [chart]="$PYTEST prometheus python3-pika python3-venv"
+    [kubernetes]="$MAIL iproute2 iptables prometheus python3-venv python3-yaml"
+    [packaging]='debootstrap patchelf'
+    [examples]="$PYTEST amqp-tools openssl python3-pika python3-aio-pika python3-psycopg2
+        golang-go golang-github-rabbitmq-amqp091-go-dev golang-github-lib-pq-dev
+        default-jdk-headless $JAVA_CLIENT libslf4j-java libgoogle-gson-java libpostgresql-jdbc-java"
+    # These only select Swift targets, or require root.
+    [modules]='' [tests]='' [broken]='' [bench]='' [root]='' [-]=''
 )
 
-# Prints the Debian packages that the groups $@ need, besides the libraries and servers.
-packages_for() {
-    local group
-    for group in "$@"; do
-        case $group in
-            quick) say "${LINTERS[@]}" "${CONTRACT[@]}" "${MAIL[@]}" ;;
-            demo) say python3-aiosmtpd ;;
-            services) say "${MAIL[@]}" faketime prometheus python3-venv ;;
-            letters) say "${POWER_CUTS[@]}" ;;
-            statistics | optimised | containers) ;;
-            faults) say "${MAIL[@]}" faketime pgbouncer prometheus python3-pika python3-yaml ;;
-            examples) say "${EXAMPLES[@]}" "${CONTRACT[@]}" ;;
-            releases) say "${EXAMPLES[@]}" ;;
-            broker) say python3-pika ;;
-            pages) say chromium python3-pika python3-websocket ;;
-            chart) say prometheus python3-pika python3-venv python3-yaml ;;
-            kubernetes*) say "${MAIL[@]}" iproute2 iptables prometheus python3-venv python3-yaml ;;
-            tools) say "${CHAOS[@]}" "${MAIL[@]}" ;;
-            cluster | updates) say "${CHAOS[@]}" ;;
-            chaos) say "${CHAOS[@]}" prometheus python3-pika python3-yaml ;;
-            users | servers | filtered) say "${INTEGRATION[@]}" python3-pika ;;
-            package) say debootstrap ;;
-            shipped) say patchelf ;;
-            *) say "the group $group is missing in .dev/needs.bash" >&2 && return 1 ;;
-        esac
-    done
-    say python3 procps
+# Installs the packages of the needs $@.
+setup_for() {
+    local need packages='python3 procps'
+    for need in "$@"; do packages+=" ${PACKAGES_OF[$need]}"; done
+    # shellcheck disable=SC2086 # The names are words.
+    setup $packages
 }
 
-# Compiles what the groups $@ need.
-compile_for() {
-    local group wanted=' '
-    for group in "$@"; do
-        case $group in
-            chart | package | containers | updates) ;;
-            demo | examples | broker | pages | releases) wanted+='programs ' ;;
-            kubernetes*) wanted+='programs chaos ' ;;
-            quick) wanted+='quick ' ;;
-            *) wanted+='tests ' ;;
-        esac
-    done
-    # Once all tests are built, leaving some out would only cause a rebuild.
-    if [[ $wanted == *' tests '* || ($wanted == *' quick '* && -d $root/.build/debug/ClusterTests.build) ]]; then
-        compile --build-tests
-    elif [[ $wanted == *' quick '* ]]; then
-        CARAMELO_QUICK_TESTS_ONLY=1 compile --build-tests
-    elif [[ $wanted == *' programs '* ]]; then
-        CARAMELO_WITHOUT_TESTS=1 compile
-        if [[ $wanted == *' chaos '* ]]; then compile --product caramelo-chaos; fi
+# Installs and builds what the selected parts need.
+prepare_parts() {
+    local needs builds
+    mapfile -t needs < <(for_each_part print_needs | sort -u)
+    builds=$(for_each_part print_builds | xargs)
+    # Docker builds the image with its own Swift.
+    if [[ -z $builds && ${needs[*]} == - ]]; then return; fi
+    # Root is asked for no password, so what the compiler doesn't need can be installed while it runs.
+    if ((EUID == 0)); then install_missing "${LIBRARIES[@]}"; else setup_for "${needs[@]}"; fi
+    run install_and_compile " $builds " "${needs[@]}"
+}
+
+print_needs() { say "${part_needs//,/$'\n'}"; }
+
+# Prints the builds of a part as CONFIGURATION:TARGETS, where TARGETS is a value of CARAMELO_TARGETS in Package.swift.
+# The Swift tests themselves are always a debug build.
+print_builds() {
+    if part_has modules; then say debug:edit && return; fi
+    if part_has broken; then say debug:all; fi
+    if part_has tests; then say debug:usual; fi
+    if part_has bench; then say "$part_programs:bench"; fi
+    if [[ $part_programs != none ]]; then say "$part_programs:products"; fi
+}
+
+# install_and_compile " BUILDS " NEED...
+install_and_compile() {
+    local installer debug='' release=''
+    setup_for "${@:2}" &
+    installer=$!
+    case $1 in
+        *debug:all*) debug=all ;;
+        *debug:usual* | *debug:edit*debug:products*) debug=usual ;;
+        *debug:products*) debug=products ;;
+        *debug:edit*) debug=edit ;;
+    esac
+    case $1 in
+        *release:bench*) release=bench ;;
+        *release:products*) release=products ;;
+    esac
+    if [[ -n $debug ]]; then
+        step "Building (debug)"
+        CARAMELO_TARGETS=$debug compile --build-tests
     fi
+    if [[ -n $release ]]; then
+        step "Building (release)"
+        CARAMELO_TARGETS=$release compile -c release
+    fi
+    wait "$installer"
 }

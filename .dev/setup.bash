@@ -4,16 +4,15 @@ readonly LIBRARIES=(
     librabbitmq-dev libpq-dev libhiredis-dev libcurl4-openssl-dev libminizip-dev libexpat1-dev zlib1g-dev pkg-config
 )
 readonly PACKAGES=("${LIBRARIES[@]}" rabbitmq-server postgresql redis-server jq tzdata curl)
-readonly LINTERS=(shellcheck mypy pyflakes3)
 # Debian testing lacks it at times; the examples in Java are not tested then.
 readonly JAVA_CLIENT=librabbitmq-client-java
 
 setup_command() {
-    local all='' groups=(demo quick) packages
+    local all='' debug='' names=(quick demo) filters=() needs
     read_flags setup all "$@"
-    if [[ -n $all ]]; then mapfile -t groups < <(group_names); fi
-    mapfile -t packages < <(packages_for "${groups[@]}")
-    setup "${packages[@]}"
+    if [[ -n $all ]]; then names=(); fi
+    mapfile -t needs < <(for_each_part print_needs)
+    setup_for "${needs[@]}"
 }
 
 require_swift() {

@@ -1,40 +1,46 @@
-# Tests the programs as they are shipped. The tests and the chaos command themselves remain debug builds.
+# Tests the programs as they are shipped.
 
-readonly SHIPPED_TESTS='^IntegrationTests\.(BadInputTests|MessagePropertyTests|ExtremeValueTests)/'
+readonly BAD_INPUT_TESTS='^IntegrationTests\.(BadInputTests|MessagePropertyTests|ExtremeValueTests)/'
+readonly SHORT_CHAOS=(
+    --seconds 20 --rate 100 --faults 'kill,kill-all,connections-closed,postgres-restarted,redis-restarted,listener-refuses'
+)
 
-# Builds only the shipped products, and links to them from folder $1.
-build_release_programs() {
-    local product
-    mkdir -p "$1"
-    CARAMELO_WITHOUT_TESTS=1 compile -c release
-    for product in "${SERVICES[@]}" bookings; do ln -sf "$root/.build/release/$product" "$1"; done
-}
-
-# Builds the Debian package, unpacks it, and links to its programs from folder $1.
-build_packaged_programs() {
-    build_package && dpkg-deb --extract "$local"/package/*.deb "$1.files" && mkdir "$1" &&
-        ln -s "$1.files"/usr/{bin/bookings,libexec/caramelo/*} "$1"
-}
+this_debian() { (. /etc/os-release && echo "$VERSION_CODENAME"); }
 
 build_package() {
     rm -rf "$local/package"
     "$root/dev" package
 }
 
-# Tests the programs in a folder with the C libraries of a Debian release: test_shipped FOLDER RELEASE
-test_shipped() {
-    local title="the ${1##*/} programs with the libraries of $2"
-    step "Preparing $title"
-    Shared/Tools/Servers/with-libraries "$2" "$1-$2" "$1"/* || return
-    test_programs "$1-$2" "$title"
+test_package() {
+    # Not in memory: a root folder needs devices and programs.
+    local debian=$local/debian mirror status=0
+    rm -rf --one-file-system "$debian"
+    # shellcheck disable=SC2016 # apt reads it.
+    mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' | grep -m1 '/debian/*$')
+    build_package && debootstrap --variant=minbase "$(this_debian)" "$debian" "$mirror" &&
+        Tests/Checks/Package/check "$debian" "$local"/package/*.deb || status=1
+    rm -rf --one-file-system "$debian"
+    return "$status"
 }
 
-# Sends bad input to the programs in a folder, and breaks them: test_programs FOLDER TITLE
-test_programs() {
-    local -x CARAMELO_TEST_BINARIES=$1
-    ln -sf "$root"/.build/debug/{carameloPackageTests.xctest,caramelo-chaos} "$1"
-    with_shared_servers part "Sending bad input to $2" swift_test --filter "$SHIPPED_TESTS" || return
-    # Without the fault `gaps`, which needs debug builds.
-    part "Breaking $2" env CARAMELO_TEST_FOLDER="$CARAMELO_TEST_FOLDER/${1##*/}" "$1/caramelo-chaos" --seconds 20 --rate 100 \
-        --faults kill,kill-all,connections-closed,postgres-restarted,redis-restarted,listener-refuses
+# Sends bad input to programs that use the C libraries of a Debian release, and injects faults:
+# test_shipped release|packaged RELEASE
+test_shipped() {
+    # Not in memory, where programs may not be executable.
+    local folder=$local/shipped programs
+    if [[ $2 == bookworm && $(this_debian) != bookworm ]]; then
+        say "unsupported: the C libraries of bookworm: programs must be built on bookworm"
+        return
+    fi
+    rm -rf "$folder"
+    if [[ $1 == packaged ]]; then
+        build_package && dpkg-deb --extract "$local"/package/*.deb "$folder" || return
+        programs=("$folder"/usr/{bin/{bookings,caramelo-chaos},libexec/caramelo/*})
+    else
+        programs=("${SERVICES[@]/#/$CARAMELO_TEST_BINARIES/}" "$CARAMELO_TEST_BINARIES"/{bookings,caramelo-chaos})
+    fi
+    Shared/Tools/Servers/with-libraries "$2" "$folder/programs" "${programs[@]}" || return
+    local -x CARAMELO_TEST_BINARIES=$folder/programs
+    with_servers swift_tests "$BAD_INPUT_TESTS" && chaos "${SHORT_CHAOS[@]}" && rm -rf "$folder"
 }

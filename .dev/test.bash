@@ -1,99 +1,88 @@
-# `./dev test`: builds, runs groups of tests one after the other, and sums up. A failure does not stop what follows.
+# `./dev test`: selects parts of the table in tiers.bash, builds, runs the parts one after the other, and sums up.
 
-readonly failures=$local/failures.log skips=$local/skips.log test_logs=$local/test-logs
+readonly TIERS=(edit ci release)
 
 test_command() {
-    local folder=$local/test groups=() filters=() all='' no_skips='' verbose='' group
+    local folder=$local/test names=() filters=() all='' list='' no_skips='' verbose='' debug='' resume=''
+    read_test_options "$@"
+    if [[ -n $list ]]; then for_each_part print_part && return; fi
+    if [[ -n $all ]]; then export CARAMELO_TEST_ALL=1; else export CARAMELO_SMALL_BROKER=1; fi
+    export CARAMELO_TEST_SERVERS=$servers CARAMELO_TEST_FOLDER=$folder
+
+    use_memory "$folder"
+    take_folder "$folder"
+    start_results
+    prepare_parts
+    for_each_part run_part
+    sum_up
+}
+
+# Sets the local variables of test_command.
+read_test_options() {
+    local known
+    known=$(say "${TIERS[@]}" && for_each_part print_part | awk '!seen[$1]++ { print $1 }')
     while (($#)); do
         case $1 in
-            --list) list_groups && return ;;
-            --all) all=1 ;;
             --no-skips) no_skips=1 ;;
-            --verbose) verbose=1 ;;
             --filter | --servers)
                 (($# > 1)) || wrong_usage "$1 needs a value"
                 set -- "$1=$2" "${@:3}"
                 continue
                 ;;
-            --filter=*) filters+=(--filter "${1#*=}") ;;
+            --filter=*) filters+=("${1#*=}") ;;
             --servers=*)
                 [[ ${1#*=} =~ ^[a-z]+$ ]] || wrong_usage "--servers needs the name of a Debian release, such as trixie"
                 ((EUID == 0)) || die "--servers needs root: the servers run below another root folder"
                 export CARAMELO_SERVERS_RELEASE=${1#*=}
                 ;;
-            -*) wrong_usage "test does not know $1" ;;
+            -*) read_flags test "all list verbose debug resume" "$1" ;;
             *)
-                grep -qxF -- "$1" <(group_names) || wrong_usage "there is no group $1; these are: $(group_names | xargs)"
-                groups+=("$1")
+                grep -qxF -- "$1" <<<"$known" || wrong_usage "there is no tier or group $1; these are: $(xargs <<<"$known")"
+                names+=("$1")
                 ;;
         esac
         shift
     done
     if ((${#filters[@]})); then
-        ((${#groups[@]} == 0)) || wrong_usage "--filter chooses among all Swift tests: leave the group out"
-        groups=(filtered) verbose=1
-    elif ((${#groups[@]} == 0)); then
-        if [[ -n $all ]]; then mapfile -t groups < <(group_names); else groups=(quick); fi
+        ((${#names[@]} == 0)) || wrong_usage "--filter chooses among all Swift tests: leave the tier or group out"
+        names=(filtered) verbose=1
+    elif ((${#names[@]} == 0)); then
+        [[ -n $all$list ]] || names=(edit)
+    elif is_named release && [[ -n $debug ]]; then
+        wrong_usage "the release tier tests release builds: leave --debug out"
     fi
-    if [[ -n $all ]]; then export CARAMELO_TEST_ALL=1; else export CARAMELO_SMALL_BROKER=1; fi
-    export CARAMELO_TEST_SERVERS=$servers CARAMELO_TEST_FOLDER=$folder CARAMELO_TEST_BINARIES=$root/.build/debug
-
-    use_memory "$folder"
-    take_folder "$folder"
-    : >"$failures"
-    : >"$skips"
-    rm -rf "$test_logs"
-    mkdir "$test_logs"
-    # The image is built by Docker, with a Swift of its own.
-    if [[ ${groups[*]} != containers ]]; then prepare_tests "${groups[@]}"; fi
-    for group in "${groups[@]}"; do run_group "$group" "${filters[@]}"; done
-    sum_up "$no_skips" "${groups[@]}"
+    [[ -n $(for_each_part print_part) ]] || wrong_usage "that tier has no part of that group; see ./dev test --list"
 }
 
-# Installs and builds what the groups $@ need.
-prepare_tests() {
-    local packages
-    mapfile -t packages < <(packages_for "$@")
-    if [[ " $* " == *' tools '* || " $* " == *' chaos '* ]]; then export CARAMELO_BROKEN_CONSUMERS=1; fi
-    # Root is asked for no password, so what the compiler doesn't need can be installed while it runs.
-    if ((EUID == 0)); then install_missing "${LIBRARIES[@]}"; else setup "${packages[@]}"; fi
-    step "Building"
-    run install_and_compile "$@"
-}
+# Succeeds if the tier or group $1 is selected.
+is_named() { [[ " ${names[*]} " == *" $1 "* ]]; }
 
-install_and_compile() {
-    local installer
-    setup "${packages[@]}" &
-    installer=$!
-    compile_for "$@"
-    wait "$installer"
-}
-
-# Runs a group in the empty folder of the tests, and stops whatever it has started: run_group NAME ARGUMENT...
-run_group() {
-    local current_group=$1 before start=$SECONDS
-    before=$(wc -l <"$failures")
-    run "group_${1//-/_}" "${@:2}" || say "failed: $1 ended early" >>"$failures"
-    [[ -e $test_logs/$1.log ]] || say "not run: $1: none of its tests has run" >>"$skips"
-    if (($(wc -l <"$failures") > before)); then keep_logs "$CARAMELO_TEST_FOLDER" "$test_logs/$1"; fi
-    empty_folder "$CARAMELO_TEST_FOLDER"
-    step "$1 took $(((SECONDS - start) / 60)) min $(((SECONDS - start) % 60)) s"
-}
-
-# Prints the last lines, which are what people see of a long run: sum_up NO-SKIPS GROUP...
-sum_up() {
-    local verdict="The tests passed" status=0 colour=$green
-    if [[ -s $skips ]]; then verdict+=", but some were left out"; fi
-    if [[ -n $1 ]] && grep -qE '^(skipped|not run): ' "$skips"; then
-        verdict="The tests failed, because some were skipped" status=1
+# Calls function $1 for each selected part, with the part's command as arguments, and its columns as variables.
+# Tiers and groups restrict each other. Without names, all parts are selected.
+for_each_part() {
+    local visit=$1 has_tier='' has_group='' name
+    for name in "${names[@]}"; do
+        if [[ " ${TIERS[*]} " == *" $name "* ]]; then has_tier=1; else has_group=1; fi
+    done
+    if ((${#filters[@]})); then
+        part ci filtered debug tests,integration,power,pika "${filters[*]}" with_servers swift_tests "${filters[@]}"
+    else
+        declare_parts
     fi
-    if [[ -s $failures ]]; then verdict="The tests failed" status=1; fi
-    if ((status)); then colour=$red; fi
-    cat "$failures"
-    sort -u "$skips"
-    step "$colour$verdict$plain: ${*:2}"
-    return "$status"
 }
+
+# A row of the table.
+part() {
+    local part_tier=$1 part_group=$2 part_programs=$3 part_needs=$4 part_title=$5
+    if [[ -n $has_tier ]] && ! is_named "$part_tier"; then return; fi
+    if [[ -n $has_group ]] && ! is_named "$part_group"; then return; fi
+    if [[ -n $debug && $part_programs == release ]]; then part_programs=debug; fi
+    "$visit" "${@:6}"
+}
+
+part_has() { [[ ,$part_needs, == *,$1,* ]]; }
+
+print_part() { printf '%-16s %-8s %s\n' "$part_group" "$part_tier" "$part_title"; }
 
 # Makes folder $1 a link into /dev/shm if there is room. On a slow disk the servers would wait for each flush. Nothing
 # is lost by it: the tests kill servers, not this machine.

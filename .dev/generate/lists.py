@@ -2,7 +2,7 @@
 """Rewrites the lists of services, queues and keys inside files that are otherwise written by hand.
 
 These files are used without the rest of the project, so they can't read the sources themselves.
-Tests/Checks/Dev/services checks the files that need a hand-written entry for each service.
+Tests/Checks/Dev/test_services.py checks the files that need a hand-written entry for each service.
 """
 
 import json

@@ -1,5 +1,5 @@
-# One job for each group of `./dev test --list`. The long groups run at night, or when somebody starts the workflow.
-# The groups `kubernetes*` are left out: they need cgroups v1, which GitHub's runners lack.
+# Each push runs the first two tiers of `./dev test` in one job, which builds once. The release tier runs at night or on
+# request, with one job for each group. The groups `kubernetes*` need cgroups v1, which GitHub's runners lack.
 name: Test
 
 on:
@@ -25,11 +25,12 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - id: list
-        env:
-          WHEN: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'change' || 'change|night' }}
         run: |
-          names=$(./dev test --list | awk -v when="$WHEN" '$2 ~ when && $1 !~ /^kubernetes/ { print $1 }' | jq -cnR '[inputs]')
-          echo "names=$names" >>"$GITHUB_OUTPUT"
+          names=ci
+          if [[ $GITHUB_EVENT_NAME == schedule || $GITHUB_EVENT_NAME == workflow_dispatch ]]; then
+            names+=" $(./dev test release --list | awk '$1 !~ /^kubernetes/ && !seen[$1]++ { print $1 }' | xargs)"
+          fi
+          echo "names=$(jq -cR 'split(" ")' <<<"$names")" >>"$GITHUB_OUTPUT"
 
   test:
     name: ${{ matrix.group }}
@@ -51,16 +52,18 @@ jobs:
           # The checks of the releases read their commits.
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
-      - if: matrix.group == 'chart'
+      - if: matrix.group == 'ci'
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - env:
+      - if: matrix.group == 'ci'
+        run: .ci/run
+      - if: matrix.group != 'ci'
+        env:
           GROUP: ${{ matrix.group }}
-          CARAMELO_WARNINGS_AS_ERRORS: 1
           # With the newest servers, as .ci/run; Compose has its own.
           SERVERS: ${{ matrix.group != 'containers' && '--servers=forky' || '' }}
-        run: ./dev test --no-skips ${SERVERS:+"$SERVERS"} "$GROUP"
+        run: ./dev test release ${SERVERS:+"$SERVERS"} "$GROUP"
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

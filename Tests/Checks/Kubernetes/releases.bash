@@ -1,4 +1,4 @@
-# Upgrades from each release's chart with Helm itself, which Tests/Checks/Chart/releases.py only imitates. No pod runs.
+# Upgrades from each release's chart with Helm itself, which Tests/Checks/Chart/test_released_values.py only imitates. No pod runs.
 
 # without_pods COMMAND...
 without_pods() {

@@ -33,14 +33,14 @@ import Testing
     }
 
     @Test("give the same request again", arguments: ["2026-11-18", "2028-01-01"])
-    func known(today: String) throws {
+    func expensiveKnownQuestions(today: String) throws {
         let sample = try Sample(today: today)
         for line in try Sample.lines() { check(line.questions, sample) }
     }
 
     /// A question that ended the service would also end it again with each redelivery.
     @Test("do so after any change of a question's words")
-    func changed() throws {
+    func expensiveChangedQuestions() throws {
         let sample = try Sample()
         let questions = try Sample.lines().flatMap(\.questions).map(\.entries)
         let odd = ["?", "@", "a@", "31", "0", "1st", "9223372036854775807", "2026-02-30", "\u{0}", "👩‍👩‍👧", "１２", "y"]

@@ -190,7 +190,7 @@ struct BatchTests {
     }
 
     @Test("a batch of large commands ends at 2 MiB")
-    func largeCommands() async throws {
+    func expensiveLargeCommands() async throws {
         try await Intake.with { intake in
             // 64 KiB in the inbox's Base64.
             let command = SampleMessage("booking.change", String(repeating: " ", count: 49_152))

@@ -66,7 +66,7 @@ struct CancellationHandlerTests {
     private enum Step { case request, price, cancel }
 
     @Test("give the same result for every order of request, price and cancellation, each sent twice")
-    func orders() async throws {
+    func expensiveOrders() async throws {
         try await Intake.with { intake in
             let kept = ordersWithDuplicates([Step.request, .price])
             let orders = kept + ordersWithDuplicates([Step.request, .price, .cancel])

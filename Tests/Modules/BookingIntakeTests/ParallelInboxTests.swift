@@ -184,7 +184,7 @@ struct ParallelInboxTests {
     }
 
     @Test("a full inbox takes no more commands from that queue until it has room")
-    func capacity() async throws {
+    func expensiveCapacity() async throws {
         try await Intake.with { intake in
             let request = SampleRequest()
             try await intake.book(request)

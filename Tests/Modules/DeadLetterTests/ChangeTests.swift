@@ -103,7 +103,7 @@ struct JQTests {
     @Test(
         "end at their limits of time, memory and output",
         arguments: ["def f: f; f", "[range(1e9)]", "\"x\" * 9000000"])
-    func limits(program: String) async throws {
+    func expensiveLimits(program: String) async throws {
         let result = try? await run(program, "{}")
         #expect(result?[0].hasPrefix("✘") ?? true)
     }

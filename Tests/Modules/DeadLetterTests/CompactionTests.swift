@@ -150,7 +150,7 @@ import Testing
 
     @Test(
         "a compacted state is the same, and later records have the same effect", arguments: 1...60)
-    func same(seed: UInt64) throws {
+    func expensiveSameState(seed: UInt64) throws {
         var random = SplitMix(state: seed)
         var stream = Stream(isFormat1: seed.isMultiple(of: 2))
         for step in 0..<200 { stream.write(anything(step, stream.state, &random)) }
@@ -176,7 +176,7 @@ import Testing
     }
 
     @Test("a log that has letters gets those of another one, once", arguments: 61...90)
-    func intoAnother(seed: UInt64) throws {
+    func expensiveMerge(seed: UInt64) throws {
         var random = SplitMix(state: seed)
         var stream = Stream(isFormat1: seed.isMultiple(of: 2))
         var other = Stream()

@@ -44,7 +44,7 @@ struct UrgencyTests {
     }
 
     @Test("and other mails in the broker hold a welcome mail back, although connections are free")
-    func welcomeWaits() async throws {
+    func expensiveWelcomeWaits() async throws {
         let replica = try notifications(server)
         let event = CustomerRegistered(
             requestID: "request-1", bookingNumber: 1042, occurredAt: .now, email: "juan@example.com",

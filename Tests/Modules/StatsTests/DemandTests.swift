@@ -49,7 +49,7 @@ import Testing
     @Test(
         "of four weeks are better than repeating the four weeks before, and four of five are within their bounds",
         arguments: ["hotel_bookings_2015_2017.csv", "seattle_flights_2014_2015.csv"])
-    func accuracy(file: String) throws {
+    func expensiveAccuracy(file: String) throws {
         var error = 0.0
         var naive = 0.0
         var inside = 0

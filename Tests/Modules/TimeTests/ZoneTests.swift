@@ -11,7 +11,7 @@ struct ZoneTests {
     @Test(
         "each zone of the system has the offsets that the C library finds",
         arguments: ["1965,1975", "2024,2042", "2399,2401"])
-    func allZones(years: String) async throws {
+    func expensiveAllZones(years: String) async throws {
         let table = try String(contentsOfFile: "/usr/share/zoneinfo/zone.tab", encoding: .utf8)
         let zones = table.split(separator: "\n").filter { !$0.hasPrefix("#") }.map {
             String($0.split(separator: "\t")[2])

@@ -1,0 +1,93 @@
+# The table of all tests. A row is a part, which starts the servers that it needs in an empty folder:
+#
+#   part TIER GROUP PROGRAMS NEEDS TITLE COMMAND...
+#
+# TIER is `edit` (plain `./dev test`), `ci` or `release`. GROUP is a name by which `./dev test GROUP` selects parts.
+# PROGRAMS is the build of the services under test. Outside the first tier it is `debug` only if the part needs crash
+# points (the fault `gaps`) or Swift modules. needs.bash defines the NEEDS, and parts.bash most of the commands.
+
+declare_parts() {
+    part edit quick none lint,contract "Format, scripts, types and links" lint
+    part edit quick debug modules,contract "Generated files" check_generated
+    part edit quick none contract "The published contract" python_tests PublishedContract
+    part edit quick debug modules,mail "The modules, and a pass through all services with a killed consumer" \
+        with_servers test_modules
+
+    part ci tools none contract "./dev and the generators" python_tests Dev
+    part ci demo none mail "The demo" env -u CARAMELO_SMALL_BROKER ./dev demo
+    part ci services release tests,mail "Bookings, flights, trips, logins and random commands" \
+        with_servers swift_tests "$(tests_in Basics)" '^ModelTests\.'
+    part ci services release tests,integration "Import, mail, traces, language models and broker users" \
+        with_servers swift_tests "$(tests_in Services)"
+    part ci services debug tests,mail "The SMTP client" swift_tests '^SMTPTests\.'
+    part ci letters release tests,power "Dead letters" \
+        with_servers swift_tests "$(tests_in Letters)" '^DeadLetterTests\.JournalTests'
+    part ci statistics release tests "Statistics" with_servers swift_tests "$(tests_in Statistics)"
+    part ci faults debug tests,integration "The PostgreSQL and Redis clients" \
+        with_servers swift_tests '^(Postgres|Redis)Tests\.'
+    part ci faults release tests,integration "Alarms, TLS, failovers and quarantine" \
+        with_servers swift_tests "$(tests_in Faults)"
+    part ci tools debug tests "The modules of the chaos verifier" swift_tests '^ChaosTests\.'
+    part ci services debug tests,mail "The expensive tests of the modules" with_servers swift_tests "$EXPENSIVE_TESTS"
+    part ci faults debug - "Services killed at crash points" \
+        chaos --seconds 15 --rate 100 --faults kill,kill-several,kill-all,gaps
+    part ci optimised release - "Killed services and restarted servers" chaos "${SHORT_CHAOS[@]}"
+    part ci examples release examples,contract "The live contract, permissions, the examples and SQL plans" \
+        python_tests Live Examples Statements
+    part ci broker release pika "Broker setup, publishers and the doctor" python_tests Broker
+    part ci pages release browser,pika "Both pages in a browser" python_tests Page
+    part ci releases release examples "Compatibility with every release" python_tests Releases
+    part ci chart none chart "The chart, the manifests, the alert rules and the dashboards" python_tests Chart
+
+    part release faults debug - "Killed services and servers" chaos --seconds 60 --rate 150 --faults \
+        kill,kill-all,gaps,connections-closed,rabbitmq-killed,postgres-killed,postgres-restarted,redis-killed,redis-wiped
+    # Long enough to cut off booking-intake in both ways, and stats in one.
+    part release faults release - "A PostgreSQL failover, and disconnected replicas" \
+        chaos --seconds 21 --rate 50 --faults postgres-failover,cut-off
+    part release faults release - "Refused events, locked rows, a dump and logical replication" \
+        chaos --seconds 50 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published,row-locked
+    part release faults release - "Health under load" chaos --seconds 25 --rate 150 --faults none --require-flight
+    part release faults release - "A rollout under load" chaos --rollout sigterm --rounds 1 --rate 100 --seconds 240
+    part release faults release alerts "The alerts with Prometheus" python_tests Alerts
+    part release optimised release tests,mail "Bad input and 10,000 random commands" \
+        with CARAMELO_TEST_ALL=1 with_servers swift_tests "$BAD_INPUT_TESTS" WholeSystemTests
+    part release tools debug tests,mail "swift test without servers" test_without_servers
+    part release tools release tests,bench "The benchmark" with_servers swift_tests '^BenchTests\.'
+    part release tools debug broken,pika "The verifier finds broken services" python_tests Chaos
+    part release chaos debug broken,pika "The verifier finds broken services from outside" long_python_tests Chaos
+    part release chaos release chaos "600 s of all faults" long_chaos
+    part release chaos debug chaos "600 s of all faults, with crash points" long_chaos
+    part release chaos release alerts "The alerts in all other outages" long_python_tests Alerts
+    part release cluster release root,tests,chaos "Three broker nodes" with_servers swift_tests '^ClusterTests\.'
+    part release cluster release root,chaos "Power cuts of single nodes" chaos --cluster --faults power-cut --rate 50
+    part release cluster release root,chaos "Restarts of the nodes" chaos --cluster --faults rabbitmq-stopped --rate 50
+    part release updates release chaos "Rollouts by SIGTERM at full load" test_rollout sigterm --max-p99 2
+    part release updates release chaos "Rollouts by SIGKILL at full load" test_rollout sigkill
+    part release updates release chaos "An upgrade from the previous release, and a rollback" test_upgrade
+    part release users release tests,integration,power,pika "All integration tests with the least permissions" \
+        with CARAMELO_TEST_BROKER_USERS=1 with_servers swift_tests '^IntegrationTests\.'
+    local debian
+    for debian in bookworm forky; do
+        part release servers release root,tests,integration,power,pika "All integration tests with the servers of $debian" \
+            with CARAMELO_SERVERS_RELEASE=$debian with_servers swift_tests '^IntegrationTests\.'
+    done
+    for debian in bookworm trixie forky; do
+        part release servers release root,pika "Broker setup with the broker of $debian" \
+            with CARAMELO_SERVERS_RELEASE=$debian python_tests Broker
+    done
+    part release kubernetes release kubernetes "The chart in a cluster" test_kubernetes
+    part release kubernetes-long none chart "The chart's security policies" long_python_tests Chart
+    part release kubernetes-long release kubernetes "Drains, lost nodes and rollbacks" test_kubernetes --all
+    part release kubernetes-ha release kubernetes "A lost broker node in Kubernetes" test_kubernetes --brokers
+    part release kubernetes-ipv6 release kubernetes "An IPv6-only cluster" test_kubernetes --ipv6
+    part release kubernetes-ipv6 release kubernetes "A dual-stack cluster" test_kubernetes --dual-stack
+    part release kubernetes-prod release kubernetes "The manual's steps to production" test_kubernetes --production
+    part release package none root,packaging "The Debian package in an empty Debian" test_package
+    for debian in bookworm forky; do
+        part release shipped release root,tests,packaging "The release build with the C libraries of $debian" \
+            test_shipped release $debian
+        part release shipped none root,tests,packaging "The packaged programs with the C libraries of $debian" \
+            test_shipped packaged $debian
+    done
+    part release containers none - "The image and docker-compose.yml" Tests/Checks/Containers/check
+}
