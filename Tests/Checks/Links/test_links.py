@@ -15,7 +15,8 @@ def test_relative_links_resolve():
 def test_indexes_list_every_page():
     listed = {(index.parent / link.partition("#")[0]).resolve() for index in INDEXES for link in links(index)}
     pages = {page for page in (ROOT / "docs").rglob("*.md") if not page.read_text(encoding="utf-8").startswith("# Moved\n")}
-    assert not pages - listed - {INDEXES[0]}, "add these pages to docs/README.md"
+    unlisted = sorted(str(page.relative_to(ROOT)) for page in pages - listed - {INDEXES[0]})
+    assert not unlisted, f"add to docs/README.md: {unlisted}"
 
 
 def test_released_pages_exist():

@@ -70,4 +70,4 @@ def run_check(*command: str | Path, env: Mapping[str, str] | None = None) -> Non
     output = output_of(*command, env={**os.environ, **(env or {})}, cwd=ROOT, stderr=subprocess.STDOUT, timeout=None)
     print(output)
     if skips := re.findall(r"^(?:skipped|unsupported): .*", output, re.MULTILINE):
-        pytest.skip("\n".join(line.removeprefix("skipped: ") for line in skips))
+        pytest.skip("\n".join(line.removeprefix("skipped: ") for line in dict.fromkeys(skips)))
