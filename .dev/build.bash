@@ -78,12 +78,12 @@ compile_and_start_servers() {
 }
 
 build_command() {
-    local release='' configuration=debug
+    local release='' configuration=debug targets=usual
     read_flags build release "$@"
-    if [[ -n $release ]]; then configuration=release; fi
+    if [[ -n $release ]]; then configuration=release targets=products; fi
     setup
     step "Building ($configuration)"
-    run compile -c "$configuration"
+    CARAMELO_TARGETS=$targets run compile -c "$configuration"
     step "Built: .build/$configuration"
 }
 
