@@ -103,7 +103,7 @@ struct ConnectionTests {
     @Test("The session speaks UTF-8, ISO dates and UTC, and has its name")
     func session() async throws {
         let row = try #require(
-            try await connect().query(
+            try await connect(statementLimit: .seconds(30)).query(
                 """
                 SELECT timestamptz '2026-12-01T05:00:00-05', current_setting('client_encoding'),
                     current_setting('application_name'), current_setting('statement_timeout')
