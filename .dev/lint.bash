@@ -5,6 +5,8 @@ readonly SOURCES=(Package.swift Services Shared Tests)
 readonly UNTYPED_PYTHON=(
     Shared/Examples/python/{robust,simplest}.py .dev/generate/{chart,definitions,kustomize}.py
 )
+# Findings are ignored in these sourced files, which belong to the system or are older than the check of sourced files.
+readonly UNCHECKED_SHELL='^/etc/|^[^:]*/(demo|running|postgres|rabbitmq|shop)\.bash:'
 
 format_command() {
     read_flags format '' "$@"
@@ -25,7 +27,8 @@ lint() {
     has_no_mutex || status=1
     # Sourced files are checked with the scripts that source them.
     mapfile -t shell < <(scripts_for '(ba)?sh')
-    shellcheck --external-sources --source-path=SCRIPTDIR:Shared/Tools/Servers "${shell[@]}" || status=1
+    if grep -vE "$UNCHECKED_SHELL" <(shellcheck --external-sources --check-sourced --format=gcc \
+        --source-path=SCRIPTDIR:Shared/Tools/Servers "${shell[@]}" 2>&1); then status=1; fi
     mapfile -t python < <({ find "${SOURCES[@]}" .dev -name '*.py' && scripts_for 'python3?'; } | sort -u)
     pyflakes3 "${python[@]}" || status=1
     # One by one, since each script is a program of its own.
