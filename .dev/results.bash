@@ -61,9 +61,9 @@ logged() {
 count_tests() {
     local events=$CARAMELO_TEST_FOLDER/events.jsonl count
     if [[ -e $events ]]; then
-        say "$(tests_with testEnded "$events" | wc -l) of $(tests_with testStarted "$events" | wc -l) tests finished"
+        say "finished tests: $(tests_with testEnded "$events" | wc -l) of $(tests_with testStarted "$events" | wc -l)"
     elif count=$(grep -acE '::.* (PASSED|FAILED|SKIPPED|ERROR)|^(ok|FAILED) ' "$1"); then
-        say "$count tests finished"
+        say "finished tests: $count"
     else
         say running
     fi

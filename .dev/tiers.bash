@@ -4,7 +4,8 @@
 #
 # TIER is `edit` (plain `./dev test`), `ci` or `release`. GROUP is a name by which `./dev test GROUP` selects parts.
 # PROGRAMS is the build of the services under test. Outside the first tier it is `debug` only if the part needs crash
-# points (the fault `gaps`) or Swift modules. needs.bash defines the NEEDS, and parts.bash most of the commands.
+# points (the fault `gaps`) or runs no service. needs.bash defines the NEEDS, and parts.bash most of the commands.
+# With its builds, the tier `ci` must take less than 45 minutes on 2 cores.
 
 declare_parts() {
     part edit quick none lint,contract "Format, scripts, types and links" lint
@@ -20,8 +21,6 @@ declare_parts() {
     part ci services release tests,integration "Import, mail, traces, language models and broker users" \
         with_servers swift_tests "$(tests_in Services)"
     part ci services debug tests,mail "The SMTP client" swift_tests '^SMTPTests\.'
-    part ci letters release tests,power "Dead letters" \
-        with_servers swift_tests "$(tests_in Letters)" '^DeadLetterTests\.JournalTests'
     part ci statistics release tests "Statistics" with_servers swift_tests "$(tests_in Statistics)"
     part ci faults debug tests,integration "The PostgreSQL and Redis clients" \
         with_servers swift_tests '^(Postgres|Redis)Tests\.'
@@ -34,11 +33,14 @@ declare_parts() {
     part ci optimised release - "Killed services and restarted servers" chaos "${SHORT_CHAOS[@]}"
     part ci examples release examples,contract "The live contract, permissions, the examples and SQL plans" \
         python_tests Live Examples Statements
-    part ci broker release pika "Broker setup, publishers and the doctor" python_tests Broker
-    part ci pages release browser,pika "Both pages in a browser" python_tests Page
-    part ci releases release examples "Compatibility with every release" python_tests Releases
+    part ci releases release examples "The commands, library and stored data of every release" python_tests Releases
     part ci chart none chart "The chart, the manifests, the alert rules and the dashboards" python_tests Chart
 
+    part release letters release tests,power "Dead letters" \
+        with_servers swift_tests "$(tests_in Letters)" '^DeadLetterTests\.JournalTests'
+    part release broker release pika "Broker setup, publishers and the doctor" python_tests Broker
+    part release pages release browser,pika "Both pages in a browser" python_tests Page
+    part release releases release examples "The examples of every release" long_python_tests Releases
     part release faults debug - "Killed services and servers" chaos --seconds 60 --rate 150 --faults \
         kill,kill-all,gaps,connections-closed,rabbitmq-killed,postgres-killed,postgres-restarted,redis-killed,redis-wiped
     # Long enough to cut off booking-intake in both ways, and stats in one.
