@@ -23,6 +23,8 @@ struct BookingIntake: AsyncParsableCommand {
                 "REQUIRE_FLIGHT": "1 rejects requests without a flight_id (0)",
                 "HOLD_MAX_SECONDS": "the longest time for which seats can be held (1800)",
                 "HOLD_MAX_SEATS": "the most seats that one publisher can hold at a time (2000)",
+                "BROKER_FAILOVER_SECONDS":
+                    "the wait for the messages of a lost broker node; 30 with the shipped settings (150)",
             ]),
         version: Contract.version)
 
@@ -39,7 +41,9 @@ struct BookingIntake: AsyncParsableCommand {
                 url: url, files: service.settings.files,
                 publishesChanges: try service.settings.flag("PUBLISH_BOOKING_CHANGED", default: true),
                 sale: try SaleSettings(service.settings), logger: logger)
-            let handlers = Handlers(store: store, clock: clock, retrySchedule: service.retrySchedule)
+            let handlers = Handlers(
+                store: store, clock: clock, retrySchedule: service.retrySchedule,
+                failoverTime: try service.settings.brokerFailoverTime())
             if let plan = maintenance.plan(handlers.inbox) { return plan }
             let health = Subscription(healthOf: .bookingIntake, service, dependency: "PostgreSQL") { health in
                 try await store.requireOwnCurrency()

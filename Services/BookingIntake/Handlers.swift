@@ -13,12 +13,12 @@ struct Handlers: Sendable {
     private let counters = BookingCounters()
 
     /// - Parameter clock: has the time zone of the days in lists.
-    init(store: BookingStore, clock: LocalClock, retrySchedule: RetryLadder) {
+    init(store: BookingStore, clock: LocalClock, retrySchedule: RetryLadder, failoverTime: Duration) {
         self.store = store
         self.clock = clock
         logins = Logins(store: store)
         rebuilds = Rebuilds(store: store)
-        inbox = CommandInbox(store: store, logins: logins)
+        inbox = CommandInbox(store: store, logins: logins, failoverTime: failoverTime)
         executor = InboxExecutor(inbox: inbox, counters: counters, limits: WaitLimits(retrySchedule: retrySchedule))
     }
 

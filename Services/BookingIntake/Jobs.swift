@@ -1,3 +1,4 @@
+import CarameloContract
 import CarameloRuntime
 
 extension Handlers {
@@ -6,6 +7,7 @@ extension Handlers {
         let sweeper = Sweeper(store: store, timeout: .seconds(settings.fastRetry ? 12 : 120))
         let checkpoints = CheckpointPublisher(store: store, interval: .seconds(settings.fastRetry ? 1 : 10))
         let watch = InboxWatch(inbox: inbox)
+        let registry = ConsumerRegistry(store: store)
         // While one executor waits for the broker, the other uses the database.
         var second = executor
         second.takesSuspects = false
@@ -17,8 +19,12 @@ extension Handlers {
         }
         return executors + [
             BackgroundJob("waiting commands", retryDelay: InboxWatch.longInterval, wokenBy: inbox.waiting) {
-                .after(try await watch.round(broker))
+                let delay = try await watch.round(broker)
+                let age = Duration.seconds(2 * ServiceHealth.stallSeconds)
+                broker.health.reportStall(of: QueueName.aftersales, .service, await watch.stall, age: age)
+                return .after(delay)
             },
+            BackgroundJob("consumer reports", every: .milliseconds(500)) { try await registry.round(broker) },
             BackgroundJob("heartbeat", every: .seconds(1), work: store.beat),
             BackgroundJob("refused events", every: .seconds(1)) {
                 try await RefusedEvents(store: store).round(broker.offer)

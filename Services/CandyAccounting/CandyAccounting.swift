@@ -31,8 +31,7 @@ struct CandyAccounting: AsyncParsableCommand {
                     Subscription(
                         each: QueueName.candies, reading: { try CandyEvent($0, maximumAge: candies.maximumAge) },
                         thread: .publisher, handle: candies.account),
-                    Subscription(
-                        QueueName.settled, handlers: [Handler(\.figuresSettled, candies.complete)], thread: .publisher),
+                    Subscription(QueueName.settled, handlers: [Handler(\.figuresSettled, candies.complete)]),
                     Subscription(healthOf: .candyAccounting, service),
                 ], prepare: candies.currency.checkSetting)
         }

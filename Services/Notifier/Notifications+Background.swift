@@ -31,6 +31,9 @@ extension Notifications {
             Self.job("mail backlog", every: .milliseconds(250)) { await backlog.measure(broker) },
             Self.job("follow-up mails", every: .seconds(1)) { await followUps.check() },
             Self.job("recipient probe", every: .seconds(1)) { await mailer.monitor.probeRecipients() },
+            Self.job("mail progress", every: .seconds(1)) {
+                broker.health.reportStall(of: QueueName.notifications, .service, mailer.monitor.stall())
+            },
         ]
     }
 

@@ -46,10 +46,13 @@ struct Notifier: AsyncParsableCommand {
             // Workers that send mails mostly wait, so they share a thread.
             let thread: HandlerThread = notifications.mailer == nil ? .own : .executor(ConnectionThread(name: "work"))
             let mails = (QueueName.bookingMails + [QueueName.welcomes]).map { queue in
-                Subscription(
+                var subscription = Subscription(
                     each: queue, reading: { try Notification($0) }, batchLimit: notifications.batchLimit,
                     workers: notifications.workers,
                     thread: thread, handle: notifications.handle)
+                // Single mails fail because of their recipients. `MailServerMonitor` reports when all fail.
+                subscription.failuresAreStalls = false
+                return subscription
             }
             let health = Subscription(healthOf: .notifier, service, dependency: "mail") { health in
                 await notifications.describe(&health)

@@ -18,7 +18,7 @@ struct Pricing: AsyncParsableCommand {
                 Subscription(
                     each: QueueName.accepted, reading: BookingAccepted.init(bodyOf:), thread: .publisher,
                     handle: prices.price),
-                Subscription(QueueName.quotes, handlers: [Handler(\.quoteFared, prices.quote)], thread: .publisher),
+                Subscription(QueueName.quotes, handlers: [Handler(\.quoteFared, prices.quote)]),
                 Subscription(healthOf: .pricing, service),
             ])
         }

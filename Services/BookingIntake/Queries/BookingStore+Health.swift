@@ -25,7 +25,6 @@ extension BookingStore {
         health.commands = ServiceHealth.Waiting(
             count: inbox.commands, since: inbox.commands == 0 ? nil : now.advanced(bySeconds: -inbox.oldestSeconds))
         health.due = try await oldestDueCommand()
-        health.stalls = try await abandonedLeases()
         let refusals = try await refusals()
         if !refusals.isEmpty { health.refusals = refusals }
         return health

@@ -132,7 +132,7 @@ package final class ChainSender: Sendable {
 
     private func take(_ incoming: AMQPIncoming, _ progress: inout Progress) throws {
         switch incoming {
-        case .confirmed(let last, let isMultiple):
+        case .confirmed(let last, let isMultiple, _):
             let tags = isMultiple ? progress.unconfirmed.keys.filter { $0 <= last } : [last]
             for tag in tags {
                 if let place = progress.unconfirmed.removeValue(forKey: tag) { confirm(place, &progress.ahead) }

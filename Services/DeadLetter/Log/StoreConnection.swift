@@ -131,8 +131,8 @@ final class StoreConnection {
             if (reading.delivered - reading.acknowledged) * 2 >= reading.prefetch ?? .max { try acknowledge() }
             return delivery.message
         case .delivery(let delivery) where delivery.channel == Self.lockChannel: isLocked = true
-        case .confirmed(let tag, true): published.unconfirmed = published.unconfirmed.filter { $0 > tag }
-        case .confirmed(let tag, false): published.unconfirmed.remove(tag)
+        case .confirmed(let tag, true, _): published.unconfirmed = published.unconfirmed.filter { $0 > tag }
+        case .confirmed(let tag, false, _): published.unconfirmed.remove(tag)
         case .refused, .returned: throw AMQPError(.connectionLost, "the broker refused a record")
         case .consumerCancelled: throw AMQPError(.server(404), "a stream of the store was deleted")
         case nil: throw AMQPError(.timedOut, "timed out waiting for a record")

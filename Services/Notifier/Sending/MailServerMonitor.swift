@@ -52,10 +52,13 @@ final class MailServerMonitor: Sendable {
         progress.withLock { $0.noteProbe(isAccepted: isAccepted, now: now) }
     }
 
+    /// Why the server accepts no mails; `nil` unless all recent mails have failed.
+    func stall(now: ContinuousClock.Instant = .now) -> String? { progress.withLock { $0.problem(now: now) } }
+
     /// The server's state. It is probed unless it was seen a moment ago.
     func state(now: ContinuousClock.Instant = .now) async -> State {
         let throttling = await client.throttling.map { "it throttles mails: \($0.withMaskedAddresses)" }
-        if let problem = progress.withLock({ $0.problem(now: now) }) {
+        if let problem = stall(now: now) {
             return State(problem: problem + (throttling.map { "; " + $0 } ?? ""))
         }
         if seen.withLock({ .now - $0.seenAt > Self.stateLifetime }) { try? await connect() }

@@ -76,7 +76,7 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         package let queue: String
         /// For how long the consumer has been stuck; absent if its messages fail instead.
         package let seconds: Int?
-        /// The latest error of a message that fails repeatedly.
+        /// The cause of the stall, or the latest error of a message that fails repeatedly.
         package let error: String?
 
         package init(_ queue: String, seconds: Int? = nil, error: String? = nil) {

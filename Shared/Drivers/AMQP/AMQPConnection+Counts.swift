@@ -1,7 +1,10 @@
 import CarameloCRabbitMQ
 
-// If the broker can't reach a quorum queue's leader, it reports no messages and no consumers instead of an error: at
-// once if the leader is gone, and after 250 ms if it is silent. Two zeros therefore prove nothing.
+/// A queue's numbers of ready messages and of consumers. The consumers include those of lost nodes.
+///
+/// If the broker can't reach a quorum queue's leader, it reports no messages and no consumers instead of an error: at
+/// once if the leader is gone, and after 250 ms if it is silent. Two zeros therefore prove nothing.
+package typealias QueueCounts = (messages: Int, consumers: Int)
 
 extension AMQPConnection {
     /// Zeros that take longer than this are almost certainly the broker's timeout.
@@ -9,9 +12,7 @@ extension AMQPConnection {
 
     /// Returns a queue's numbers of ready messages and of consumers; `nil` if its leader seems not to reply. If both
     /// numbers are zero, the queue may also have no leader.
-    package mutating func look(
-        at queue: String, channel: UInt16
-    ) throws(AMQPError) -> (messages: Int, consumers: Int)? {
+    package mutating func look(at queue: String, channel: UInt16) throws(AMQPError) -> QueueCounts? {
         let start = ContinuousClock.now
         let answer = try declareQueue(queue, isPassive: true, channel: channel)
         let counts = (answer.messages, answer.consumers)
@@ -19,7 +20,7 @@ extension AMQPConnection {
     }
 
     /// Whether the counts of a queue certainly come from the queue itself.
-    package static func isFromLeader(_ counts: (messages: Int, consumers: Int)) -> Bool {
+    package static func isFromLeader(_ counts: QueueCounts) -> Bool {
         counts.messages > 0 || counts.consumers > 0
     }
 

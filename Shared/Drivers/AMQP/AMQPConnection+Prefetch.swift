@@ -1,12 +1,15 @@
 import CarameloCRabbitMQ
 
 extension AMQPConnection {
-    /// Whether the broker is RabbitMQ 4 or later. Some earlier versions crash the channel in `changePrefetch`.
-    package var canChangePrefetch: Bool {
-        guard let properties = unsafe amqp_get_server_properties(state) else { return false }
+    /// The broker's major version; 0 if it is unknown.
+    package var majorVersion: Int {
+        guard let properties = unsafe amqp_get_server_properties(state) else { return 0 }
         let version = unsafe AMQPTable(properties.pointee)["version"]?.text ?? ""
-        return (Int(version.prefix { $0 != "." }) ?? 0) >= 4
+        return Int(version.prefix { $0 != "." }) ?? 0
     }
+
+    /// Some versions before RabbitMQ 4 crash the channel in `changePrefetch`.
+    package var canChangePrefetch: Bool { majorVersion >= 4 }
 
     /// Changes the prefetch of a quorum queue's consumer, whose unacknowledged messages still count.
     ///

@@ -122,10 +122,10 @@ extension AMQPConnection {
             return nil
         case AMQP_BASIC_ACK_METHOD:
             let ack = unsafe decoded.load(as: amqp_basic_ack_t.self)
-            return unsafe .confirmed(tag: ack.delivery_tag, multiple: ack.multiple != 0)
+            return unsafe .confirmed(tag: ack.delivery_tag, multiple: ack.multiple != 0, channel: channel)
         case AMQP_BASIC_NACK_METHOD:
             let nack = unsafe decoded.load(as: amqp_basic_nack_t.self)
-            return unsafe .refused(tag: nack.delivery_tag, multiple: nack.multiple != 0)
+            return unsafe .refused(tag: nack.delivery_tag, multiple: nack.multiple != 0, channel: channel)
         case AMQP_BASIC_CANCEL_METHOD:
             return unsafe .consumerCancelled(tag: String(decoded.load(as: amqp_basic_cancel_t.self).consumer_tag))
         case AMQP_CONNECTION_BLOCKED_METHOD:

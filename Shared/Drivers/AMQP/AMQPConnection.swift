@@ -36,8 +36,11 @@ import Glibc
     ///     time.
     /// - Throws: ``AMQPError`` if the node is unavailable, refuses the login, has no such vhost, or has an untrusted
     ///   certificate.
-    package init(to address: AMQPAddress, name: String, onlyReads: Bool = false) throws(AMQPError) {
-        let state = try unsafe Self.logIn(to: address, name: name)
+    package init(
+        to address: AMQPAddress, name: String, onlyReads: Bool = false,
+        heartbeatSeconds: Int32 = Limits.heartbeatSeconds
+    ) throws(AMQPError) {
+        let state = try unsafe Self.logIn(to: address, name: name, heartbeatSeconds: heartbeatSeconds)
         unsafe self.state = unsafe state
         if onlyReads {
             unsafe amqp_tune_connection(state, amqp_get_channel_max(state), 262_144, amqp_get_heartbeat(state))
@@ -48,13 +51,13 @@ import Glibc
     }
 
     private static func logIn(
-        to address: AMQPAddress, name: String
+        to address: AMQPAddress, name: String, heartbeatSeconds: Int32
     ) throws(AMQPError) -> amqp_connection_state_t {
         guard let state = unsafe amqp_new_connection() else { throw AMQPError(.connectionLost, "out of memory") }
         do throws(AMQPError) {
             try unsafe open(state, to: address)
             let reply = unsafe caramelo_amqp_login(
-                state, address.vhost, Int32(usualFrame), Limits.heartbeatSeconds, name, address.user, address.password)
+                state, address.vhost, Int32(usualFrame), heartbeatSeconds, name, address.user, address.password)
             let place = "\(address.authority), vhost '\(address.vhost)', as '\(address.user)'"
             if let error = unsafe AMQPError(reply, while: "logging in to \(place)") {
                 // The broker refuses a client certificate only after the handshake.
@@ -143,6 +146,12 @@ import Glibc
         try openChannel(channel)
     }
 
+    /// Returns when the channel has processed all earlier methods, and throws their errors. Involves no queue.
+    package func sync(channel: UInt16, while action: @autoclosure () -> String) throws(AMQPError) {
+        unsafe amqp_basic_qos(state, channel, 0, 0, 0)
+        try check(action())
+    }
+
     /// Declares a durable exchange.
     /// - Parameter isPassive: only check that the exchange exists (404 otherwise). From RabbitMQ 4.2.7 and 4.3.1 on,
     ///   the check needs some permission on the exchange (403 otherwise).
@@ -173,6 +182,20 @@ import Glibc
         return unsafe (
             String(answer.pointee.queue), Int(answer.pointee.message_count), Int(answer.pointee.consumer_count)
         )
+    }
+
+    /// Declares a durable queue. The broker does not ask the queue for its counts, so an election causes no delay.
+    package mutating func declareQueueWithoutCounts(
+        _ name: String, isPassive: Bool, arguments: AMQPTable, channel: UInt16
+    ) throws(AMQPError) {
+        let action = "\(isPassive ? "looking for" : "declaring") the queue '\(name)'"
+        arena.recycle()
+        var method = unsafe amqp_queue_declare_t(
+            ticket: 0, queue: arena.bytes(name), passive: isPassive ? 1 : 0, durable: 1, exclusive: 0, auto_delete: 0,
+            nowait: 1, arguments: arena.table(arguments))
+        let status = unsafe amqp_send_method(state, channel, AMQP_QUEUE_DECLARE_METHOD, &method)
+        guard status == 0 else { throw AMQPError(status: status, while: action) }
+        try sync(channel: channel, while: action)
     }
 
     /// Deletes a queue with its messages, if it exists.

@@ -117,9 +117,9 @@ package enum AMQPIncoming: Sendable {
     /// The queue asked by ``AMQPConnection/get(_:channel:)`` is empty.
     case empty(channel: UInt16)
     /// The broker has stored the message with this delivery tag (`multiple`: and all before it).
-    case confirmed(tag: UInt64, multiple: Bool)
+    case confirmed(tag: UInt64, multiple: Bool, channel: UInt16)
     /// The broker could not store the message with this delivery tag (`multiple`: and all before it).
-    case refused(tag: UInt64, multiple: Bool)
+    case refused(tag: UInt64, multiple: Bool, channel: UInt16)
     /// No queue is bound for a mandatory message. Its confirm follows.
     case returned(exchange: String, routingKey: String, message: AMQPMessage, why: String)
     /// The broker ended a consumer, because its queue was deleted or lost its leader.

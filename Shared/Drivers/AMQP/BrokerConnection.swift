@@ -82,7 +82,8 @@ package actor BrokerConnection<Role: ConnectionRole> {
     }
 
     private func connect(to address: AMQPAddress) throws(AMQPError) {
-        var connection = try AMQPConnection(to: address, name: name, onlyReads: Role.onlyReads)
+        var connection = try AMQPConnection(
+            to: address, name: name, onlyReads: Role.onlyReads, heartbeatSeconds: role.heartbeatSeconds)
         try role.open(on: &connection)
         self.connection = consume connection
         report(.connected(address))

@@ -14,8 +14,9 @@ package protocol ConnectionRole: SendableMetatype {
     mutating func lose(_ error: AMQPError?)
     /// Whether the open connection can be used; `false` during a broker alarm.
     var isReady: Bool { get }
-    /// Whether nothing is published on it; see ``AMQPConnection/init(to:name:onlyReads:)``.
+    /// Whether nothing is published on it; see the initializer of ``AMQPConnection``.
     static var onlyReads: Bool { get }
+    var heartbeatSeconds: Int32 { get }
 }
 
 extension ConnectionRole {
@@ -23,6 +24,7 @@ extension ConnectionRole {
     package var maxIdleMilliseconds: Int32 { 2_000 }
     package var isReady: Bool { true }
     package static var onlyReads: Bool { true }
+    package var heartbeatSeconds: Int32 { AMQPConnection.Limits.heartbeatSeconds }
     package mutating func pause(on _: inout AMQPConnection) {}
 }
 

@@ -1,5 +1,5 @@
 /// Publishes messages and tells when the broker has confirmed each.
-package struct PublishingRole: ConnectionRole {
+package struct PublishingRole: RoundPublisher {
     package static let channel: UInt16 = 1
     package static let onlyReads = false
     private static let minChannelAge = Duration.seconds(10)
@@ -12,6 +12,7 @@ package struct PublishingRole: ConnectionRole {
         var isSettled = false
     }
 
+    private let channel: UInt16
     private let setUp: @Sendable (inout AMQPConnection) throws(AMQPError) -> Void
     private let deliver: @Sendable (AMQPMessage) -> Void
     /// Unconfirmed messages, oldest first, from `head` on. `firstTag` is the delivery tag of the first.
@@ -26,21 +27,23 @@ package struct PublishingRole: ConnectionRole {
     package private(set) var isReady = true
 
     /// - Parameters:
-    ///   - setUp: what is to be done on ``channel`` before anything is published.
+    ///   - setUp: what is to be done on the channel before anything is published.
     ///   - deliver: takes what is consumed on that channel, such as replies.
     package init(
+        channel: UInt16 = Self.channel,
         setUp: @escaping @Sendable (inout AMQPConnection) throws(AMQPError) -> Void = { _ in },
         deliver: @escaping @Sendable (AMQPMessage) -> Void = { _ in }
     ) {
+        self.channel = channel
         self.setUp = setUp
         self.deliver = deliver
     }
 
     /// Opens the channel and asks for confirms.
     package mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
-        try connection.openChannel(Self.channel)
+        try connection.openChannel(channel)
         try setUp(&connection)
-        try connection.selectConfirms(channel: Self.channel)
+        try connection.selectConfirms(channel: channel)
         firstTag = 1
         isReady = true
     }
@@ -48,15 +51,14 @@ package struct PublishingRole: ConnectionRole {
     /// Replaces the channel, unless it is new or has unconfirmed messages. A channel that was opened while a queue had
     /// no leader may refuse that queue's messages for ever. Consumers on the channel are not restored.
     package mutating func renewChannel(on connection: inout AMQPConnection) throws(AMQPError) {
-        guard isReady, head == entries.count, .now - renewedAt > Self.minChannelAge else { return }
+        guard isReady, isIdle, .now - renewedAt > Self.minChannelAge else { return }
         renewedAt = .now
-        try connection.closeChannel(Self.channel)
-        try connection.openChannel(Self.channel)
-        try connection.selectConfirms(channel: Self.channel)
+        try connection.closeChannel(channel)
+        try connection.openChannel(channel)
+        try connection.selectConfirms(channel: channel)
         firstTag = 1
     }
 
-    /// Publishes messages as soon as there is room, and reports their results to `round`.
     package mutating func publish(_ round: PublishingRound, on connection: inout AMQPConnection) throws(AMQPError) {
         // Recorded before the first byte is sent, so that a failure reports all of them.
         for index in round.messages.indices { entries.append(Entry(round: round, index: index)) }
@@ -64,7 +66,7 @@ package struct PublishingRole: ConnectionRole {
     }
 
     /// Sends what there is room for; confirms make room for the rest.
-    private mutating func send(on connection: inout AMQPConnection) throws(AMQPError) {
+    mutating func send(on connection: inout AMQPConnection) throws(AMQPError) {
         guard isReady, unsent < entries.count else { return }
         var room = 0
         while unsent < entries.count {
@@ -78,7 +80,7 @@ package struct PublishingRole: ConnectionRole {
             unsent += 1
             try connection.publish(
                 outgoing.message, to: outgoing.exchange, routingKey: outgoing.routingKey,
-                isMandatory: outgoing.isMandatory, isHeld: true, channel: Self.channel)
+                isMandatory: outgoing.isMandatory, isHeld: true, channel: channel)
             room -= outgoing.message.body.count + 256
         }
         try connection.flush()
@@ -89,10 +91,10 @@ package struct PublishingRole: ConnectionRole {
         _ incoming: AMQPIncoming, on connection: inout AMQPConnection
     ) throws(AMQPError) {
         switch incoming {
-        case .confirmed(let tag, let multiple):
+        case .confirmed(let tag, let multiple, _):
             confirmTimeout.restore()
             settle(tag, multiple, nil)
-        case .refused(let tag, let multiple): settle(tag, multiple, .refused)
+        case .refused(let tag, let multiple, _): settle(tag, multiple, .refused)
         case .returned(let exchange, let routingKey, let message, let why):
             noteReturn(exchange, routingKey, message, why)
         case .blocked: isReady = false
@@ -141,9 +143,12 @@ package struct PublishingRole: ConnectionRole {
         if let position { entries[position].returned = .returned(why) }
     }
 
+    /// Whether no message awaits its confirm.
+    var isIdle: Bool { head == entries.count }
+
     /// Ends the connection when a confirm is overdue.
     package mutating func pause(on _: inout AMQPConnection) throws(AMQPError) {
-        guard isReady, head < entries.count else { return }
+        guard isReady, !isIdle else { return }
         try confirmTimeout.check(entries[head].round.start)
     }
 

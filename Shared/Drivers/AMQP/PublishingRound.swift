@@ -71,7 +71,13 @@ package final class PublishingRound: @unchecked Sendable {
     }
 }
 
-extension BrokerConnection<PublishingRole> {
+/// A role that publishes messages with confirms.
+package protocol RoundPublisher: ConnectionRole {
+    /// Publishes the messages as soon as there is room, and reports their results to `round`.
+    mutating func publish(_ round: PublishingRound, on connection: inout AMQPConnection) throws(AMQPError)
+}
+
+extension BrokerConnection where Role: RoundPublisher {
     /// The maximum number of unconfirmed messages in one call.
     private static var window: Int { 1_024 }
 

@@ -35,6 +35,9 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
         var isWoken = false
     }
 
+    /// The signals that a failing thread raises. A Swift trap raises SIGILL on x86-64, and SIGTRAP on ARM.
+    package static let crashSignals = [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGFPE, SIGABRT]
+
     private let state = Locked(State())
     /// A pipe: other threads write to it to wake this one.
     private let wakeUp: (read: Int32, write: Int32)
@@ -148,9 +151,10 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
 
     private func run() {
         // Block signals. hiredis writes to sockets that the server may have closed, which must give an error and not a
-        // fatal SIGPIPE.
+        // fatal SIGPIPE. The signals of a crash stay unblocked, or their handler would be skipped.
         var all = sigset_t()
         sigfillset(&all)
+        for number in Self.crashSignals { sigdelset(&all, number) }
         pthread_sigmask(SIG_SETMASK, &all, nil)
         pthread_setspecific(Self.key, Unmanaged.passUnretained(self).toOpaque())
         var lastLook = ContinuousClock.now

@@ -8,7 +8,6 @@ import Logging
 /// any other replica.
 struct DependencyWatch: Sendable {
     let plan: ServicePlan
-    let workloads: [Workload]
     let broker: BrokerAccess
 
     /// How long a subscription may make no progress before the server is probed.
@@ -23,7 +22,7 @@ struct DependencyWatch: Sendable {
             plan.probe.map { Prober(interval: 1, check: $0.check) }
             ?? Prober(interval: Self.preparingInterval, check: plan.prepare)
         return BackgroundJob("dependency probe", every: .seconds(1)) {
-            let affected = workloads.indices.filter(isAffected)
+            let affected = broker.consumers.filter(isAffected)
             guard !affected.isEmpty else {
                 prober.reset()
                 return
@@ -32,75 +31,56 @@ struct DependencyWatch: Sendable {
             case .unknown: break
             case .available:
                 if let probe = plan.probe { service.health.report(probe.name, nil) }
-                for index in affected { await resume(index) }
+                for consumer in affected { resume(consumer) }
             case .unavailable(let problem):
                 if let probe = plan.probe { service.health.report(probe.name, problem) }
-                for index in affected { await withdraw(index, because: problem) }
+                for consumer in affected { await withdraw(consumer, because: problem) }
             }
         }
     }
 
     /// Whether the probe's result matters to a subscription.
-    private func isAffected(_ index: Int) -> Bool {
-        guard plan.subscriptions[index].needsDependency else { return false }
-        return plan.probe != nil || workloads[index].isWithdrawn || workloads[index].stall() >= Self.stallLimit
+    private func isAffected(_ consumer: Consumer) -> Bool {
+        guard consumer.subscription.needsDependency, !consumer.buffer.isClosed else { return false }
+        return plan.probe != nil || consumer.workload.isWithdrawn || consumer.workload.stall() >= Self.stallLimit
     }
 
-    private func withdraw(_ index: Int, because problem: String) async {
-        let workload = workloads[index]
-        let queue = plan.subscriptions[index].queue
-        guard !workload.isWithdrawn else { return service.health.report(queue, problem) }
-        let held = await broker.consuming.perform { role, connection throws(AMQPError) in
-            try role.withdrawIfReplaceable(role.consumers[index], on: &connection)
+    private func withdraw(_ consumer: Consumer, because problem: String) async {
+        guard !consumer.workload.isWithdrawn else { return service.health.report(consumer.queue, problem) }
+        let readAhead = await consumer.connection.perform { role, connection throws(AMQPError) in
+            try role.withdrawIfReplaceable(on: &connection)
         }
-        guard let held = held ?? nil else { return }
-        service.health.report(queue, problem)
-        service.logger.warning("messages given back", metadata: ["queue": "\(queue)", "error": "\(problem)"])
-        // The next consumer drops a redelivered query, so it gets a copy.
-        let copies = held.filter(\.isWaitingQuery).map(\.forOwnQueue)
+        guard let readAhead = readAhead ?? nil else { return }
+        service.health.report(consumer.queue, problem)
+        service.logger.warning("messages given back", metadata: ["queue": "\(consumer.queue)", "error": "\(problem)"])
+        let copies = readAhead.filter(\.isFreshQuery).map(\.forOwnQueue)
         if !copies.isEmpty { Task { try await broker.publisher.publish(copies) } }
     }
 
     /// Consumes again, unless a worker still waits on a dead connection: new messages would wait behind it.
-    private func resume(_ index: Int) async {
-        let workload = workloads[index]
-        guard workload.isWithdrawn, workload.batches.isEmpty else { return }
-        let queue = plan.subscriptions[index].queue
-        workload.isWithdrawn = false
-        service.health.report(queue, nil)
-        service.logger.info("consuming again", metadata: ["queue": "\(queue)"])
-        await broker.consuming.perform { role, connection throws(AMQPError) in
-            try role.start(role.consumers[index], on: &connection)
-        }
+    private func resume(_ consumer: Consumer) {
+        guard consumer.workload.isWithdrawn, consumer.workload.batches.isEmpty else { return }
+        consumer.workload.isWithdrawn = false
+        service.health.report(consumer.queue, nil)
+        service.logger.info("consuming again", metadata: ["queue": "\(consumer.queue)"])
+        consumer.connection.performLater { role, connection throws(AMQPError) in try role.start(on: &connection) }
     }
 }
 
 extension ConsumeRole {
-    /// Withdraws from a queue if another replica can take over. The last consumer keeps its messages, because the
+    /// Withdraws from the queue if another replica can take over. The last consumer keeps its messages, because the
     /// broker counts each return.
-    /// - Returns: the messages that it held; `nil` if it goes on consuming.
-    fileprivate mutating func withdrawIfReplaceable(
-        _ consumer: Consumer, on connection: inout AMQPConnection
-    ) throws(AMQPError) -> [Delivery]? {
+    /// - Returns: the queries that were read ahead, which the broker does not requeue; `nil` if it goes on consuming.
+    fileprivate mutating func withdrawIfReplaceable(on connection: inout AMQPConnection) throws(AMQPError)
+        -> [Delivery]?
+    {
         // Nobody else consumes a queue with a lease while this replica does.
-        if consumer.subscription.lease == nil {
-            guard try counts(for: consumer, on: &connection)?.consumers ?? 0 > 1 else { return nil }
+        if subscription.lease == nil {
+            guard try counts(on: &connection)?.consumers ?? 0 > 1 else { return nil }
         }
-        let held = consumer.workload.batches.joined() + consumer.buffer.all + consumer.arrived
-        try withdraw(consumer, on: &connection)
-        return held
-    }
-
-    /// Returns a subscription's messages to their queue, and stops consuming it until ``DependencyWatch`` resumes.
-    mutating func withdraw(_ consumer: Consumer, on connection: inout AMQPConnection) throws(AMQPError) {
-        consumer.workload.isWithdrawn = true
-        try perform(consumer.machine.stop(), for: consumer, on: &connection)
-    }
-}
-
-extension Delivery {
-    /// Whether it is a query that was delivered once, and whose sender may still wait.
-    fileprivate var isWaitingQuery: Bool {
-        Topology.isForQueries(queue) && !isCommand && isFreshQuery
+        let held = subscription.takesTurns ? workload.batches.joined() + buffer.all : []
+        let readAhead = held.filter { $0.epoch == machine.generation && $0.place <= machine.acks.low }
+        try withdraw(on: &connection)
+        return readAhead
     }
 }

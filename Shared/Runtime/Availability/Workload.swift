@@ -69,7 +69,7 @@ final class Workload: Sendable {
         if wait >= .seconds(ServiceHealth.stallSeconds), !isWithdrawn {
             return ServiceHealth.Stall(subscription.queue, seconds: Int(wait.components.seconds))
         }
-        guard let failure, failure.until > now else { return nil }
+        guard subscription.failuresAreStalls, let failure, failure.until > now else { return nil }
         return ServiceHealth.Stall(subscription.queue, error: failure.error)
     }
 

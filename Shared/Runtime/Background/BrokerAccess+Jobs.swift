@@ -4,13 +4,20 @@ import Logging
 import Synchronization
 
 extension BrokerAccess {
-    /// Declares the topology again, in case somebody has deleted a part. A pause after each part lets the broker do
-    /// other work.
+    /// Restores or checks parts of the topology, in case somebody has deleted them. Each service is responsible for the
+    /// bindings of its queues; their consumers notice a deleted queue. A pause after each part lets the broker do other
+    /// work.
     var topologyJob: BackgroundJob {
-        BackgroundJob("topology declaration", every: .seconds(30)) {
-            for part in service.topology.parts {
-                await connection.refresh(part, of: service.topology)
-                guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return }
+        let own = Set(consumers.map(\.queue))
+        let shared = Set(watchesSharedParts ? service.topology.sharedParts.map(\.name) : [])
+        let parts = service.topology.parts.filter { part in
+            guard case .binding(let binding) = part else { return shared.contains(part.name) }
+            return own.contains(binding.destination) || shared.contains(binding.destination)
+        }
+        return BackgroundJob("topology declaration", every: .seconds(28)) {
+            for part in parts {
+                await inspector.refresh(part)
+                guard (try? await Task.sleep(for: .milliseconds(10))) != nil else { return }
             }
         }
     }
@@ -19,22 +26,25 @@ extension BrokerAccess {
     /// would not report to a publisher.
     var missingPartsJob: BackgroundJob {
         let topology = service.topology
-        let watched = topology.topology.isOperators ? topology.silentlySkippedParts : []
+        let watched = topology.topology.isOperators && watchesSharedParts ? topology.silentlySkippedParts : []
         return BackgroundJob("topology check", every: .seconds(5)) {
-            for part in topology.missing.all + watched { await connection.refresh(part, of: topology) }
+            for part in topology.missing.all + watched { await inspector.refresh(part) }
         }
     }
 
-    /// Checks the quarantines of these queues, because another process may have left messages there.
-    func quarantineJob(for queues: [String]) -> BackgroundJob {
+    /// Only booking-intake publishes messages that have several destinations.
+    private var watchesSharedParts: Bool { service.name == HealthReporter.bookingIntake.rawValue }
+
+    /// Checks the quarantines of the consumed queues, because another process may have left messages there.
+    var quarantineJob: BackgroundJob {
         let hasStarted = Atomic(false)
         return BackgroundJob("quarantine check", every: .seconds(30), startsAtOnce: true) {
             if !hasStarted.exchange(true, ordering: .relaxed) {
-                guard (try? await connection.ready()) != nil else { return }
+                guard (try? await inspector.connection.ready()) != nil else { return }
                 warnAboutHiddenQueues()
             }
-            for queue in queues where Topology.isGuarded(queue) {
-                guard await look(at: QueueName.quarantine(of: queue))?.messages ?? 0 > 0 else { continue }
+            for queue in consumers.map(\.queue) where Topology.isGuarded(queue) {
+                guard await inspector.look(at: QueueName.quarantine(of: queue))?.messages ?? 0 > 0 else { continue }
                 quarantine.wake()
                 break
             }

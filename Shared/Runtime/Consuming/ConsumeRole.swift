@@ -1,174 +1,201 @@
 import CarameloAMQP
+import CarameloContract
+import Glibc
 
-/// Consumes the service's queues on one connection. It reports the broker's frames to each queue's
-/// ``ConsumerStateMachine`` and performs the resulting actions.
+/// Consumes one queue. It reports the broker's frames to a ``ConsumerStateMachine`` and performs the resulting actions.
+///
+/// Each queue has its own connection, because the broker closes the whole connection when a consumer starts or stops
+/// on a queue without a leader.
 struct ConsumeRole: ConnectionRole {
-    private static let topologyChannel: UInt16 = 1
+    /// The broker's error in that case.
+    static let noLeader = AMQPError.Code.server(541)
     /// Milliseconds for which acknowledgements are collected. The broker flushes each acknowledgement to disk, and on a
     /// busy disk that delays the next service's messages.
     private static let ackDelayMilliseconds: Int32 = 50
+    /// Reading ahead pauses when no batch has ended for so long, which leaves the queries to other replicas.
+    private static let maxStall = Duration.milliseconds(500)
 
+    let subscription: Subscription
+    let buffer: DeliveryBuffer
+    let workload: Workload
     let topology: TopologyDeclaration
-    /// The consumers, in the order of the subscriptions.
-    let consumers: [Consumer]
-    /// When queues were found deleted, by the index of their consumer.
-    private(set) var deletions: [Int: ContinuousClock.Instant] = [:]
-    /// The queues whose consumers start when the operator has declared them.
-    private var awaitedQueues: Set<String> = []
-    /// Whether the broker allows `basic.get`. It does not for a queue declared with a single active consumer.
-    private var canFetch = true
-    /// When the first message of the current burst arrived.
-    private var burstStart: ContinuousClock.Instant?
+    var machine: ConsumerStateMachine
+    /// The latest term that has ended with an orderly close of its channel.
+    private(set) var releasedTerm: LeaseTerm?
+    /// The deliveries that have been read but are not in the buffer yet.
+    private var arrived: [Delivery] = []
+    /// Identifies the consumer until it withdraws or loses its connection.
+    private var id = MessageID.random()
+    private var tag: String?
+    private var lastError: AMQPError?
     private var lastAcknowledged = ContinuousClock.now
 
-    init(topology: TopologyDeclaration, subscriptions: [Subscription], buffers: [DeliveryBuffer], workloads: [Workload])
+    init(_ subscription: Subscription, _ buffer: DeliveryBuffer, _ workload: Workload, _ topology: TopologyDeclaration)
     {
+        self.subscription = subscription
+        self.buffer = buffer
+        self.workload = workload
         self.topology = topology
-        consumers = subscriptions.enumerated().map { index, subscription in
-            Consumer(
-                subscription: subscription, buffer: buffers[index], workload: workloads[index],
-                channel: UInt16(index + 1) * 2)
-        }
+        machine = ConsumerStateMachine(ConsumerOptions(subscription), at: .now)
     }
 
-    private func owner(of channel: UInt16) -> Consumer { consumers[Int(channel / 2) - 1] }
-
-    // MARK: Events of the connection
+    var queue: String { subscription.queue }
+    var maxIdleMilliseconds: Int32 { machine.isIdle ? 2_000 : Self.ackDelayMilliseconds }
+    /// The broker drops a frozen consumer within three heartbeats, which must be well before its lease is taken over.
+    var heartbeatSeconds: Int32 { subscription.lease == nil ? AMQPConnection.Limits.heartbeatSeconds : 5 }
 
     mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
-        try connection.openChannel(Self.topologyChannel)
-        try topology.prepare(&connection, channel: Self.topologyChannel)
-        // Start the first subscription last. Its queue may be long, and librabbitmq buffers everything that arrives
-        // while the others are set up.
-        for consumer in consumers.reversed() { try start(consumer, on: &connection) }
+        try topology.prepare(&connection, declares: lastError?.isAboutTopology == true)
+        try start(on: &connection)
     }
 
     mutating func receive(_ incoming: AMQPIncoming, on connection: inout AMQPConnection) throws(AMQPError) {
         switch incoming {
-        case .delivery(let delivery):
-            let consumer = owner(of: delivery.channel)
-            guard consumer.machine.accepts(channel: delivery.channel) else { break }
-            let now = burstStart ?? .now
-            burstStart = now
-            try perform(consumer.receive(delivery, at: now), for: consumer, on: &connection)
+        case .delivery(let delivery) where machine.accepts(channel: delivery.channel):
+            try perform(unpack(delivery), on: &connection)
         case .empty(let channel):
-            let consumer = owner(of: channel)
-            try perform(consumer.machine.fetchedNothing(channel: channel), for: consumer, on: &connection)
-        case .consumerCancelled(let tag):
-            guard let index = consumers.firstIndex(where: { $0.tag == tag }) else { break }
-            let consumer = consumers[index]
-            try perform(consumer.machine.stop(), for: consumer, on: &connection)
-            deletions[index] = .now
-        case .confirmed, .refused, .returned, .blocked, .unblocked: break
+            try perform(machine.fetchedNothing(channel: channel), on: &connection)
+        case .consumerCancelled(let cancelled) where cancelled == tag:
+            // The queue was deleted.
+            try perform(machine.stop(), on: &connection)
+            usleep(UInt32(TopologyDeclaration.redeclareDelay / .microseconds(1)))
+            try topology.declare(on: &connection, channel: TopologyDeclaration.channel)
+        default: break
         }
+    }
+
+    private mutating func unpack(_ delivery: AMQPDelivery) -> [ConsumerStateMachine.Action] {
+        let now = arrived.first?.arrival ?? .now
+        let events = delivery.events
+        let term = machine.term?.number
+        for (place, event) in zip((machine.acks.high + 1)..., events) {
+            arrived.append(
+                Delivery(event, from: queue, epoch: machine.generation, place: place, term: term, arrival: now))
+        }
+        return machine.delivered(
+            tag: delivery.tag, events: events.count, bytes: delivery.message.body.count,
+            isRedelivered: delivery.isRedelivered, isSuspect: arrived.last?.returns ?? 0 >= Quarantine.maxReturns,
+            at: now)
     }
 
     mutating func pause(on connection: inout AMQPConnection) throws(AMQPError) {
-        burstStart = nil
         let now = ContinuousClock.now
-        for consumer in consumers { consumer.dispatch(at: now) }
+        if !arrived.isEmpty, !machine.isCollectingFirstBatch(at: now) {
+            // The workers get the deliveries all at once, so that they form one batch.
+            buffer.put(arrived)
+            arrived.removeAll(keepingCapacity: true)
+        }
         if now - lastAcknowledged >= .milliseconds(Self.ackDelayMilliseconds) { try advance(on: &connection) }
         try readAhead(on: &connection)
-        if let last = deletions.values.max(), .now - last > TopologyDeclaration.redeclareDelay {
-            try topology.declare(on: &connection, channel: Self.topologyChannel)
-            for index in deletions.keys { try start(consumers[index], on: &connection) }
-            deletions = [:]
-        }
-        for consumer in consumers where awaitedQueues.remove(consumer.subscription.queue) != nil {
-            try start(consumer, on: &connection)
-        }
-    }
-
-    var maxIdleMilliseconds: Int32 {
-        let isIdle = consumers.allSatisfy { $0.machine.isIdle }
-        return isIdle && deletions.isEmpty ? 2_000 : Self.ackDelayMilliseconds
+        try start(on: &connection)
     }
 
     mutating func lose(_ error: AMQPError?) {
-        if error?.code == .server(405) { canFetch = false }
-        deletions = [:]
-        for consumer in consumers { consumer.channelClosed() }
+        lastError = error
+        id = MessageID.random()
+        channelClosed()
     }
-
-    // MARK: Requests of workers and background jobs
 
     /// Starts a stopped consumer, unless its queue is missing, or the replica has withdrawn or needs a lease.
-    mutating func start(_ consumer: Consumer, on connection: inout AMQPConnection) throws(AMQPError) {
-        guard topology.missing.queue(consumer.subscription.queue) == nil else {
-            awaitedQueues.insert(consumer.subscription.queue)
-            return
-        }
-        let actions = consumer.machine.start(isWithdrawn: consumer.workload.isWithdrawn, canFetch: canFetch, at: .now)
-        try perform(actions, for: consumer, on: &connection)
+    mutating func start(on connection: inout AMQPConnection) throws(AMQPError) {
+        guard machine.state == .stopped, topology.missing.queue(queue) == nil else { return }
+        // The broker refuses `basic.get` (405) if the queue has a single active consumer.
+        let slowly = !subscription.isQuery && lastError?.code != .server(405)
+        try perform(machine.start(isWithdrawn: workload.isWithdrawn, slowly: slowly, at: .now), on: &connection)
     }
 
-    /// Adapts each prefetch to the backlog, and then acknowledges the handled messages.
+    /// Stops further deliveries. The delivered messages can still be acknowledged.
+    mutating func cancel(on connection: inout AMQPConnection) throws(AMQPError) {
+        if let tag = tag.take() { try connection.cancel(tag, channel: machine.channel) }
+    }
+
+    /// Requeues the unhandled messages, and stops consuming until ``DependencyWatch`` resumes.
+    mutating func withdraw(on connection: inout AMQPConnection) throws(AMQPError) {
+        workload.isWithdrawn = true
+        id = MessageID.random()
+        try perform(machine.stop(), on: &connection)
+    }
+
+    /// Adapts the prefetch to the backlog, and then acknowledges the handled messages.
     mutating func advance(on connection: inout AMQPConnection) throws(AMQPError) {
-        for consumer in consumers {
-            let actions = consumer.machine.adaptPrefetch(
-                hasHandled: consumer.buffer.hasFinished, isShuttingDown: consumer.buffer.isClosed, at: .now)
-            try perform(actions, for: consumer, on: &connection)
-        }
+        let actions = machine.adaptPrefetch(hasHandled: buffer.hasFinished, isShuttingDown: buffer.isClosed, at: .now)
+        try perform(actions, on: &connection)
         try readAhead(on: &connection)
         try acknowledge(on: &connection)
     }
 
     private mutating func readAhead(on connection: inout AMQPConnection) throws(AMQPError) {
-        for consumer in consumers where consumer.canReadAhead {
-            try perform(consumer.machine.readAhead(), for: consumer, on: &connection)
-        }
+        guard subscription.takesTurns, buffer.hasRoom, workload.stall() < Self.maxStall else { return }
+        try perform(machine.readAhead(), on: &connection)
     }
 
-    /// Acknowledges the handled messages of all queues.
-    mutating func acknowledge(on connection: inout AMQPConnection) throws(AMQPError) {
+    private mutating func acknowledge(on connection: inout AMQPConnection) throws(AMQPError) {
         lastAcknowledged = .now
-        for consumer in consumers {
-            let finished = consumer.buffer.takeFinished()
-            let actions = consumer.machine.handled(finished)
-            if actions.isEmpty { continue }
-            try perform(actions, for: consumer, on: &connection)
-            CrashPoints.pass(.acked, consumer.subscription.queue, finished, generation: consumer.machine.generation)
-        }
+        let finished = buffer.takeFinished()
+        let actions = machine.handled(finished)
+        if actions.isEmpty { return }
+        try perform(actions, on: &connection)
+        CrashPoints.pass(.acked, queue, finished, generation: machine.generation)
     }
 
-    /// The counts of a consumer's queue; `nil` if they are unknown, or while a deleted queue awaits its declaration.
-    func counts(for consumer: Consumer, on connection: inout AMQPConnection) throws(AMQPError) -> QueueCounts? {
-        guard deletions.isEmpty else { return nil }
-        return try topology.look(at: consumer.subscription.queue, on: &connection, channel: Self.topologyChannel)
+    /// The counts of the queue; `nil` if they are unknown.
+    mutating func counts(on connection: inout AMQPConnection) throws(AMQPError) -> QueueCounts? {
+        let counts = try topology.look(at: queue, on: &connection)
+        if let counts { machine.counted(counts) }
+        return counts
     }
 
-    /// Performs the actions of a consumer's state machine. An error closes the connection, which stops all consumers.
+    /// Performs the actions of the state machine. An error closes the connection.
     mutating func perform(
-        _ actions: [ConsumerStateMachine.Action], for consumer: Consumer, on connection: inout AMQPConnection
+        _ actions: [ConsumerStateMachine.Action], on connection: inout AMQPConnection
     ) throws(AMQPError) {
         for action in actions {
-            let queue = consumer.subscription.queue
-            let channel = consumer.machine.channel
+            let channel = machine.channel
             switch action {
             case .openChannel:
                 try connection.openChannel(channel)
             case .fetch:
                 // During the slow start each message is acknowledged at once.
-                consumer.buffer.open(prefetch: 1)
+                buffer.open(prefetch: 1, consumerID: id)
                 try connection.get(queue, channel: channel)
+                try withLeader { () throws(AMQPError) in try connection.sync(channel: channel, while: "fetching") }
             case .subscribe(let prefetch, let priority):
-                try consumer.subscribe(prefetch: prefetch, priority: priority, on: &connection)
-            case .resubscribe(let prefetch, let priority):
-                let previous = consumer.tag
-                try consumer.subscribe(prefetch: prefetch, priority: priority, on: &connection)
-                try connection.cancel(previous, channel: channel)
+                let arguments: AMQPTable = priority.map { ["x-priority": .int($0)] } ?? [:]
+                let next = try withLeader { () throws(AMQPError) in
+                    try connection.consume(queue, prefetch: prefetch, channel: channel, arguments: arguments)
+                }
+                try cancel(on: &connection)
+                tag = next
+                machine.subscribed(at: .now)
+                buffer.open(prefetch: Int(prefetch), consumerID: id)
             case .acknowledge(let tag, let multiple):
                 try connection.acknowledge(tag, multiple: multiple, channel: channel)
             case .closeChannel:
                 try acknowledge(on: &connection)
+                if machine.term?.lostConsumers ?? 0 > 0 { _ = try counts(on: &connection) }
                 try connection.closeChannel(channel)
-                consumer.channelClosed()
-            case .restart:
-                try start(consumer, on: &connection)
+                releasedTerm = machine.term
+                channelClosed()
             case .reconnect:
                 try acknowledge(on: &connection)
                 throw AMQPError(.connectionLost, "fewer messages of '\(queue)' are taken ahead, since they are large")
             }
         }
+    }
+
+    /// Makes a call that only the queue's leader can answer.
+    private func withLeader<T>(_ call: () throws(AMQPError) -> T) throws(AMQPError) -> T {
+        do { return try call() } catch {
+            guard error.code == .timedOut || error.code == Self.noLeader else { throw error }
+            throw AMQPError(Self.noLeader, "the queue has no leader: \(error)")
+        }
+    }
+
+    /// Discards the deliveries of a closed channel. The broker will redeliver them.
+    private mutating func channelClosed() {
+        machine.channelClosed()
+        tag = nil
+        arrived = []
+        buffer.clear()
     }
 }

@@ -1,85 +1,75 @@
 import CarameloAMQP
+import CarameloConnections
 
-/// Connects the state machine of one subscription to its workers' buffer. Only the consuming connection's thread uses
-/// this type.
-final class Consumer {
+/// The parts that serve one subscription.
+struct Consumer: Sendable {
     let subscription: Subscription
     let buffer: DeliveryBuffer
-    let workload: Workload
-    var machine: ConsumerStateMachine
-    /// The consumer tag that the broker assigned last.
-    private(set) var tag = ""
-    /// The deliveries that have been read but are not in the buffer yet.
-    private(set) var arrived: [Delivery] = []
+    let workload = Workload()
+    let connection: BrokerConnection<ConsumeRole>
+    let publisher: Publisher
 
-    /// Reading ahead pauses when no batch has ended for so long.
-    private static let maxStall = Duration.milliseconds(500)
-
-    init(subscription: Subscription, buffer: DeliveryBuffer, workload: Workload, channel: UInt16) {
+    /// - Parameter shared: the publisher of all subscriptions that do not have their own.
+    init(_ subscription: Subscription, isFirst: Bool, shared: Publisher, service: ServiceContext) {
+        let queue = subscription.queue
         self.subscription = subscription
-        self.buffer = buffer
-        self.workload = workload
-        machine = ConsumerStateMachine(ConsumerOptions(subscription), channel: channel, at: .now)
+        buffer = DeliveryBuffer(takesTurns: subscription.takesTurns)
+        publisher =
+            if case .ownPublisher = subscription.thread { Publisher("publish \(queue)", service: service) } else {
+                shared
+            }
+        let thread: ConnectionThread? =
+            if case .publisher = subscription.thread { shared.connection.thread } else { nil }
+        let role = ConsumeRole(subscription, buffer, workload, service.topology)
+        connection = service.connection(consuming: queue, role, isFirst: isFirst, thread: thread)
     }
 
-    /// Starts a consumer at the broker.
-    func subscribe(prefetch: UInt16, priority: Int64?, on connection: inout AMQPConnection) throws(AMQPError) {
-        var arguments: AMQPTable = [:]
-        if let priority { arguments["x-priority"] = .int(priority) }
-        tag = try connection.consume(
-            subscription.queue, prefetch: prefetch, channel: machine.channel, arguments: arguments)
-        machine.subscribed(at: .now)
-        buffer.open(prefetch: Int(prefetch), term: machine.term)
-    }
+    var queue: String { subscription.queue }
 
-    /// Unpacks a message on the current channel and reports it to the state machine.
-    func receive(_ delivery: AMQPDelivery, at now: ContinuousClock.Instant) -> [ConsumerStateMachine.Action] {
-        let events = delivery.events
-        let firstPlace = machine.acks.high + 1
-        let generation = machine.generation
-        let term = machine.term
-        for (offset, event) in events.enumerated() {
-            let place = firstPlace + offset
-            arrived.append(
-                Delivery(event, from: subscription.queue, epoch: generation, place: place, term: term, arrival: now))
+    /// Runs the workers until the shutdown, and then hands the queue over to the other replicas.
+    func work(_ broker: BrokerAccess) async {
+        let telemetry = QueueTelemetry(queue, buffer, workload, broker.service.registry)
+        let worker = Worker(consumer: self, broker: broker, telemetry: telemetry)
+        let lease = subscription.lease.map { SingleConsumer(self, lease: $0, service: broker.service) }
+        let jobs = [ConsumerWatch(self, broker).job] + (lease?.jobs ?? [])
+        async let _ = jobs.run(logger: broker.service.logger)
+        await withDiscardingTaskGroup { group in
+            for _ in 0..<subscription.workers {
+                group.addTask(executorPreference: workerThread()) { await worker.run() }
+            }
         }
-        let returns = arrived.last?.returns ?? 0
-        return machine.delivered(
-            tag: delivery.tag, events: events.count, bytes: delivery.message.body.count,
-            isRedelivered: delivery.isRedelivered, isSuspect: returns >= Quarantine.maxReturns, at: now)
+        await cancelQueries()
+        await requeueRest()
+        await withdraw()
+        try? await lease?.storeRelease()
+        await connection.stop()
     }
 
-    /// Passes the arrived deliveries to the workers all at once, so that they form one batch.
-    func dispatch(at now: ContinuousClock.Instant) {
-        guard !arrived.isEmpty, !machine.isCollectingFirstBatch(at: now) else { return }
-        buffer.put(arrived)
-        arrived.removeAll(keepingCapacity: true)
+    private func workerThread() -> any TaskExecutor {
+        switch subscription.thread {
+        case .own: ConnectionThread(name: "work")
+        case .publisher, .ownPublisher: publisher.connection.thread
+        case .executor(let thread): thread
+        }
     }
 
-    /// Whether to take more queries than the prefetch allows. A replica whose workers are stuck leaves them to others.
-    var canReadAhead: Bool {
-        subscription.takesTurns && !machine.acks.isEmpty && buffer.hasRoom && workload.stall() < Self.maxStall
+    /// Keeps queries from passing from one stopping replica to the next, until they reach their limit of returns.
+    func cancelQueries() async {
+        guard subscription.isQuery else { return }
+        await connection.perform { role, connection throws(AMQPError) in try role.cancel(on: &connection) }
     }
 
-    /// Discards the deliveries of a closed channel. The broker will redeliver them.
-    func channelClosed() {
-        machine.channelClosed()
-        arrived = []
-        buffer.clear()
+    /// Requeues the unhandled messages. A later connection does not consume either.
+    func withdraw() async {
+        workload.isWithdrawn = true
+        await connection.perform { role, connection throws(AMQPError) in try role.withdraw(on: &connection) }
     }
 
-    /// How far a consumer has got, in the places of its ``AckTracker``.
-    struct Progress {
-        /// Since when it has been subscribed, with none of its messages in a retry queue. That may be in the future.
-        let since: ContinuousClock.Instant
-        let received: Int
-        let handled: Int
-    }
-
-    /// `nil` unless the broker counts this consumer.
-    var progress: Progress? {
-        guard machine.isSubscribed else { return nil }
-        let since = max(machine.subscribedAt, buffer.retriesReturn ?? machine.subscribedAt)
-        return Progress(since: since, received: machine.acks.high, handled: machine.acks.low)
+    /// Publishes copies of the messages that ``DeliveryBuffer/close()`` has kept.
+    private func requeueRest() async {
+        let rest = buffer.takeRest()
+        let copies = rest.filter { !subscription.isQuery || $0.isFreshQuery }
+            .map { Quarantine.isDue($0) ? $0.quarantined(starts: 1) : $0.forOwnQueue }
+        if !copies.isEmpty, (try? await publisher.publish(copies)) != nil { _ = buffer.finish(rest) }
     }
 }

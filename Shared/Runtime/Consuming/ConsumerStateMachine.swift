@@ -1,3 +1,5 @@
+import CarameloAMQP
+
 /// Decides how one queue is consumed. Each mutating method is an event; ``ConsumeRole`` reports the events and performs
 /// the returned actions. The type has no I/O and reads no clock. See docs/internals/consumers.md for a diagram.
 ///
@@ -24,16 +26,12 @@ struct ConsumerStateMachine {
         case openChannel
         /// Fetch one message with `basic.get`.
         case fetch
-        /// Start a consumer at the broker, then report ``subscribed(at:)``.
+        /// Start a consumer at the broker, cancel the channel's previous consumer, and report ``subscribed(at:)``.
+        /// A quorum queue fixes the prefetch when a consumer starts. Earlier messages can still be acknowledged.
         case subscribe(prefetch: UInt16, priority: Int64?)
-        /// Subscribe again on the same channel, then cancel the previous consumer. A quorum queue fixes the prefetch
-        /// when a consumer starts. The previous consumer's messages can still be acknowledged.
-        case resubscribe(prefetch: UInt16, priority: Int64?)
         case acknowledge(tag: UInt64, multiple: Bool)
         /// Acknowledge the handled messages, close the channel to requeue the others, then report ``channelClosed()``.
         case closeChannel
-        /// Report ``start(isWithdrawn:canFetch:at:)`` again.
-        case restart
         /// Acknowledge the handled messages and close the connection, because the unacknowledged messages take too much
         /// memory. Closing only the channel would not help: messages in flight would still be read.
         case reconnect
@@ -45,13 +43,11 @@ struct ConsumerStateMachine {
     /// The memory limit for unacknowledged messages. Prefetch counts messages, not bytes, so hundreds of large messages
     /// would exhaust the memory, and again after each restart.
     private static let maxBytes = 32 << 20
-    /// How long a consumer may receive nothing, or have a reduced prefetch limit, before it is replaced.
-    private static let staleAfter = Duration.seconds(30)
 
     private let options: ConsumerOptions
     private(set) var state = State.stopped
     /// The consumer alternates between two channel numbers, to recognise late deliveries on the closed channel.
-    private(set) var channel: UInt16
+    private(set) var channel: UInt16 = 2
     /// Changes whenever a channel opens or closes. A delivery tag is valid only in its own generation.
     private(set) var generation = 0
     private(set) var acks = AckTracker()
@@ -60,13 +56,11 @@ struct ConsumerStateMachine {
     private var prefetchLimit: UInt16
     private(set) var subscribedAt: Instant
     private var lastDeliveryAt: Instant
-    private var deliveries = 0
+    private(set) var deliveries = 0
     private var deliveriesAtPhantomCheck = 0
 
-    /// - Parameter channel: an even number. The consumer also uses the next number.
-    init(_ options: ConsumerOptions, channel: UInt16, at now: Instant) {
+    init(_ options: ConsumerOptions, at now: Instant) {
         self.options = options
-        self.channel = channel
         prefetch = AdaptivePrefetch(minimum: options.minPrefetch, now: now)
         prefetchLimit = options.maxPrefetch
         subscribedAt = now
@@ -76,11 +70,10 @@ struct ConsumerStateMachine {
     // MARK: Starting and stopping
 
     /// The connection has opened, or the reason for a stop has ended. A queue with a lease waits for its lease instead.
-    /// - Parameter canFetch: whether the broker allows `basic.get`, which the slow start needs.
-    mutating func start(isWithdrawn: Bool, canFetch: Bool, at now: Instant) -> [Action] {
+    mutating func start(isWithdrawn: Bool, slowly: Bool, at now: Instant) -> [Action] {
         guard state == .stopped, !isWithdrawn, !options.needsLease else { return [] }
         beginChannel(at: now)
-        return [.openChannel, canFetch ? fetch(suspects: 0) : endSlowStart()]
+        return [.openChannel, slowly ? fetch(suspects: 0) : endSlowStart()]
     }
 
     /// The broker has confirmed a consumer. That takes seconds while the queue elects a leader.
@@ -161,7 +154,7 @@ struct ConsumerStateMachine {
     // MARK: Prefetch
 
     /// The replica can hold more queries. Once half of the prefetch is used, its queries are acknowledged before they
-    /// are handled, so that the broker sends the queries behind them. A redelivered query would be dropped anyway.
+    /// are handled, so that the broker sends the queries behind them.
     mutating func readAhead() -> [Action] {
         guard state == .consuming, 2 * acks.count >= prefetch.size, let tag = acks.finishAll() else { return [] }
         return [.acknowledge(tag: tag, multiple: true)]
@@ -177,7 +170,7 @@ struct ConsumerStateMachine {
             } else {
                 prefetch.shrink(held: acks.count, now: now)
             }
-        return hasChanged ? [.resubscribe(prefetch: prefetch.size, priority: priority)] : []
+        return hasChanged ? [.subscribe(prefetch: prefetch.size, priority: priority)] : []
     }
 
     /// Reduces the limit if the unacknowledged messages are too large together.
@@ -200,21 +193,16 @@ struct ConsumerStateMachine {
         return deliveries == deliveriesAtPhantomCheck && now - lastDeliveryAt > .seconds(1)
     }
 
-    /// Replaces a stale consumer. For a queue with a lease, ``inspected(_:isWithdrawn:at:)`` does that.
-    mutating func replaceIfStale(at now: Instant) -> [Action] {
-        guard state != .stopped, !options.needsLease, isStale(at: now) else { return [] }
+    /// Ends a consumer whose prefetch was limited 30 s ago because of large messages, which may be gone by now.
+    /// - Parameter distrustsSilence: also ends a consumer that has received nothing for five minutes. If a queue is
+    ///   redeclared just after its deletion, RabbitMQ 3 delivers to a channel that drops everything.
+    mutating func stopIfStale(distrustsSilence: Bool, at now: Instant) -> [Action] {
+        let isSilent = distrustsSilence && acks.isEmpty && now - lastDeliveryAt > .seconds(300)
+        let isLimited = prefetchLimit < options.maxPrefetch && now - subscribedAt > .seconds(30)
+        // Under a lease, unacknowledged messages would be redelivered behind later messages.
+        guard state != .stopped, isSilent || isLimited, term == nil || acks.isEmpty else { return [] }
         prefetchLimit = options.maxPrefetch
-        return [.closeChannel, .restart]
-    }
-
-    /// Whether the consumer has been silent for long, or is limited because of large messages that may be gone by now.
-    ///
-    /// A silent consumer may never get its messages. If a queue is declared again before the channel has noticed its
-    /// deletion, the broker delivers to a channel that drops everything.
-    private func isStale(at now: Instant) -> Bool {
-        let isSilent = acks.isEmpty && now - lastDeliveryAt > Self.staleAfter
-        let isLimited = prefetchLimit < options.maxPrefetch && now - subscribedAt > Self.staleAfter
-        return isSilent || isLimited
+        return [.closeChannel]
     }
 
     // MARK: Queues with a lease
@@ -234,32 +222,15 @@ struct ConsumerStateMachine {
         return [.openChannel, .subscribe(prefetch: prefetchLimit, priority: Self.maxPriority - Int64(term.number))]
     }
 
-    /// The broker has reported the counts of the queue. The consumer stops if it is stale or not alone: two consumers
-    /// would handle the messages out of order.
-    /// - Returns: the event for the ``LeaseStateMachine``, and the actions to perform first.
-    mutating func inspected(
-        _ counts: QueueCounts, isWithdrawn: Bool, at now: Instant
-    ) -> (finding: LeaseStateMachine.Finding, actions: [Action]) {
-        guard case .leased(var term) = state else {
-            return (isWithdrawn ? .unknown : .counts(messages: counts.messages, consumers: counts.consumers), [])
-        }
-        // A queue without a leader reports no consumers.
-        if counts.consumers > 0 { term.lostConsumers = min(term.lostConsumers, counts.consumers - 1) }
+    /// The broker has reported the counts of the queue. It stops counting lost consumers when their node returns.
+    mutating func counted(_ counts: QueueCounts) {
+        guard var term, counts.consumers > 0 else { return }
+        term.lostConsumers = min(term.lostConsumers, counts.consumers - 1)
         state = .leased(term)
-        // After a stop, unacknowledged messages would be redelivered behind later messages.
-        guard acks.isEmpty else { return (.busy, []) }
-        let isShared = counts.consumers > term.lostConsumers + 1
-        // Keep an idle lease while the broker counts a dead node's consumers: acquiring it again would take 150 s.
-        if isShared || (term.lostConsumers == 0 && isStale(at: now)) {
-            prefetchLimit = options.maxPrefetch
-            return (isShared ? .unknown : .released(term: term.number), [.closeChannel])
-        }
-        let isEmpty = counts.consumers > 0 && counts.messages == 0
-        return (isEmpty ? .idle(term: term.number, delivered: deliveries) : .busy, [])
     }
 
-    /// A batch could not be stored. That ends its term, but not a later term.
-    func batchFailed(term failed: Int?) -> [Action] { term == failed ? stop() : [] }
+    /// A batch could not be stored, or the lease was taken over. That ends the term, but not a later term.
+    func end(term number: Int) -> [Action] { term?.number == number ? stop() : [] }
 }
 
 extension ConsumerStateMachine {
@@ -269,15 +240,17 @@ extension ConsumerStateMachine {
     /// Whether the broker counts this consumer.
     var isSubscribed: Bool { state == .consuming || term != nil }
 
-    /// The number of the current term of the lease.
-    var term: Int? { if case .leased(let term) = state { term.number } else { nil } }
+    var term: LeaseTerm? { if case .leased(let term) = state { term } else { nil } }
+
+    /// Whether the consumer holds messages, or has received any in the last 40 s.
+    func isActive(at now: Instant) -> Bool { !acks.isEmpty || (acks.high > 0 && now - lastDeliveryAt < .seconds(40)) }
 
     /// Whether no message awaits its acknowledgement, and the prefetch has no need to shrink.
     var isIdle: Bool { acks.isEmpty && (state == .stopped || !prefetch.isGrown) }
 
     /// Whether deliveries are withheld from the workers, because the first batch of a term is incomplete.
     func isCollectingFirstBatch(at now: Instant) -> Bool {
-        guard case .leased(let term) = state else { return false }
+        guard let term else { return false }
         return acks.high < term.firstBatchSize && now - subscribedAt < LeaseTerm.firstBatchTimeout
     }
 }

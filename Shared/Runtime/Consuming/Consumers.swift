@@ -1,5 +1,4 @@
 import CarameloAMQP
-import CarameloConnections
 import CarameloContract
 import CarameloLocking
 import Glibc
@@ -14,15 +13,6 @@ struct Consumers: Service, CustomStringConvertible {
     private let plan: ServicePlan
     private let service: ServiceContext
     private let opening: AsyncStream<Void>
-    private let buffers: [DeliveryBuffer]
-    private let workloads: [Workload]
-    private let connection: BrokerConnection<ConsumeRole>
-    private let publisher: Publisher
-    /// The publishers of subscriptions that have their own.
-    private let ownPublishers: [Publisher?]
-    private let replier: Replier
-    private let watchdog = Watchdog()
-    private let quarantine: Quarantine
     private let access: BrokerAccess
 
     /// How long messages in progress may take after SIGTERM.
@@ -33,24 +23,16 @@ struct Consumers: Service, CustomStringConvertible {
         self.plan = plan
         self.service = service
         self.opening = opening
-        buffers = plan.subscriptions.map { DeliveryBuffer(takesTurns: $0.takesTurns) }
-        workloads = plan.subscriptions.map { _ in Workload() }
-        publisher = Publisher("publish", service: service)
-        ownPublishers = plan.subscriptions.map { subscription in
-            guard case .ownPublisher = subscription.thread else { return nil }
-            return Publisher("publish \(subscription.queue)", service: service)
+        let publisher = Publisher("publish", service: service)
+        let consumers = plan.subscriptions.enumerated().map { index, subscription in
+            Consumer(subscription, isFirst: index == 0, shared: publisher, service: service)
         }
-        connection = service.connection(
-            "consume",
-            ConsumeRole(
-                topology: service.topology, subscriptions: plan.subscriptions, buffers: buffers, workloads: workloads),
-            thread: plan.onlyComputes ? publisher.connection.thread : nil)
-        replier = Replier(service: service)
-        quarantine = Quarantine(service: service)
         access = BrokerAccess(
-            service: service, publisher: publisher, replier: replier, consuming: connection, quarantine: quarantine,
-            watchdog: watchdog,
-            auxiliary: BrokerConnection("auxiliary", to: service.settings.broker, role: PublishingRole()))
+            service: service, publisher: publisher, replier: Replier(service: service), consumers: consumers,
+            quarantine: Quarantine(service: service), watchdog: Watchdog(), inspector: Inspector(service),
+            auxiliary: BrokerConnection(
+                "auxiliary", to: service.settings.broker, role: InspectionRole(topology: service.topology),
+                maxBackoff: ServiceContext.maxBackoff))
     }
 
     /// Prepares the service, consumes until shutdown, drains, and closes the connections.
@@ -58,57 +40,50 @@ struct Consumers: Service, CustomStringConvertible {
         // Runs outside the task group, which has already ended if the operations port is in use.
         Task { try await limitDrain() }
         service.broker.access.withLock { $0 = access }
-        service.health.observe(plan.subscriptions, workloads, in: service.registry)
+        service.health.observe(plan.subscriptions, access.consumers.map(\.workload), in: service.registry)
         for await _ in opening {}
         guard !Task.isCancelled, await prepare() else { return }
         service.health.report("service", nil)
+        let shared = access.publisher.connection
+        let publishers = [shared] + access.consumers.map(\.publisher.connection).filter { $0 !== shared }
         await withTaskGroup { group in
-            let publishers = [publisher] + ownPublishers.compactMap(\.self)
-            for publisher in publishers { group.addTask { await publisher.connection.run() } }
-            group.addTask { await replier.connection.run() }
-            group.addTask { await connection.run() }
-            group.addTask { await runtimeJobs.run(logger: service.logger) }
-            group.addTask { await quarantine.run() }
-            group.addTask { await plan.jobs(access).run(logger: service.logger) }
+            for publisher in publishers { group.addTask { await publisher.run() } }
+            await access.replier.start()
+            group.addTask { await connect() }
+            group.addTask { await access.quarantine.run() }
+            group.addTask { await (runtimeJobs + plan.jobs(access)).run(logger: service.logger) }
             group.addTask { await drainOnShutdown() }
-            async let replies: Void = withTaskExecutorPreference(replier.connection.thread) { await replier.run() }
-            await work()
+            await forEachConsumer { await $0.work(access) }
             await plan.finish(access)
-            await requeueWaitingQueries()
-            await requeueBundleRemainders()
-            replier.finish()
-            await replies
-            await connection.perform { role, connection throws(AMQPError) in try role.acknowledge(on: &connection) }
-            await connection.stop()
-            for publisher in publishers { await publisher.connection.stop() }
-            await replier.connection.stop()
+            await access.replier.finish()
+            for publisher in publishers { await publisher.stop() }
+            await access.inspector.connection.stop()
             await access.auxiliary.stop()
             group.cancelAll()
         }
     }
 
-    /// The background jobs that the consumers of every service need.
-    private var runtimeJobs: [BackgroundJob] {
-        let queues = plan.subscriptions.map(\.queue)
-        let leaseJobs = singleConsumers.flatMap { $0.jobs }
-        return leaseJobs + [
-            access.topologyJob,
-            access.missingPartsJob,
-            access.quarantineJob(for: queues),
-            PhantomWatch(queues: queues, broker: access).job,
-            DependencyWatch(plan: plan, workloads: workloads, broker: access).job,
-            watchdog.job(limit: plan.hangLimit, service),
-        ]
+    /// Runs the connections that rely on the topology, once the publisher has declared it.
+    private func connect() async {
+        guard (try? await access.publisher.connection.ready()) != nil else { return }
+        await access.inspector.connection.start()
+        await forEachConsumer { await $0.connection.run() }
     }
 
-    private var singleConsumers: [SingleConsumer] {
-        plan.subscriptions.enumerated().compactMap { index, subscription in
-            subscription.lease.map {
-                SingleConsumer(
-                    index: index, queue: subscription.queue, lease: $0, buffer: buffers[index], connection: connection,
-                    logger: service.logger)
-            }
+    private func forEachConsumer(_ body: @escaping @Sendable (Consumer) async -> Void) async {
+        await withDiscardingTaskGroup { group in
+            for consumer in access.consumers { group.addTask { await body(consumer) } }
         }
+    }
+
+    /// The background jobs that the consumers of every service need.
+    private var runtimeJobs: [BackgroundJob] {
+        let healthQueues = plan.subscriptions.map(\.queue).filter(
+            HealthReporter.allCases.map(QueueName.health).contains)
+        return healthQueues.map(access.inspector.majorityJob) + [
+            access.topologyJob, access.missingPartsJob, access.quarantineJob,
+            DependencyWatch(plan: plan, broker: access).job, access.watchdog.job(limit: plan.hangLimit, service),
+        ]
     }
 
     /// Retries the plan's preparation until it succeeds.
@@ -134,58 +109,14 @@ struct Consumers: Service, CustomStringConvertible {
         }
     }
 
-    /// Runs all workers until their buffers are closed and the messages in progress are handled.
-    private func work() async {
-        await withTaskGroup { group in
-            for (index, subscription) in plan.subscriptions.enumerated() {
-                let publisher = ownPublishers[index] ?? publisher
-                let worker = Worker(
-                    index: index, subscription: subscription, buffer: buffers[index], workload: workloads[index],
-                    connection: connection, publisher: publisher, replier: replier, watchdog: watchdog,
-                    quarantine: quarantine, service: service,
-                    telemetry: QueueTelemetry(subscription.queue, buffers[index], workloads[index], service.registry))
-                for _ in 0..<subscription.workers {
-                    let thread: any TaskExecutor =
-                        switch subscription.thread {
-                        case .own: ConnectionThread(name: "work")
-                        case .publisher, .ownPublisher: publisher.connection.thread
-                        case .executor(let thread): thread
-                        }
-                    group.addTask(executorPreference: thread) { await worker.run() }
-                }
-            }
-        }
-    }
-
-    /// Gives copies of the waiting queries to the other replicas. The consumers stop first, or they would get copies too.
-    private func requeueWaitingQueries() async {
-        let waiting = await connection.perform { role, connection throws(AMQPError) in
-            var waiting: [Delivery] = []
-            for consumer in role.consumers where consumer.subscription.takesTurns && consumer.buffer.first != nil {
-                waiting += consumer.buffer.all + consumer.arrived
-                try role.withdraw(consumer, on: &connection)
-            }
-            return waiting
-        }
-        let copies = (waiting ?? []).filter(\.isFreshQuery).map(\.forOwnQueue)
-        if !copies.isEmpty { try? await publisher.publish(copies) }
-    }
-
-    /// Requeues the unhandled events of partly handled bundles, one message each. Redelivering the whole bundle would
-    /// repeat the handled events.
-    private func requeueBundleRemainders() async {
-        for (buffer, subscription) in zip(buffers, plan.subscriptions) where !subscription.takesTurns {
-            let rest = buffer.takeRest()
-            let messages = rest.map { Quarantine.isDue($0) ? $0.quarantined(starts: 1) : $0.forOwnQueue }
-            if !rest.isEmpty, (try? await publisher.publish(messages)) != nil { _ = buffer.finish(rest) }
-        }
-    }
-
     private func drainOnShutdown() async {
         // If another part of the service fails, this wait is cancelled, which also starts the drain.
         try? await gracefulShutdown()
         service.health.report("service", "stopping")
-        for buffer in buffers { buffer.close() }
+        await forEachConsumer { consumer in
+            consumer.buffer.close()
+            await consumer.cancelQueries()
+        }
     }
 
     private func limitDrain() async throws {

@@ -8,7 +8,7 @@ final class DeliveryBuffer: Sendable {
         var isClosed = false
         /// The prefetch; `nil` while the queue is not consumed.
         var prefetch: Int?
-        var term: Int?
+        var consumerID: String?
         var finished: [Delivery] = []
         /// How many messages `finished` stands for; a bundle counts once.
         var finishedMessages = 0
@@ -90,10 +90,10 @@ final class DeliveryBuffer: Sendable {
     }
 
     /// Called when the queue is consumed.
-    func open(prefetch: Int, term: Int? = nil) {
+    func open(prefetch: Int, consumerID: String) {
         state.withLock { state in
             state.prefetch = prefetch
-            state.term = term
+            state.consumerID = consumerID
         }
     }
 
@@ -102,7 +102,7 @@ final class DeliveryBuffer: Sendable {
         state.withLock { state in
             _ = state.deliveries.takeAll()
             state.prefetch = nil
-            state.term = nil
+            state.consumerID = nil
             state.waitingThere = nil
         }
     }
@@ -134,8 +134,8 @@ final class DeliveryBuffer: Sendable {
     var isClosed: Bool { state.withLock { $0.isClosed } }
     /// Whether the queue is consumed.
     var isOpen: Bool { state.withLock { $0.prefetch != nil } }
-    /// The term of the lease under which the queue is consumed.
-    var term: Int? { state.withLock { $0.term } }
+    /// Identifies the current consumer of the queue among those of all replicas.
+    var consumerID: String? { state.withLock { $0.consumerID } }
     /// Whether handled messages wait for their acknowledgement.
     var hasFinished: Bool { state.withLock { !$0.finished.isEmpty } }
     /// The messages that wait for a worker.

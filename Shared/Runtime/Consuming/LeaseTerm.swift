@@ -1,8 +1,5 @@
 import CarameloAMQP
 
-/// A queue's ready messages and consumers, as the broker reports them. A queue without a leader reports two zeros.
-typealias QueueCounts = (messages: Int, consumers: Int)
-
 /// A period in which this process is the only live consumer of a queue.
 struct LeaseTerm: Equatable {
     /// How long the first batch waits for messages that were ready, but may have expired since.
@@ -20,8 +17,7 @@ struct LeaseTerm: Equatable {
     ///   - after: the counts after the lease was acquired.
     init?(_ number: Int, before: QueueCounts, after: QueueCounts) {
         let isFromLeader = AMQPConnection.isFromLeader(after)
-        // Messages do not vanish from a queue without consumers, so two zeros then mean that it has no leader.
-        guard after.consumers <= before.consumers, isFromLeader || before.messages == 0 else { return nil }
+        guard after.consumers <= before.consumers, isFromLeader || before == (0, 0) else { return nil }
         self.number = number
         lostConsumers = before.consumers
         firstBatchSize = isFromLeader ? after.messages : .max

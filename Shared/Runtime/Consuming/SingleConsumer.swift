@@ -1,96 +1,146 @@
 import CarameloAMQP
+import CarameloContract
 import Logging
 
-/// Keeps a queue's messages in order, by consuming the queue only while no other process does. It reports the state of
-/// the queue to a ``LeaseStateMachine`` and performs the resulting actions.
+/// Keeps a queue's messages in order, by consuming the queue only while this process has its lease.
 actor SingleConsumer {
-    private let index: Int
-    private let queue: String
+    private let consumer: Consumer
     private let lease: any ConsumerLease
-    private let buffer: DeliveryBuffer
-    private let connection: BrokerConnection<ConsumeRole>
-    private let logger: Logger
-    private var machine = LeaseStateMachine()
-    private var fingerprints: [Int] = []
+    private let service: ServiceContext
+    private var rule: TakeoverRule
+    /// The term whose consumer is starting, which takes seconds on a slow broker.
+    private var startingTerm: Int?
+    private var releasedTerm: LeaseTerm?
+    /// The number of deliveries when the fingerprints were last deleted.
+    private var settledDeliveries: Int?
 
-    init(
-        index: Int, queue: String, lease: any ConsumerLease, buffer: DeliveryBuffer,
-        connection: BrokerConnection<ConsumeRole>, logger: Logger
-    ) {
-        self.index = index
-        self.queue = queue
+    /// AMQP does not confirm an acknowledgement. It counts as stored if the leader still replies this much later.
+    private static let settlingTime = Duration.milliseconds(400)
+
+    init(_ consumer: Consumer, lease: any ConsumerLease, service: ServiceContext) {
+        self.consumer = consumer
         self.lease = lease
-        self.buffer = buffer
-        self.connection = connection
-        self.logger = logger
+        self.service = service
+        rule = TakeoverRule(failoverTime: lease.failoverTime)
     }
 
-    /// The renewal is a separate job, because calls to the broker block while a queue elects a leader. Both jobs share
-    /// one count of failures, which only calls to the lease's store affect.
+    private nonisolated var queue: String { consumer.queue }
+
     nonisolated var jobs: [BackgroundJob] {
-        let name = "lease of \(queue)"
-        let monitor = BackgroundWork(name, logger: logger)
-        return [
-            BackgroundJob(unmonitored: name, initialDelay: LeaseStateMachine.renewalInterval) {
-                await self.renew(monitor)
+        [
+            BackgroundJob("lease renewal of \(queue)", every: TakeoverRule.renewalInterval) { try await self.renew() },
+            BackgroundJob("lease of \(queue)", retryDelay: .milliseconds(500)) { [consumer] in
+                guard (try? await consumer.connection.ready()) != nil, !consumer.buffer.isClosed else { return .never }
+                return .after(try await consumer.buffer.isOpen ? self.settle() : self.standBy())
             },
-            BackgroundJob(unmonitored: name, initialDelay: .zero) { await self.inspectQueue(monitor) },
         ]
     }
 
-    private func renew(_ monitor: BackgroundWork) async -> BackgroundJob.NextRun {
-        if buffer.isClosed { return .never }
-        if let term = buffer.term { await monitor.attempt { @Sendable in try await lease.renew(queue, term: term) } }
-        return .after(LeaseStateMachine.renewalInterval)
+    /// A renewal requires a reply of the consumer's node, so that the lease ages from the moment of that node's loss.
+    private func renew() async throws {
+        var term = startingTerm
+        if term == nil, consumer.buffer.isOpen { term = await consumer.connection.confirmedTerm() }
+        if let term, try await !lease.renew(queue, term: term) { await consumer.connection.end(term: term) }
     }
 
-    private func inspectQueue(_ monitor: BackgroundWork) async -> BackgroundJob.NextRun {
-        guard (try? await connection.ready()) != nil, !buffer.isClosed else { return .never }
-        let finding = await connection.perform { [index] role, connection throws(AMQPError) in
-            try role.inspect(role.consumers[index], on: &connection)
+    /// Deletes the fingerprints of an idle queue, so that an equal new command is not taken for a redelivery.
+    private func settle() async throws -> Duration {
+        service.health.reportStall(of: queue, .lease, nil)
+        guard let idle = await consumer.connection.idleState(unless: settledDeliveries) else {
+            return .milliseconds(500)
         }
-        let action = machine.found(finding ?? .unknown, at: .now)
-        if action != .wait {
-            let hasSucceeded = await monitor.attempt { @Sendable in try await perform(action) }
-            if !hasSucceeded { machine.failed() }
-        }
-        return .after(machine.inspectionInterval)
+        let fingerprints = try await lease.fingerprints(of: queue)
+        try await Task.sleep(for: Self.settlingTime)
+        guard let later = await consumer.connection.idleState(unless: nil), later == idle else { return .zero }
+        try await lease.forget(fingerprints, of: queue, term: idle.term)
+        settledDeliveries = idle.deliveries
+        return .zero
     }
 
-    private func perform(_ action: LeaseStateMachine.Action) async throws {
-        switch action {
-        case .wait: break
-        case .readFingerprints: fingerprints = try await lease.fingerprints(of: queue)
-        case .forgetFingerprints(let term): try await lease.forget(fingerprints, of: queue, term: term)
-        case .takeOver(let unusedFor, let released, let messages, let lost):
-            guard let term = try await lease.acquire(queue, unusedFor: unusedFor, released: released) else { return }
-            await connection.perform { [index] role, connection throws(AMQPError) in
-                try role.takeOver(role.consumers[index], term: term, before: (messages, lost), on: &connection)
-            }
-            logger.log(
-                level: lost > 0 ? .warning : .debug, "lease acquired",
-                metadata: ["queue": "\(queue)", "term": "\(term)", "lost_consumers": "\(lost)"])
+    private func standBy() async throws -> Duration {
+        try await storeRelease()
+        let status = try await lease.status(of: queue)
+        var counts: QueueCounts?
+        if status.age >= TakeoverRule.minAge, !consumer.workload.isWithdrawn {
+            counts =
+                await consumer.connection.perform { role, connection throws(AMQPError) in
+                    try role.counts(on: &connection)
+                } ?? nil
         }
+        if rule.allowsTakeover(of: status, counts, at: .now), let counts, try await takeOver(status, counts) {
+            return .zero
+        }
+        let cause =
+            "no replica has the lease. A frozen replica, a lost broker node or another program may hold messages"
+        let isStalled = status.age >= .seconds(ServiceHealth.stallSeconds)
+        service.health.reportStall(of: queue, .lease, isStalled ? cause : nil, age: status.age)
+        return TakeoverRule.delay(atAge: status.age)
+    }
+
+    /// - Returns: whether the lease is in use again, by any replica.
+    private func takeOver(_ status: LeaseStatus, _ before: QueueCounts) async throws -> Bool {
+        guard let number = try await lease.acquire(queue, after: status) else { return true }
+        startingTerm = number
+        defer { startingTerm = nil }
+        let term = await consumer.connection.perform { role, connection throws(AMQPError) -> LeaseTerm? in
+            guard let after = try role.counts(on: &connection) else { return nil }
+            if AMQPConnection.isFromLeader(after) { return LeaseTerm(number, before: before, after: after) }
+            // Two zeros count only after a fetch, which fails without a leader.
+            if before == (0, 0) { try connection.expectEmpty(role.queue, channel: TopologyDeclaration.channel) }
+            return try role.counts(on: &connection).flatMap { LeaseTerm(number, before: before, after: $0) }
+        }
+        guard let term = term ?? nil else {
+            // An attempt that has consumed nothing must not restart the wait.
+            try await lease.release(
+                queue, as: LeaseStatus(term: number, age: status.age, lostConsumers: status.lostConsumers))
+            return false
+        }
+        await consumer.connection.perform { role, connection throws(AMQPError) in
+            try role.perform(
+                role.machine.leaseAcquired(term, isWithdrawn: role.workload.isWithdrawn, at: .now), on: &connection)
+        }
+        rule = TakeoverRule(failoverTime: lease.failoverTime)
+        settledDeliveries = nil
+        service.logger.log(
+            level: term.lostConsumers > 0 ? .warning : .debug, "lease acquired",
+            metadata: ["queue": "\(queue)", "term": "\(number)", "lost_consumers": "\(term.lostConsumers)"])
+        return true
+    }
+
+    /// Tells the other replicas that this process has closed its channel, if it has.
+    func storeRelease() async throws {
+        guard let term = await consumer.connection.perform({ role, _ in role.releasedTerm }) ?? nil,
+            term != releasedTerm
+        else { return }
+        try await lease.release(
+            queue, as: LeaseStatus(term: term.number, age: .zero, lostConsumers: term.lostConsumers))
+        releasedTerm = term
     }
 }
 
-extension ConsumeRole {
-    fileprivate mutating func inspect(
-        _ consumer: Consumer, on connection: inout AMQPConnection
-    ) throws(AMQPError) -> LeaseStateMachine.Finding {
-        guard let current = try counts(for: consumer, on: &connection) else { return .unknown }
-        let result = consumer.machine.inspected(current, isWithdrawn: consumer.workload.isWithdrawn, at: .now)
-        try perform(result.actions, for: consumer, on: &connection)
-        return result.finding
+extension BrokerConnection<ConsumeRole> {
+    func end(term: Int) {
+        perform { role, connection throws(AMQPError) in try role.perform(role.machine.end(term: term), on: &connection)
+        }
     }
 
-    fileprivate mutating func takeOver(
-        _ consumer: Consumer, term number: Int, before: QueueCounts, on connection: inout AMQPConnection
-    ) throws(AMQPError) {
-        guard let after = try counts(for: consumer, on: &connection),
-            let term = LeaseTerm(number, before: before, after: after)
-        else { return }
-        let actions = consumer.machine.leaseAcquired(term, isWithdrawn: consumer.workload.isWithdrawn, at: .now)
-        try perform(actions, for: consumer, on: &connection)
+    /// The current term, after a round trip on its channel.
+    fileprivate func confirmedTerm() -> Int? {
+        perform { role, connection throws(AMQPError) in
+            guard let term = role.machine.term else { return nil }
+            try connection.sync(channel: role.machine.channel, while: "consuming '\(role.queue)'")
+            return term.number
+        } ?? nil
+    }
+
+    /// Returns a value if all deliveries are acknowledged, and the queue's leader has no further messages.
+    /// - Parameter known: a number of deliveries that is not worth asking the broker.
+    fileprivate func idleState(unless known: Int?) -> (term: Int, deliveries: Int)? {
+        perform { role, connection throws(AMQPError) in
+            guard let term = role.machine.term, role.machine.acks.isEmpty, role.machine.deliveries != known,
+                let counts = try role.counts(on: &connection), counts.consumers > 0, counts.messages == 0
+            else { return nil }
+            return (term.number, role.machine.deliveries)
+        } ?? nil
     }
 }

@@ -6,17 +6,14 @@ import ServiceLifecycle
 /// Handles the messages of one subscription in batches. The handler stores their effect, the resulting events are
 /// published and confirmed, and then the messages are acknowledged.
 struct Worker: Sendable {
-    let index: Int
-    let subscription: Subscription
-    let buffer: DeliveryBuffer
-    let workload: Workload
-    let connection: BrokerConnection<ConsumeRole>
-    let publisher: Publisher
-    let replier: Replier
-    let watchdog: Watchdog
-    let quarantine: Quarantine
-    let service: ServiceContext
+    let consumer: Consumer
+    let broker: BrokerAccess
     let telemetry: QueueTelemetry
+
+    private var subscription: Subscription { consumer.subscription }
+    private var buffer: DeliveryBuffer { consumer.buffer }
+    private var workload: Workload { consumer.workload }
+    private var service: ServiceContext { broker.service }
 
     /// How long messages are held while a dependency is unavailable, unless ``DependencyWatch`` gives them to another
     /// replica. Then they are requeued, because the broker closes a channel that holds a message for 30 minutes.
@@ -35,21 +32,18 @@ struct Worker: Sendable {
             do {
                 try await process(batch)
                 // Otherwise a backlog of queries would become a backlog of replies, where nobody takes turns.
-                if subscription.takesTurns { await replier.waitForRoom() }
+                if subscription.takesTurns { try await broker.replier.waitForRoom() }
                 if subscription.rest > .zero, batch.count < subscription.batchLimit {
                     try await Task.sleep(until: start + subscription.rest, clock: .continuous)
                 }
             } catch is CancellationError {
                 // A partly handled bundle is redelivered whole.
-                _ = buffer.takeRest()
+                if !subscription.isQuery { _ = buffer.takeRest() }
                 return
             } catch is GivenBack {
                 continue
-            } catch  where subscription.lease != nil {
-                workload.recordFailure("\(error)", failures: batch[0].returns + 1, retryingIn: .seconds(5))
-                await release(batch[0].term, after: error)
             } catch {
-                await withdraw(after: error)
+                await giveBack(batch, after: error)
             }
         }
     }
@@ -64,7 +58,7 @@ struct Worker: Sendable {
             let hasQuarantine = !subscription.isQuery && subscription.lease == nil
             let suspects = hasQuarantine ? batch.filter { $0.returns >= Quarantine.maxReturns } : []
             if !suspects.isEmpty {
-                try await publisher.publish(quarantine.admit(suspects))
+                try await consumer.publisher.publish(broker.quarantine.admit(suspects))
                 finish(suspects)
                 telemetry.handled(suspects.count, within: ContinuousClock.now - start)
             }
@@ -77,11 +71,12 @@ struct Worker: Sendable {
             CrashPoints.pass(.stored)
             var messages: [OutgoingMessage] = []
             for (index, (delivery, verdict)) in zip(fresh, verdicts).enumerated() {
-                let next = service.consequences(of: verdict, for: delivery, replier, isQuery: subscription.isQuery)
+                let next = service.consequences(
+                    of: verdict, for: delivery, broker.replier, isQuery: subscription.isQuery)
                 noteReturn(of: delivery, after: verdict)
                 messages += trace?.conclude(index, verdict, next) ?? next
             }
-            if !messages.isEmpty { try await publisher.publish(messages) }
+            if !messages.isEmpty { try await consumer.publisher.publish(messages) }
             CrashPoints.pass(.confirmed)
             trace?.confirm()
             finish(batch)
@@ -107,7 +102,7 @@ struct Worker: Sendable {
     /// Marks messages as handled; they are acknowledged soon.
     private func finish(_ batch: [Delivery]) {
         guard buffer.finish(batch) else { return }
-        connection.performLater { role, connection throws(AMQPError) in try role.advance(on: &connection) }
+        consumer.connection.performLater { role, connection throws(AMQPError) in try role.advance(on: &connection) }
     }
 
     /// Calls the handler, and waits while a dependency is unavailable. If the batch fails, handles its messages one by
@@ -119,7 +114,7 @@ struct Worker: Sendable {
         while true {
             if workload.isWithdrawn { throw GivenBack() }
             do {
-                let verdicts = try await watchdog.time { try await service.handle(batch, by: subscription) }
+                let verdicts = try await broker.watchdog.time { try await service.handle(batch, by: subscription) }
                 service.health.report(subscription.queue, nil)
                 return verdicts
             } catch let unavailable as DependencyUnavailable {
@@ -150,36 +145,18 @@ struct Worker: Sendable {
         }
     }
 
-    /// Requeues the subscription's messages. ``DependencyWatch`` resumes when the dependency is available again.
-    private func withdraw(after error: any Error) async {
-        service.logger.warning(
-            "messages given back", metadata: ["queue": "\(subscription.queue)", "error": "\(error)"])
-        // Also without a connection: the next one must not consume yet.
-        workload.isWithdrawn = true
-        await connection.perform { role, connection throws(AMQPError) in
-            try role.withdraw(role.consumers[index], on: &connection)
-        }
-    }
-
-    /// Gives up the lease in which a batch has failed. A replica that can work takes over, perhaps this one.
-    private func release(_ term: Int?, after error: any Error) async {
-        service.logger.warning(
-            "messages given back", metadata: ["queue": "\(subscription.queue)", "error": "\(error)"])
-        service.health.report(subscription.queue, nil)
-        await connection.perform { role, connection throws(AMQPError) in
-            let consumer = role.consumers[index]
-            try role.perform(consumer.machine.batchFailed(term: term), for: consumer, on: &connection)
-        }
+    /// Requeues the subscription's messages. ``DependencyWatch`` resumes when the dependency is available again. A lease
+    /// is taken over by a replica that can work, perhaps this one.
+    private func giveBack(_ batch: [Delivery], after error: any Error) async {
+        service.logger.warning("messages given back", metadata: ["queue": "\(consumer.queue)", "error": "\(error)"])
+        guard let term = batch[0].term else { return await consumer.withdraw() }
+        workload.recordFailure("\(error)", failures: batch[0].returns + 1, retryingIn: .seconds(5))
+        service.health.report(consumer.queue, nil)
+        await consumer.connection.end(term: term)
     }
 }
 
 extension Delivery {
-    /// Whether its route is that of a command. Some commands share a queue with queries.
-    var isCommand: Bool { RouteTable.find(routingKey)?.route.kind == .command }
-
-    /// Whether a query is still worth handling: its sender still waits, and it is a first delivery. A redelivered query
-    /// may have crashed its consumer, so it is dropped; the sender will ask again.
-    var isFreshQuery: Bool {
-        wait < .milliseconds(Topology.queryTimeToLive) && returns < (isCommand ? Quarantine.maxReturns : 1)
-    }
+    /// Whether a query is still worth handling: its sender still waits, and it is not suspected of crashing consumers.
+    var isFreshQuery: Bool { wait < .milliseconds(Topology.queryTimeToLive) && returns < Quarantine.maxReturns }
 }

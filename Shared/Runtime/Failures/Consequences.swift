@@ -12,6 +12,11 @@ extension ServiceContext {
         switch verdict {
         case .done(let publishing, let replies):
             replier.send(replies)
+            if isQuery, publishing.allSatisfy({ $0.message.replyTo != nil }) {
+                // Waiting for the queue of a forwarded query would block the other queries.
+                for query in publishing { replier.enqueue(query.publication(by: name)) }
+                return []
+            }
             return publishing + (delivery.replayed.map { [$0] } ?? [])
         case .stored: return []
         case .putBack: return isQuery ? [] : [delivery.putBack]

@@ -33,13 +33,13 @@ struct GetRole: ConnectionRole {
 
     mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
         try connection.openChannel(Self.channel)
-        try topology.prepare(&connection, channel: Self.channel)
+        try topology.prepare(&connection)
     }
 
     mutating func ask(_ queue: String, _ pending: PendingGet, on connection: inout AMQPConnection) throws(AMQPError) {
         if let part = topology.missing.queue(queue) {
             pending.answer(nil)
-            return try topology.refresh(part, on: &connection, channel: Self.channel)
+            return try topology.refresh(part, on: &connection)
         }
         self.pending = pending
         try connection.get(queue, channel: Self.channel)

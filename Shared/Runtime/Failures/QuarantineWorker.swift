@@ -54,15 +54,12 @@ struct QuarantineWorker: Service, CustomStringConvertible {
         await withTaskGroup { group in
             group.addTask { await connection.run() }
             group.addTask { await publisher.connection.run() }
-            group.addTask { await replier.connection.run() }
+            await replier.start()
             group.addTask { await watchdog.job(limit: plan.hangLimit, service).run(logger: service.logger) }
-            async let replies: Void = replier.run()
             await work()
-            replier.finish()
-            await replies
+            await replier.finish()
             await connection.stop()
             await publisher.connection.stop()
-            await replier.connection.stop()
             group.cancelAll()
         }
     }

@@ -10,6 +10,10 @@ package final class Health: Sendable {
         var expiry: ContinuousClock.Instant?
     }
 
+    /// Who has found that a queue's work has stopped.
+    package enum Observer: CaseIterable, Sendable { case connection, consumer, lease, service }
+
+    private let reportedStalls = Locked<[String: [Observer: Entry]]>([:])
     private let entries = Locked(["service": Entry(error: "starting")])
     private let workloads = Locked<[(subscription: Subscription, workload: Workload)]>([])
     private let missing: MissingParts
@@ -24,6 +28,17 @@ package final class Health: Sendable {
         entries.withLock { entries in
             let since = entries[part]?.since
             entries[part] = problem.map { Entry(error: $0, since: since ?? .now, expiry: expiry) }
+        }
+    }
+
+    func hasProblem(_ part: String) -> Bool { entries.withLock { $0[part] != nil } }
+
+    /// Stores why a consumed queue's work has stopped, if its workers can't see that; `nil` clears the report.
+    /// - Parameter age: how long the work had stood still before the first report.
+    package func reportStall(of queue: String, _ observer: Observer, _ cause: String?, age: Duration = .zero) {
+        reportedStalls.withLock { stalls in
+            let since = stalls[queue]?[observer]?.since ?? .now - age
+            stalls[queue, default: [:]][observer] = cause.map { Entry(error: $0, since: since) }
         }
     }
 
@@ -44,7 +59,15 @@ package final class Health: Sendable {
     /// The queues that make no progress. They do not affect readiness, because a single message can cause a stall, and
     /// must not block the rollout of a fix.
     var stalls: [ServiceHealth.Stall] {
-        workloads.withLock { $0 }.compactMap { $0.workload.obstacle(of: $0.subscription) }
+        workloads.withLock { $0 }.compactMap(stall)
+    }
+
+    private func stall(of subscription: Subscription, _ workload: Workload) -> ServiceHealth.Stall? {
+        if !subscription.isQuery, let obstacle = workload.obstacle(of: subscription) { return obstacle }
+        let reports = reportedStalls.withLock { $0[subscription.queue] }
+        guard let entry = Observer.allCases.compactMap({ reports?[$0] }).first else { return nil }
+        let seconds = Int((.now - entry.since) / .seconds(1))
+        return ServiceHealth.Stall(subscription.queue, seconds: seconds, error: entry.error)
     }
 
     func workload(of queue: String) -> Workload? {
@@ -54,10 +77,10 @@ package final class Health: Sendable {
     /// Adds the progress of the subscriptions to the state, and exports the state as metrics.
     func observe(_ subscriptions: [Subscription], _ workloads: [Workload], in registry: PrometheusRegistry) {
         registry.observe("caramelo.ready") { self.report.isEmpty ? 1 : 0 }
-        for (subscription, workload) in zip(subscriptions, workloads) where !subscription.isQuery {
+        for (subscription, workload) in zip(subscriptions, workloads) {
             self.workloads.withLock { $0.append((subscription, workload)) }
             registry.observe("caramelo.stalled", dimensions: [("queue", subscription.queue)]) {
-                workload.obstacle(of: subscription) == nil ? 0 : 1
+                self.stall(of: subscription, workload) == nil ? 0 : 1
             }
         }
     }

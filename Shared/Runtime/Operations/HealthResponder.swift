@@ -9,7 +9,7 @@ private struct HealthResponder: Sendable {
     let dependency: String
     let check: @Sendable (inout ServiceHealth) async throws -> Void
 
-    /// A frozen server must not keep the reply back.
+    /// A frozen server or a slow broker must not keep the reply back.
     private static let timeout = Duration.seconds(2)
     /// A shorter problem is normal, for example while a new replica opens its connections.
     private static let minProblemAge = Duration.seconds(2)
@@ -23,7 +23,7 @@ private struct HealthResponder: Sendable {
         health.problems = problems.isEmpty ? nil : problems
         let missing = service.topology.missing.all.map(\.name)
         health.missing = missing.isEmpty ? nil : missing
-        let stalls = service.health.stalls + (health.stalls ?? [])
+        let stalls = service.health.stalls
         health.stalls = stalls.isEmpty ? nil : stalls
         return query.reply(health)
     }
@@ -51,12 +51,7 @@ private struct HealthResponder: Sendable {
 
     private func lookAtQueues() async -> [ServiceHealth.Queue] {
         guard reporter.hasServer, let broker = service.broker.access.withLock({ $0 }) else { return [] }
-        var queues: [ServiceHealth.Queue] = []
-        for queue in service.topology.reportedQueues {
-            let seen = await broker.look(at: queue)
-            queues.append(ServiceHealth.Queue(queue, messages: seen?.messages, consumers: seen?.consumers))
-        }
-        return queues
+        return await broker.inspector.survey(within: Self.timeout)
     }
 }
 
@@ -86,9 +81,7 @@ extension Subscription {
     ) {
         let responder = HealthResponder(reporter: reporter, service: service, dependency: dependency, check: check)
         let handler = Handler(RouteTable.route(of: reporter), responder.handle)
-        self.init(
-            QueueName.health(of: reporter), handlers: [handler], batchLimit: 1,
-            thread: reporter.hasServer ? .own : .publisher)
+        self.init(QueueName.health(of: reporter), handlers: [handler], batchLimit: 1)
         needsDependency = false
     }
 }

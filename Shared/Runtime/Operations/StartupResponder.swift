@@ -47,7 +47,7 @@ struct StartupResponder: Sendable {
         health.dependencies = [ServiceHealth.Dependency("startup", problem: problem?.error)]
         for queue in topology.reportedQueues {
             let seen = await queries.perform { _, connection throws(AMQPError) in
-                try topology.look(at: queue, on: &connection, channel: GetRole.channel)
+                try topology.look(at: queue, on: &connection)
             }
             health.queues.append(ServiceHealth.Queue(queue, messages: seen??.messages, consumers: seen??.consumers))
         }
@@ -55,6 +55,6 @@ struct StartupResponder: Sendable {
             query, from: QueueName.health(of: reporter), epoch: 0, place: 0, term: nil, arrival: .now)
         let allowed = Reply.to(delivery, health, asked: reporter.routingKey)
             .filter { !topology.topology.owns(queue: $0.address) }
-        _ = try? await replies.publish(allowed.map { Replier.publication(of: $0, by: service.name) })
+        _ = try? await replies.publish(allowed.map { $0.publication(by: service.name) })
     }
 }

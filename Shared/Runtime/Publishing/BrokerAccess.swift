@@ -19,15 +19,14 @@ package struct BrokerAccess: BackgroundBroker {
     let service: ServiceContext
     let publisher: Publisher
     let replier: Replier
-    let consuming: BrokerConnection<ConsumeRole>
+    let consumers: [Consumer]
     let quarantine: Quarantine
     let watchdog: Watchdog
+    let inspector: Inspector
     /// For calls that may block or close their connection. It is opened when it is first needed.
-    let auxiliary: BrokerConnection<PublishingRole>
+    let auxiliary: BrokerConnection<InspectionRole>
 
-    /// The replier's connection, so that these calls never delay the publishing of events.
-    var connection: BrokerConnection<PublishingRole> { replier.connection }
-    private var topology: TopologyDeclaration { service.topology }
+    package var health: Health { service.health }
 
     package func publish(_ messages: [OutgoingMessage]) async throws(CancellationError) {
         try await publisher.publish(messages)
@@ -50,31 +49,13 @@ package struct BrokerAccess: BackgroundBroker {
     }
 
     package func waiting(in queue: String) async -> Int? {
-        guard let seen = await look(at: queue), AMQPConnection.isFromLeader(seen) else { return nil }
+        guard let seen = await inspector.look(at: queue), AMQPConnection.isFromLeader(seen) else { return nil }
         return seen.messages
     }
 
     package func hasRoom(in queue: String, limit: Int) async -> Bool {
-        await look(at: queue).map { $0.messages < limit } ?? false
+        await inspector.look(at: queue).map { $0.messages < limit } ?? false
     }
 
     package func isIdle(_ queue: String) async -> Bool { await waiting(in: queue) == 0 }
-
-    /// Inspects a queue once; `nil` if its state is unknown, as while a broker alarm blocks this connection.
-    func look(at queue: String) async -> (messages: Int, consumers: Int)? {
-        await connection.perform { role, connection throws(AMQPError) in
-            guard role.isReady else { return nil }
-            return try topology.look(at: queue, on: &connection, channel: PublishingRole.channel)
-        } ?? nil
-    }
-}
-
-extension BrokerConnection<PublishingRole> {
-    /// Checks or redeclares a part of the topology, unless a broker alarm blocks this connection.
-    func refresh(_ part: TopologyDeclaration.Part, of topology: TopologyDeclaration) {
-        perform { role, connection throws(AMQPError) in
-            guard role.isReady else { return }
-            try topology.refresh(part, on: &connection, channel: PublishingRole.channel)
-        }
-    }
 }

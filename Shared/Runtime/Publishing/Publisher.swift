@@ -1,5 +1,4 @@
 import CarameloAMQP
-import CarameloConnections
 import CarameloContract
 import CarameloLocking
 import Logging
@@ -14,10 +13,7 @@ package struct Publisher: Sendable {
         self.service = service
         let topology = service.topology
         connection = service.connection(
-            name,
-            PublishingRole { connection throws(AMQPError) in
-                try topology.prepare(&connection, channel: PublishingRole.channel)
-            })
+            name, PublishingRole { connection throws(AMQPError) in try topology.prepare(&connection) })
     }
 
     /// Publishes messages, and bundles of them for our own services, and returns when the broker has confirmed all.
@@ -106,11 +102,11 @@ package struct Publisher: Sendable {
             // A new connection checks the topology before it is ready.
             try await connection.ready()
             guard let part = topology.missingPart(for: messages) else { return messages }
-            let rest = messages.filter { !topology.isUnanswerable($0) }
-            if rest.count < messages.count { return try await waitForTopology(of: rest, problem) }
             problem.report(part.absence, destination: part.name)
             try await Task.sleep(for: .seconds(1))
-            await connection.refresh(part, of: topology)
+            await connection.perform { role, connection throws(AMQPError) in
+                if role.isReady { try topology.refresh(part, on: &connection) }
+            }
         }
     }
 
@@ -143,37 +139,4 @@ package struct Publisher: Sendable {
 extension Unconfirmed.Reason {
     fileprivate var isReturn: Bool { if case .returned = self { true } else { false } }
     var isLoss: Bool { if case .lost = self { true } else { false } }
-}
-
-extension ServiceContext {
-    /// A connection to the broker whose state is logged, measured, and part of the service's readiness.
-    /// - Parameter thread: another connection's thread, to share; `nil` for one of its own.
-    func connection<Role: ConnectionRole>(
-        _ name: String, _ role: sending Role, thread: ConnectionThread? = nil
-    ) -> BrokerConnection<Role> {
-        health.report(name, "not connected yet")
-        telemetry.blocked(name, false)
-        return BrokerConnection(name, to: settings.broker, role: role, thread: thread) {
-            [logger, telemetry, health] event in
-            switch event {
-            case .connected(let node):
-                logger.info("connected", metadata: ["connection": "\(name)", "broker": "\(node.authority)"])
-            case .ready: health.report(name, nil)
-            case .lost(let error):
-                logger.warning("no connection", metadata: ["connection": "\(name)", "error": "\(error)"])
-                health.report(name, error.description)
-                health.report("\(name) blocked", nil)
-                telemetry.blocked(name, false)
-                telemetry.reconnected(name)
-            case .blocked(let reason):
-                logger.warning("the broker is blocked by an alarm", metadata: ["reason": "\(reason)"])
-                health.report("\(name) blocked", "the broker has an alarm: \(reason)")
-                telemetry.blocked(name, true)
-            case .unblocked:
-                logger.info("the broker's alarm is over")
-                health.report("\(name) blocked", nil)
-                telemetry.blocked(name, false)
-            }
-        }
-    }
 }

@@ -3,21 +3,25 @@ import CarameloContract
 import CarameloLocking
 import Logging
 
-/// Sends replies on a connection of their own, so that an invalid `reply_to` affects nothing else.
+/// Sends replies, best effort. Each address has its own backlog and channel, so no reply waits for another recipient.
 package final class Replier: Sendable {
-    private let publisher: Publisher
     private let service: ServiceContext
+    private let toQueues: BrokerConnection<ChannelPoolRole>
+    /// A malformed direct reply-to address makes the broker close the connection (541). These addresses therefore take
+    /// turns on a second connection, which is opened on demand. The broker confirms their replies at once.
+    private let direct: BrokerConnection<ChannelPoolRole>
     private let waiting = Locked(WaitingReplies())
-    private let arrived = Signal()
-    /// The tasks in ``waitForRoom()``. Taken after the lock of `waiting`.
-    private let heldBack = Locked<[CheckedContinuation<Void, Never>]>([])
+
+    /// How long the shutdown waits for a recipient that makes no progress.
+    private static let finishTimeout = Duration.seconds(3)
 
     init(service: ServiceContext) {
         self.service = service
-        publisher = Publisher("replies", service: service)
+        toQueues = service.connection("replies", ChannelPoolRole(maxChannels: 48))
+        direct = BrokerConnection(
+            "direct replies", to: service.settings.broker, role: ChannelPoolRole(maxChannels: 1),
+            maxBackoff: ServiceContext.maxBackoff)
     }
-
-    var connection: BrokerConnection<PublishingRole> { publisher.connection }
 
     /// Queues replies; never waits.
     package func send(_ replies: [Reply]) {
@@ -26,78 +30,67 @@ package final class Replier: Sendable {
                 drop(to: reply.address, "it names a queue of ours")
             } else if reply.address.utf8.count > 255 {
                 drop(to: reply.address, "it is longer than 255 bytes")
-            } else if waiting.withLock({ $0.add(reply) }) {
-                arrived.ring()
             } else {
-                service.telemetry.replyDropped("overflow")
+                enqueue(reply.publication(by: service.name))
             }
         }
     }
 
-    /// Waits while many replies are queued, until the next of them are being sent.
-    func waitForRoom() async {
-        await withCheckedContinuation { task in
-            waiting.withLock { waiting in
-                if waiting.isCrowded { heldBack.withLock { $0.append(task) } } else { task.resume() }
+    /// Queues a reply, or a query that is forwarded to the service that will reply.
+    func enqueue(_ message: Publication) {
+        let (isFirst, dropped) = waiting.withLock { $0.add(message) }
+        for _ in 0..<dropped { service.telemetry.replyDropped("overflow") }
+        guard isFirst else { return }
+        let address = message.routingKey
+        let connection = Reply.isDirect(address) ? direct : toQueues
+        Task.detached(executorPreference: connection.thread) { await self.send(to: address, on: connection) }
+    }
+
+    /// Waits while many replies are queued for responsive recipients.
+    func waitForRoom() async throws {
+        while waiting.withLock({ $0.isCrowded() }) { try await Task.sleep(for: .milliseconds(1)) }
+    }
+
+    func start() async { await toQueues.start() }
+
+    /// Closes the connections once the queued replies are sent.
+    func finish() async {
+        while let progress = waiting.withLock({ $0.lastProgress }), .now - progress < Self.finishTimeout {
+            guard (try? await Task.sleep(for: .milliseconds(5))) != nil else { break }
+        }
+        await toQueues.stop()
+        await direct.stop()
+    }
+
+    private func send(to address: String, on connection: BrokerConnection<ChannelPoolRole>) async {
+        await connection.start()
+        while let batch = waiting.withLock({ $0.nextBatch(for: address) }) {
+            await publish(batch, to: address, on: connection)
+            waiting.withLock { $0.finish(batch) }
+        }
+    }
+
+    /// Drops the replies that the broker refuses or returns. Replies that are lost with a connection are repeated once.
+    private func publish(
+        _ batch: [Publication], to address: String, on connection: BrokerConnection<ChannelPoolRole>
+    ) async {
+        var rest = batch
+        var mayRepeat = true
+        while !rest.isEmpty, let unconfirmed = try? await connection.publish(rest) {
+            var loss: AMQPError?
+            for case .lost(let error?) in unconfirmed.map(\.reason) { loss = error }
+            // Only a missing permission is the service's problem. Other failures may be caused by the address.
+            let denial = loss?.code == .server(403) ? loss?.description : nil
+            service.health.report("sending replies", denial, until: .now + .seconds(60))
+            let isMalformed = connection === direct && loss?.code == .server(541)
+            let repeats = loss == nil || (mayRepeat && !isMalformed)
+            for failure in unconfirmed where !(failure.reason.isLoss && repeats) {
+                drop(to: address, loss?.description ?? failure.reason.description)
             }
+            rest = repeats ? unconfirmed.filter(\.reason.isLoss).map { rest[$0.index] } : []
+            if loss != nil { mayRepeat = false }
         }
     }
-
-    /// Sends queued replies until ``finish()``.
-    func run() async {
-        for await _ in arrived.rings {
-            while let batch = waiting.withLock({ $0.nextBatch() }) {
-                for task in heldBack.withLock({ exchange(&$0, with: []) }) { task.resume() }
-                await publish(batch.map { Self.publication(of: $0, by: service.name) })
-            }
-        }
-    }
-
-    /// Ends ``run()`` once the queued replies are sent.
-    func finish() { arrived.finish() }
-
-    /// A malformed direct reply-to address makes the broker close the connection (541), which loses everything in
-    /// flight on it. So only replies to queues share a round. The others, and those that were lost, go by address.
-    private func publish(_ batch: [Publication]) async {
-        let lost = await attempt(batch.filter { !Self.isDirect($0.routingKey) })
-        let rest = lost + batch.filter { Self.isDirect($0.routingKey) }
-        for (address, replies) in Dictionary(grouping: rest, by: \.routingKey) {
-            let lostOnce = await attempt(replies)
-            for _ in await attempt(lostOnce) { drop(to: address, "the broker closed the connection over it") }
-        }
-    }
-
-    /// Publishes replies once, and drops those that the broker refuses or returns.
-    /// - Returns: those that were in flight when the connection was lost.
-    private func attempt(_ replies: [Publication]) async -> [Publication] {
-        guard !replies.isEmpty, let unconfirmed = try? await connection.publish(replies) else { return [] }
-        reportDenial(among: unconfirmed)
-        for failure in unconfirmed where !failure.reason.isLoss {
-            drop(to: replies[failure.index].routingKey, "\(failure.reason)")
-        }
-        return unconfirmed.filter(\.reason.isLoss).map { replies[$0.index] }
-    }
-
-    /// Reports a missing permission. Other failures may be caused by one sender's address.
-    private func reportDenial(among unconfirmed: [Unconfirmed]) {
-        var denial: String?
-        for case .lost(let error?) in unconfirmed.map(\.reason) where error.code == .server(403) {
-            denial = error.description
-        }
-        service.health.report("sending replies", denial, until: .now + .seconds(60))
-    }
-
-    static func publication(of reply: Reply, by appID: String) -> Publication {
-        var message = AMQPMessage(
-            json: reply.body, type: reply.type, id: MessageID.random(), time: Timestamp.now.unixSeconds)
-        message.correlationID = reply.correlationID
-        message.headers["traceparent"] = reply.traceparent
-        message.appID = appID
-        // The broker returns mandatory messages for direct reply-to as unroutable, even those it delivers.
-        return Publication(message, to: "", routingKey: reply.address, isMandatory: !Self.isDirect(reply.address))
-    }
-
-    private static func isDirect(_ address: String) -> Bool { address.hasPrefix("amq.rabbitmq.reply-to.") }
 
     private func drop(to address: String, _ why: String) {
         service.telemetry.replyDropped("address")

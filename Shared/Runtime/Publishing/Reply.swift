@@ -43,4 +43,15 @@ package struct Reply: Sendable {
         self.type = type
         self.body = body
     }
+
+    func publication(by appID: String) -> Publication {
+        var message = AMQPMessage(json: body, type: type, id: MessageID.random(), time: Timestamp.now.unixSeconds)
+        message.correlationID = correlationID
+        message.headers["traceparent"] = traceparent
+        message.appID = appID
+        // The broker returns mandatory messages for direct reply-to as unroutable, even those it delivers.
+        return Publication(message, to: "", routingKey: address, isMandatory: !Self.isDirect(address))
+    }
+
+    static func isDirect(_ address: String) -> Bool { address.utf8.starts(with: "amq.rabbitmq.reply-to.".utf8) }
 }

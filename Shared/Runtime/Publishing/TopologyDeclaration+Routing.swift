@@ -12,6 +12,12 @@ extension TopologyDeclaration {
         return parts.filter { names.contains($0.name) }
     }
 
+    /// The parts that concern several services: those above, the exchanges, and the retry queues, which have the names
+    /// of their exchanges.
+    var sharedParts: [Part] {
+        silentlySkippedParts + parts.filter { part in topology.exchanges.contains { $0.name == part.name } }
+    }
+
     /// A missing exchange or queue that one of the messages must reach.
     func missingPart(for messages: [Publication]) -> Part? {
         missing.all.first { part in
@@ -23,12 +29,6 @@ extension TopologyDeclaration {
                 message.exchange.isEmpty ? message.routingKey == queue.name : bindings.contains { routes($0, message) }
             }
         }
-    }
-
-    /// Whether a message is a forwarded query whose queue is missing. Waiting for that queue would block other queries.
-    func isUnanswerable(_ message: Publication) -> Bool {
-        guard message.message.replyTo != nil, let part = missingPart(for: [message]) else { return false }
-        return Topology.isForQueries(part.name)
     }
 
     private func routes(_ binding: Topology.Binding, _ message: Publication) -> Bool {

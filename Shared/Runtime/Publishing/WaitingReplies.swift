@@ -1,30 +1,71 @@
-/// The replies that wait to be sent, oldest first.
+import CarameloAMQP
+
+/// The replies that wait to be sent, by address and oldest first.
 struct WaitingReplies {
     /// Replies are best effort, because senders retry. Replies beyond these limits are dropped, to bound memory.
     static let limits = (replies: 10_000, bytes: 64 << 20)
-    /// The most replies that share a round trip to the broker.
-    static let batchSize = 256
+    /// A recipient that takes longer for a batch does not hold up the handling of queries.
+    private static let patience = Duration.milliseconds(500)
 
-    private var replies: [Reply] = []
-    private var bytes = 0
-
-    /// Whether so much waits that no more queries should be handled for now.
-    var isCrowded: Bool { replies.count >= Self.batchSize || bytes >= 256 << 10 }
-
-    /// - Returns: false if there is no room for it.
-    mutating func add(_ reply: Reply) -> Bool {
-        guard replies.count < Self.limits.replies, bytes + reply.body.count <= Self.limits.bytes else { return false }
-        replies.append(reply)
-        bytes += reply.body.count
-        return true
+    /// Exists from an address's first reply until its last batch has been sent.
+    private struct Backlog {
+        var replies: [Publication] = []
+        var bytes = 0
+        var batchStart: ContinuousClock.Instant
     }
 
-    /// Takes the oldest replies; `nil` if none waits.
-    mutating func nextBatch() -> [Reply]? {
-        if replies.isEmpty { return nil }
-        let batch = Array(replies.prefix(Self.batchSize))
-        replies.removeFirst(batch.count)
-        bytes -= batch.reduce(0) { $0 + $1.body.count }
+    private var backlogs: [String: Backlog] = [:]
+    private var count = 0
+    private var bytes = 0
+
+    /// Whether so much waits for responsive recipients that no more queries should be handled for now.
+    func isCrowded(at now: ContinuousClock.Instant = .now) -> Bool {
+        let moving = backlogs.values.filter { now - $0.batchStart < Self.patience }
+        return moving.reduce(0) { $0 + $1.replies.count } >= 256 || moving.reduce(0) { $0 + $1.bytes } >= 256 << 10
+    }
+
+    /// When the latest unfinished batch began; `nil` if all replies have been sent.
+    var lastProgress: ContinuousClock.Instant? { backlogs.values.map(\.batchStart).max() }
+
+    /// Adds a reply. Above the limits, the address with the largest backlog loses its newest replies.
+    /// - Returns: whether the address needs a sender, and the number of dropped replies.
+    mutating func add(_ reply: Publication) -> (isFirst: Bool, dropped: Int) {
+        let isFirst = backlogs[reply.routingKey] == nil
+        backlogs[reply.routingKey, default: Backlog(batchStart: .now)].replies.append(reply)
+        backlogs[reply.routingKey]?.bytes += reply.message.body.count
+        count += 1
+        bytes += reply.message.body.count
+        var dropped = 0
+        while let address = overflowingAddress, let newest = backlogs[address]?.replies.popLast() {
+            backlogs[address]?.bytes -= newest.message.body.count
+            finish([newest])
+            dropped += 1
+        }
+        return (isFirst, dropped)
+    }
+
+    /// Takes the oldest replies of an address; `nil` if none waits, which ends the work of its sender.
+    /// The replies count towards the limits until ``finish(_:)``.
+    mutating func nextBatch(for address: String) -> [Publication]? {
+        let batch = Array(backlogs[address]?.replies.prefix(ChannelPoolRole.maxRoundSize) ?? [])
+        guard !batch.isEmpty else {
+            backlogs[address] = nil
+            return nil
+        }
+        backlogs[address]?.replies.removeFirst(batch.count)
+        backlogs[address]?.batchStart = .now
+        backlogs[address]?.bytes -= batch.reduce(0) { $0 + $1.message.body.count }
         return batch
+    }
+
+    /// Records that a batch has been sent or dropped.
+    mutating func finish(_ batch: [Publication]) {
+        count -= batch.count
+        bytes -= batch.reduce(0) { $0 + $1.message.body.count }
+    }
+
+    private var overflowingAddress: String? {
+        if bytes > Self.limits.bytes { return backlogs.max { $0.value.bytes < $1.value.bytes }?.key }
+        return count > Self.limits.replies ? backlogs.max { $0.value.replies.count < $1.value.replies.count }?.key : nil
     }
 }

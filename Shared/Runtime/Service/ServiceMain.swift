@@ -89,11 +89,6 @@ package struct ServicePlan: Sendable {
         self.pages = pages
         self.hangLimit = hangLimit
     }
-
-    /// Whether no handler ever waits.
-    var onlyComputes: Bool {
-        subscriptions.allSatisfy { if case .publisher = $0.thread { true } else { false } }
-    }
 }
 
 /// Runs a service until SIGTERM or SIGINT and ends the process: status 0 after a drain, 78 where a setting is wrong.
@@ -115,6 +110,7 @@ package func runService(
         }
         MetricsSystem.bootstrap(registry)
         let context = ServiceContext(name, settings, registry, TracingSettings(settings, service: name))
+        CrashLog.install(context.logger)
         if let tracer = context.tracer { InstrumentationSystem.bootstrap(tracer) }
         Task { await BackgroundJob.memoryTrimming.run(logger: context.logger) }
         let plan = try plan(context)

@@ -91,6 +91,12 @@ package struct Settings: Sendable {
         try Self.integer(Self.read(environment, variable), variable, standard, range)
     }
 
+    /// The time within which the broker requeues the messages of a lost node's consumers: `BROKER_FAILOVER_SECONDS`.
+    /// By default RabbitMQ gives up a node after at most 75 s, and version 4.3 then waits for another 60 s.
+    package func brokerFailoverTime() throws(WrongSetting) -> Duration {
+        .seconds(try integer("BROKER_FAILOVER_SECONDS", default: 150, in: 30...3_600))
+    }
+
     /// Whether a variable is `1` rather than `0`; its default where it is not set or empty.
     /// - Throws: ``WrongSetting`` if it is neither.
     package func flag(_ variable: String, default standard: Bool) throws(WrongSetting) -> Bool {

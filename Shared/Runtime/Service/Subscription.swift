@@ -5,8 +5,8 @@ import CarameloContract
 package enum HandlerThread: Sendable {
     /// Threads of their own.
     case own
-    /// The publisher's thread, for handlers that only compute. If all handlers of a service do, the service also
-    /// consumes there.
+    /// The publisher's thread, for handlers that only compute. The queue is also consumed there, so only one
+    /// subscription of a service may use this thread.
     case publisher
     /// The thread of a publishing connection that no other subscription uses.
     case ownPublisher
@@ -40,6 +40,8 @@ package struct Subscription: Sendable {
     var lease: (any ConsumerLease)?
     /// Whether its handler needs the service's server. If not, it goes on while the replica can't reach that.
     var needsDependency = true
+    /// Whether a message that fails repeatedly counts as a stall of the queue.
+    package var failuresAreStalls = true
     /// Returns a verdict for each message of a batch, in order.
     package let handle: @Sendable ([Delivery]) async throws -> [Verdict]
 
@@ -75,7 +77,7 @@ package struct Subscription: Sendable {
         let usual = Topology.isBundled(queue) ? max(workers, ahead / Bundle.mostParts) : ahead
         let most = UInt16(prefetch ?? usual)
         minPrefetch = prefetch == nil && batchLimit > 1 ? min(most, AdaptivePrefetch.defaultMinimum) : most
-        // The prefetch of queries is fixed, because a query that is requeued in a resize would be dropped.
+        // The prefetch of queries is fixed, because they are read ahead instead.
         self.prefetch = isQuery ? minPrefetch : most
         self.workers = workers
         let hasCommands = RouteTable.all.contains { $0.kind == .command && $0.leads(to: queue) }

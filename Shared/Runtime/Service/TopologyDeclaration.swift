@@ -66,10 +66,11 @@ package struct TopologyDeclaration: Sendable {
         try shared.once { () throws(AMQPError) in try declare(on: &connection, channel: channel) }
     }
 
-    /// Declares the topology for a new connection that also inspects single parts later.
-    func prepare(_ connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
-        try declareOnce(on: &connection, channel: channel)
-        if topology.isOperators { try connection.openChannel(Self.inspectionChannel) }
+    /// Prepares a new connection for ``look(at:on:)`` and ``refresh(_:on:)``.
+    /// - Parameter declares: whether to declare the whole topology, too.
+    func prepare(_ connection: inout AMQPConnection, declares: Bool = true) throws(AMQPError) {
+        try connection.openChannel(Self.channel)
+        if declares { try declareOnce(on: &connection, channel: Self.channel) }
     }
 
     /// Throws 404 if a queue is known to be missing.
@@ -77,8 +78,8 @@ package struct TopologyDeclaration: Sendable {
         if let part = missing.queue(queue) { throw AMQPError(.server(404), part.absence) }
     }
 
-    /// Stays open for inspecting single parts of an operator's topology, so that a 404 closes no working channel.
-    private static let inspectionChannel: UInt16 = 59
+    /// Stays open for inspecting single parts, so that a 404 closes no working channel.
+    static let channel: UInt16 = 59
     /// A channel for checks only, because the broker closes it with each refusal.
     private static let checkChannel: UInt16 = 60
 
@@ -114,10 +115,10 @@ package struct TopologyDeclaration: Sendable {
 
     /// Checks an exchange or a queue again, or declares a binding again.
     /// - Throws: 404 for a missing part that the next connection will declare.
-    func refresh(_ part: Part, on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
+    func refresh(_ part: Part, on connection: inout AMQPConnection) throws(AMQPError) {
         if isHidden(part.name) { return missing.recordFound(part) }
-        if topology.isOperators { return try check(part, on: &connection, channel: Self.inspectionChannel) }
-        try declare(part, on: &connection, channel: channel, isRepeated: true)
+        if topology.isOperators { return try check(part, on: &connection, channel: Self.channel) }
+        try declare(part, on: &connection, channel: Self.channel, isRepeated: true)
     }
 
     /// Whether this user may not inspect an exchange or queue.
@@ -138,7 +139,7 @@ package struct TopologyDeclaration: Sendable {
         case .exchange(let exchange):
             try connection.declareExchange(exchange.name, type: exchange.type, isPassive: isPassive, channel: channel)
         case .queue(let queue):
-            try connection.declareQueue(
+            try connection.declareQueueWithoutCounts(
                 queue.name, isPassive: isPassive, arguments: queue.arguments.mapValues(\.amqp), channel: channel)
         case .binding(let binding):
             let name = binding.destination
@@ -155,21 +156,24 @@ package struct TopologyDeclaration: Sendable {
     /// Returns a queue's numbers of ready messages and of consumers. Returns `nil` if the queue is not ours, its leader
     /// does not reply, the user may not inspect it, or the operator has not declared it.
     /// - Throws: 404 if the queue was deleted and the next connection will declare it again.
-    func look(
-        at queue: String, on connection: inout AMQPConnection, channel: UInt16
-    ) throws(AMQPError) -> (messages: Int, consumers: Int)? {
+    func look(at queue: String, on connection: inout AMQPConnection) throws(AMQPError) -> QueueCounts? {
         guard let declared = topology.queues.first(where: { $0.name == queue }), !isHidden(queue),
             missing.queue(queue) == nil
         else { return nil }
         do throws(AMQPError) {
-            return try connection.look(at: queue, channel: topology.isOperators ? Self.inspectionChannel : channel)
+            return try connection.look(at: queue, channel: Self.channel)
         } catch {
             guard topology.isOperators, error.code == .server(404) else { throw error }
             missing.recordMissing(.queue(declared))
-            try connection.reopenChannel(Self.inspectionChannel)
+            try connection.reopenChannel(Self.channel)
             return nil
         }
     }
+}
+
+extension AMQPError {
+    /// Whether a part of the topology has been deleted, or a permission removed.
+    var isAboutTopology: Bool { code == .server(403) || code == .server(404) }
 }
 
 extension QueueArgument {

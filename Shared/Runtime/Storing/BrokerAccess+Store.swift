@@ -23,46 +23,61 @@ extension BrokerAccess: StoreBroker {
         service.noteRetry(of: delivery, after: error, isRefusal: isRefusal)
     }
 
-    package func consumers(ofEmpty queue: String) async -> Int? {
-        guard let seen = await look(at: queue), seen.messages == 0, seen.consumers > 0,
-            await isProvenEmpty(QueueName.quarantine(of: queue))
-        else { return nil }
-        return seen.consumers
+    package func consumerID(of queue: String) -> String? { consumer(of: queue)?.buffer.consumerID }
+
+    package func consumers(of queue: String) async -> Int? {
+        await inspector.look(at: queue).flatMap { $0.consumers > 0 ? $0.consumers : nil }
     }
 
-    /// Whether the leader of a queue that usually has no consumer reports no ready message.
-    private func isProvenEmpty(_ queue: String) async -> Bool {
-        guard await look(at: queue)?.messages == 0, (try? await auxiliary.connect()) != nil else { return false }
-        let proof: Void? = await auxiliary.perform { _, connection throws(AMQPError) in
-            try connection.expectEmpty(queue, channel: PublishingRole.channel)
-        }
-        return proof != nil
+    package func consumers(ofEmpty queue: String) async -> Int? {
+        guard (try? await auxiliary.connect()) != nil else { return nil }
+        return await auxiliary.perform { role, connection throws(AMQPError) in
+            let quarantine = QueueName.quarantine(of: queue)
+            guard let seen = try role.topology.look(at: queue, on: &connection), seen.messages == 0, seen.consumers > 0,
+                try role.topology.look(at: quarantine, on: &connection)?.messages == 0
+            else { return nil }
+            // The fetch also proves that the counts are from a node of the cluster's majority.
+            try connection.expectEmpty(quarantine, channel: TopologyDeclaration.channel)
+            return seen.consumers
+        } ?? nil
     }
 
     package func flush(_ queue: String) async -> Duration? {
-        // The reply comes behind all deliveries that are on their way in the consumer's channel.
-        await consuming.perform { role, connection throws(AMQPError) in try role.ping(queue, on: &connection) }
+        guard let connection = consumer(of: queue)?.connection, await connection.reachesLeader(),
+            let start = await connection.progress
+        else { return nil }
         let deadline = ContinuousClock.now + Self.flushTimeout
-        guard let start = await progress(in: queue) else { return nil }
-        while let now = await progress(in: queue), now.since == start.since, .now < deadline {
+        while let now = await connection.progress, now.since == start.since, .now < deadline {
             // A message that was moved to the quarantine is handled when the child process has ended.
-            if now.handled >= start.received { return quarantine.isActive ? nil : .now - now.since }
+            if now.acks.low >= start.acks.high { return quarantine.isActive ? nil : .now - now.since }
             guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return nil }
         }
         return nil
     }
 
-    private func progress(in queue: String) async -> Consumer.Progress? {
-        await consuming.perform { role, _ in role.consumer(of: queue)?.progress } ?? nil
-    }
+    private func consumer(of queue: String) -> Consumer? { consumers.first { $0.queue == queue && $0.buffer.isOpen } }
 }
 
-extension ConsumeRole {
-    fileprivate func consumer(of queue: String) -> Consumer? { consumers.first { $0.subscription.queue == queue } }
+extension BrokerConnection<ConsumeRole> {
+    /// Since when the consumer has been subscribed with none of its messages in a retry queue, which may be in the
+    /// future; `nil` unless the broker counts this consumer.
+    fileprivate var progress: (since: ContinuousClock.Instant, acks: AckTracker)? {
+        perform { role, _ in
+            let start = role.machine.subscribedAt
+            return role.machine.isSubscribed ? (max(start, role.buffer.retriesReturn ?? start), role.machine.acks) : nil
+        } ?? nil
+    }
 
-    /// Makes a round trip in the channel of a queue's consumer.
-    fileprivate func ping(_ queue: String, on connection: inout AMQPConnection) throws(AMQPError) {
-        guard let consumer = consumer(of: queue), consumer.progress != nil else { return }
-        _ = try connection.look(at: queue, channel: consumer.machine.channel)
+    /// Makes a round trip to the queue's leader, whose reply comes behind the deliveries that are on their way. Another
+    /// connection has just reached that leader, so a node that knows none is cut off, and is left.
+    fileprivate func reachesLeader() -> Bool {
+        perform { role, connection throws(AMQPError) in
+            guard role.machine.isSubscribed else { return false }
+            let counts = try connection.look(at: role.queue, channel: role.machine.channel)
+            if counts?.consumers == 0, role.machine.term == nil {
+                throw AMQPError(.connectionLost, "the node does not reach '\(role.queue)'")
+            }
+            return counts?.consumers ?? 0 > 0
+        } ?? false
     }
 }

@@ -23,6 +23,12 @@ package protocol StoreBroker: Sendable {
     /// - Parameter isRefusal: whether the sender has caused the failure, which then does not affect health.
     func noteRetry(of delivery: Delivery, after error: String, isRefusal: Bool)
 
+    /// Identifies this process's consumer of a queue, if it has one. No id is used again after its consumer has stopped.
+    func consumerID(of queue: String) -> String?
+
+    /// The number of a queue's consumers, including those of lost nodes; `nil` unless its leader reports some.
+    func consumers(of queue: String) async -> Int?
+
     /// The number of a queue's consumers; `nil` unless it has some, and no message is ready in it or its quarantine.
     func consumers(ofEmpty queue: String) async -> Int?
 

@@ -101,7 +101,7 @@ final class RawHops: Sendable {
                 wait(for: connection.socket, until: steadyNow + 500_000_000)
                 continue
             }
-            guard case .confirmed(let tag, let multiple) = incoming else { continue }
+            guard case .confirmed(let tag, let multiple, _) = incoming else { continue }
             if multiple { missing = missing.filter { $0 > Int(tag) } } else { missing.remove(Int(tag)) }
         }
     }

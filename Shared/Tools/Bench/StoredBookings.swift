@@ -60,6 +60,7 @@ struct StoredBookings {
             "DROP TABLE refused_keys, refused_events, repeatable_commands",
             "ALTER TABLE checkpoints DROP is_only_row", "ALTER TABLE bookings DROP expires_ms",
             "DROP TABLE booking_changes, commands, changes, logins, comments, forgotten, inbox, leases, drains, mails",
+            "DROP TABLE consumers",
             "ALTER TABLE bookings DROP name_revision, DROP email_revision, DROP flight_revision, DROP reads_spellings",
             "ALTER TABLE groups DROP reads_spellings", "DROP TABLE erasures",
             "ALTER TABLE bookings DROP erased_at, DROP erased_by, DROP cancelled_by",

@@ -50,6 +50,14 @@ package struct RawChannel: ~Copyable {
         try connection.consume(queue, prefetch: 1, channel: 1, arguments: ["x-priority": .int(Int64(priority))])
     }
 
+    /// Consumes a classic queue that the broker deletes with the connection.
+    /// - Returns: the queue's name.
+    package mutating func listenOnOwnQueue() throws -> String {
+        let queue = try connection.declareQueue("", isDurable: false, channel: 1).name
+        try connection.consume(queue, prefetch: 500, channel: 1)
+        return queue
+    }
+
     /// Binds a queue that the broker names and deletes with the connection.
     package mutating func bindOwnQueue(to exchange: String, key: String) throws {
         let queue = try connection.declareQueue("", isDurable: false, channel: 1).name

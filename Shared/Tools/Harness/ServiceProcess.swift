@@ -61,6 +61,11 @@ package final class ServiceProcess: Sendable {
         try await HTTPAnswer("GET", "http://127.0.0.1:\(port)/\(path)", within: Int(hangSeconds))
     }
 
+    /// Whether the metrics report a queue as stalled.
+    package func isStalled(_ queue: String) async throws -> Bool {
+        try await get("metrics").body.contains("caramelo_stalled{queue=\"\(queue)\"} 1")
+    }
+
     /// Sends an HTTP request to the operations port.
     /// - Parameter form: the fields of a form for a POST request.
     package func ask(

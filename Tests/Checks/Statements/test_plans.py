@@ -11,7 +11,7 @@ from typing import Any, Iterator
 from harness import psql
 
 # Those that stay small, or are read whole once an hour; see docs/operating/growth.md.
-SMALL_TABLES = {"announcements", "checkpoints", "destinations", "drains", "forgotten", "group_askers", "leases",
+SMALL_TABLES = {"announcements", "checkpoints", "consumers", "destinations", "drains", "forgotten", "group_askers", "leases",
                 "epochs", "heartbeat", "inbox_number_seq", "installation", "lineage", "logins", "refused_keys",
                 "schema_versions", "unannounced"}
 # Idle services run far fewer different statements, and the tests in Live cause more.

@@ -80,33 +80,17 @@ struct InboxTests {
             for index in chain.indices { chain[index].message = AMQPMessage(body: chain[index].message.body) }
             let inbox = intake.handlers.inbox
             let first = try #require(
-                try await inbox.acquire(QueueName.aftersales, unusedFor: .seconds(1)))
+                try await inbox.acquire(QueueName.aftersales, after: inbox.status(of: QueueName.aftersales)))
             try await intake.deliver(Array(chain.prefix(2)), term: first)
             try await intake.execute("UPDATE leases SET acquired_at = now() - interval '1 hour'")
             let second = try #require(
-                try await inbox.acquire(QueueName.aftersales, unusedFor: .seconds(1)))
+                try await inbox.acquire(QueueName.aftersales, after: inbox.status(of: QueueName.aftersales)))
             await #expect(throws: LeaseLost.self) { try await intake.deliver([chain[2]], term: first) }
             for index in chain.indices { chain[index].isRedelivered = true }
             for _ in 1...2 { try await intake.deliver(chain, term: second) }
             let events = try await intake.executeInbox().flatMap(\.verdict.messages)
                 .bodies(RoutingKey.bookingChanged, as: BookingChanged.self)
             #expect(events.map(\.booking.passengerName) == ["A", "B", "A"] && events.map(\.change) == [1, 2, 3])
-        }
-    }
-
-    @Test("a lease is taken from a consumer that the broker counts only if that has stopped renewing it")
-    func abandonedLease() async throws {
-        try await Intake.with { intake in
-            let inbox = intake.handlers.inbox
-            let queue = QueueName.changes
-            let hour = Duration.seconds(3_600)
-            let first = try #require(try await inbox.acquire(queue, unusedFor: hour))
-            try await intake.execute("UPDATE leases SET acquired_at = now() - interval '2 hours'")
-            try await inbox.renew(queue, term: first)
-            #expect(try await inbox.acquire(queue, unusedFor: hour) == nil)
-            try await intake.execute("UPDATE leases SET acquired_at = now() - interval '2 hours'")
-            try await inbox.renew(queue, term: first - 1)
-            #expect(try await inbox.acquire(queue, unusedFor: hour) == first + 1)
         }
     }
 

@@ -13,6 +13,7 @@ import Testing
 final class InboxBroker: StoreBroker {
     typealias Conclusion = (correlationID: String?, verdict: Verdict)
 
+    private let id = MessageID.random()
     private let isPublishing: Bool
     private let consumers: Int?
     private let pause: @Sendable (Int) async -> Void
@@ -47,6 +48,10 @@ final class InboxBroker: StoreBroker {
     func noteRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
         if !isRefusal { failures.add(1, ordering: .relaxed) }
     }
+
+    func consumerID(of queue: String) -> String? { "\(id) \(queue)" }
+
+    func consumers(of queue: String) -> Int? { consumers }
 
     func consumers(ofEmpty queue: String) -> Int? { consumers }
 
@@ -106,7 +111,8 @@ extension Intake {
     var replica: Intake {
         get throws {
             let clock = try LocalClock(timeZone: "America/Bogota")
-            let handlers = Handlers(store: store, clock: clock, retrySchedule: RetryLadder(fast: false))
+            let handlers = Handlers(
+                store: store, clock: clock, retrySchedule: RetryLadder(fast: false), failoverTime: .seconds(30))
             return Intake(url: url, store: store, handlers: handlers)
         }
     }

@@ -33,7 +33,8 @@ struct Intake: Sendable {
                     logger: Logger(label: "tests") { _ in SwiftLogNoOpLogHandler() })
                 try await store.migrate()
                 let clock = try LocalClock(timeZone: "America/Bogota")
-                let handlers = Handlers(store: store, clock: clock, retrySchedule: RetryLadder(fast: false))
+                let handlers = Handlers(
+                    store: store, clock: clock, retrySchedule: RetryLadder(fast: false), failoverTime: .seconds(30))
                 try await body(Intake(url: url, store: store, handlers: handlers))
             } finally: {
                 try? await servers.administer("DROP DATABASE \(name) WITH (FORCE)")

@@ -29,6 +29,7 @@ struct PersonalDataTests {
         "changes": "subject by before after",
         "commands": "request_id",
         "destinations": "destination time_zone",
+        "consumers": "id queue",
         "drains": "queue confirmed_by",
         "epochs": "cause",
         "erasures": "progress",

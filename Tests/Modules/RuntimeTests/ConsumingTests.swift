@@ -82,12 +82,12 @@ struct InboxTests {
     @Test("collects acknowledgements, and says how soon they must be sent")
     func finishing() {
         let buffer = DeliveryBuffer()
-        buffer.open(prefetch: 16)
+        buffer.open(prefetch: 16, consumerID: "a")
         #expect(!buffer.finish(deliveries(1...3)))
         #expect(buffer.finish(deliveries(4...4)))
         #expect(buffer.takeFinished().map(\.id) == [1, 2, 3, 4])
         #expect(!buffer.finish(deliveries(5...5)))
-        buffer.open(prefetch: 2)
+        buffer.open(prefetch: 2, consumerID: "a")
         #expect(buffer.finish(deliveries(6...6)))
     }
 

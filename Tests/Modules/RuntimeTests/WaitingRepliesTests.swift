@@ -1,32 +1,55 @@
+import CarameloAMQP
 import Testing
 
 @testable import CarameloRuntime
 
 @Suite("Replies that wait to be sent")
 struct WaitingRepliesTests {
-    private func reply(_ number: Int, bytes: Int = 2) -> Reply {
-        Reply(to: "answers", correlationID: "\(number)", type: "answer", body: Array(repeating: 0, count: bytes))
+    private var waiting = WaitingReplies()
+
+    @discardableResult
+    private mutating func add(_ number: Int, to address: String = "a", bytes: Int = 2) -> (isFirst: Bool, dropped: Int)
+    {
+        let reply = Reply(
+            to: address, correlationID: "\(number)", type: "answer", body: Array(repeating: 0, count: bytes))
+        return waiting.add(reply.publication(by: "test"))
     }
 
-    @Test("leave in batches, oldest first, and those beyond the limit are refused")
-    func batches() {
-        var waiting = WaitingReplies()
+    private mutating func sendAll(to address: String) -> [String?] {
+        var sent: [String?] = []
+        while let batch = waiting.nextBatch(for: address) {
+            #expect(batch.count <= ChannelPoolRole.maxRoundSize)
+            sent += batch.map(\.message.correlationID)
+            waiting.finish(batch)
+        }
+        return sent
+    }
+
+    @Test("leave oldest first, and an overflow costs only the address with the largest backlog")
+    mutating func overflow() {
         let limit = WaitingReplies.limits.replies
-        let refused = (0...limit).filter { !waiting.add(reply($0)) }
-        #expect(refused == [limit])
-        var batches: [[Reply]] = []
-        while let batch = waiting.nextBatch() { batches.append(batch) }
-        #expect(batches.dropLast().allSatisfy { $0.count == WaitingReplies.batchSize })
-        #expect(batches.joined().map(\.correlationID) == (0..<limit).map { "\($0)" })
+        for number in 0..<limit { add(number) }
+        let added = add(7, to: "b")
+        #expect(added.isFirst && added.dropped == 1)
+        let sent = [sendAll(to: "a"), sendAll(to: "b")]
+        #expect(sent == [(0..<limit - 1).map { "\($0)" }, ["7"]])
+        #expect(waiting.lastProgress == nil)
     }
 
-    @Test("have room again when large ones have left")
-    func bytes() {
-        var waiting = WaitingReplies()
-        let half = reply(0, bytes: WaitingReplies.limits.bytes / 2)
-        var added = [waiting.add(half), waiting.add(half), waiting.add(reply(1))]
-        _ = waiting.nextBatch()
-        added.append(waiting.add(half))
-        #expect(added == [true, true, false, true])
+    @Test("have room again when large ones have left, and one sender at a time")
+    mutating func bytes() {
+        let half = WaitingReplies.limits.bytes / 2
+        var added = [add(0, bytes: half), add(1, bytes: half), add(2)]
+        _ = sendAll(to: "a")
+        added.append(add(3, bytes: half))
+        #expect(added.map(\.dropped) == [0, 0, 1, 0])
+        #expect(added.map(\.isFirst) == [true, false, false, true])
+    }
+
+    @Test("hold up the queries only while their recipient makes progress")
+    mutating func crowding() throws {
+        for number in 0..<300 { add(number) }
+        let start = try #require(waiting.lastProgress)
+        #expect(waiting.isCrowded(at: start) && !waiting.isCrowded(at: start + .seconds(1)))
     }
 }

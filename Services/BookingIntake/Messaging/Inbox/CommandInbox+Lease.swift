@@ -1,11 +1,24 @@
-import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
 /// The table `leases`.
 extension CommandInbox: ConsumerLease {
-    func acquire(_ queue: String, unusedFor: Duration, released: Int? = nil) async throws -> Int? {
-        let seconds = Int(unusedFor / .seconds(1))
+    /// In milliseconds. The clock may have been set back.
+    private static let age: PostgresStatement = "floor(abs(extract(epoch FROM now() - l.acquired_at)) * 1000)::bigint"
+
+    func status(of queue: String) async throws -> LeaseStatus {
+        let rows = try await store.run(
+            """
+            SELECT term, \(Self.age) AS age, CASE WHEN released_term = term THEN lost_consumers END AS lost
+            FROM leases l WHERE queue = \(queue)
+            """)
+        guard let row = rows.first else { return LeaseStatus(term: 0, age: failoverTime, lostConsumers: 0) }
+        return try LeaseStatus(
+            term: row.int("term"), age: .milliseconds(row.int("age")), lostConsumers: row.optionalInt("lost"))
+    }
+
+    func acquire(_ queue: String, after status: LeaseStatus) async throws -> Int? {
+        let age = Int(status.age / .milliseconds(1))
         return try await store.inTransaction { connection throws(PostgresError) in
             // A replica that can't append must not take messages: the broker counts each return.
             try connection.execute(
@@ -18,20 +31,29 @@ extension CommandInbox: ConsumerLease {
                 """
                 INSERT INTO leases AS l (queue, term, acquired_at) VALUES (\(queue), 1, clock_timestamp())
                 ON CONFLICT (queue) DO UPDATE SET term = l.term + 1, acquired_at = excluded.acquired_at
-                WHERE abs(extract(epoch FROM excluded.acquired_at - l.acquired_at)) > \(seconds)::bigint
-                    OR l.term = \(released)::bigint
+                WHERE l.term = \(status.term) AND (\(Self.age) >= \(age) OR l.acquired_at > now() + interval '1 second')
                 RETURNING term
                 """
             ).first?.int("term")
         }
     }
 
-    func renew(_ queue: String, term: Int) async throws {
+    func renew(_ queue: String, term: Int) async throws -> Bool {
         try await store.run(
             """
             UPDATE leases SET acquired_at = now()
             FROM (SELECT set_config('synchronous_commit', 'off', true)) AS asynchronous
-            WHERE queue = \(queue) AND term = \(term)
+            WHERE queue = \(queue) AND term = \(term) AND released_term IS DISTINCT FROM term
+            """
+        ).affected > 0
+    }
+
+    func release(_ queue: String, as status: LeaseStatus) async throws {
+        try await store.run(
+            """
+            UPDATE leases SET released_term = term, lost_consumers = \(status.lostConsumers)::bigint,
+                acquired_at = least(acquired_at, \(ago: status.age))
+            WHERE queue = \(queue) AND term = \(status.term)
             """)
     }
 
@@ -47,17 +69,5 @@ extension CommandInbox: ConsumerLease {
             UPDATE leases SET recent = '{}'
             WHERE queue = \(queue) AND term = \(term) AND recent = \(fingerprints)::bigint[]
             """)
-    }
-}
-
-extension BookingStore {
-    /// The queues whose consumer has stopped renewing its lease. The broker may still count that consumer.
-    func abandonedLeases() async throws -> [ServiceHealth.Stall] {
-        try await run(
-            """
-            SELECT queue, extract(epoch FROM now() - acquired_at)::bigint AS seconds FROM leases
-            WHERE acquired_at < \(ago: .seconds(ServiceHealth.stallSeconds)) ORDER BY queue
-            """
-        ).map { ServiceHealth.Stall(try $0.string("queue"), seconds: try $0.int("seconds")) }
     }
 }

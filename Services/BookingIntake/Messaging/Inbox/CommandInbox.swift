@@ -21,6 +21,7 @@ final class CommandInbox: MessageStore {
 
     let store: BookingStore
     let logins: Logins
+    let failoverTime: Duration
     let claims: InboxClaims
     let capacity = InboxCapacity()
     /// Rings when commands have begun to wait.
@@ -34,9 +35,10 @@ final class CommandInbox: MessageStore {
     /// Whether this replica has appended commands within the last half second.
     var isInUse: Bool { lastAppend.withLock { $0.map { .now - $0 < .milliseconds(500) } ?? false } }
 
-    init(store: BookingStore, logins: Logins) {
+    init(store: BookingStore, logins: Logins, failoverTime: Duration) {
         self.store = store
         self.logins = logins
+        self.failoverTime = failoverTime
         claims = InboxClaims(store: store)
     }
 

@@ -14,6 +14,7 @@ actor InboxWatch {
     /// The last number that was given out at the previous full round. Earlier appends have been committed since.
     private var lastNumber = 0
     private var nextFullRound = ContinuousClock.now
+    private var oldestDue: (number: String, since: ContinuousClock.Instant)?
 
     /// The times between two rounds. Most waits are short, so a command that has just begun to wait is checked often.
     private static let intervals = (newWait: Duration.milliseconds(20), backlog: Duration.milliseconds(100))
@@ -24,7 +25,7 @@ actor InboxWatch {
 
     init(inbox: CommandInbox) {
         self.inbox = inbox
-        drain = QueueDrain(store: inbox.store)
+        drain = QueueDrain(store: inbox.store, failoverTime: inbox.failoverTime)
     }
 
     /// - Returns: the time until the next round.
@@ -37,6 +38,7 @@ actor InboxWatch {
         Gauge(label: "caramelo.inbox.commands").record(status.commands)
         Gauge(label: "caramelo.inbox.oldest.seconds").record(status.oldestSeconds)
         Gauge(label: "caramelo.inbox.full").record(status.usages.values.contains(where: \.isFull) ? 1 : 0)
+        if isFull || stall != nil { try await findOldestDue(status) }
         if status.awaitsRequests { try await drain.check(QueueDrain.requestQueues, broker) }
         if status.awaitsSchedules { try await drain.check([QueueName.changes], broker) }
         let waking = ContinuousClock.now
@@ -46,6 +48,18 @@ actor InboxWatch {
         try await Task.sleep(for: min(rest, .seconds(2)))
         if status.hasNewWaiting { return Self.intervals.newWait }
         return status.turns.isEmpty ? Self.longInterval : Self.intervals.backlog
+    }
+
+    /// Set while the oldest command that waits for no booking is not executed.
+    var stall: String? {
+        guard let oldestDue, .now - oldestDue.since >= .seconds(ServiceHealth.stallSeconds) else { return nil }
+        return "command \(oldestDue.number) of the inbox is not executed"
+    }
+
+    private func findOldestDue(_ status: InboxStatus) async throws {
+        let number =
+            status.oldestSeconds < ServiceHealth.stallSeconds ? nil : try await store.oldestDueCommand()?.oldest
+        if number != oldestDue?.number { oldestDue = number.map { ($0, .now) } }
     }
 
     private func fullStatus() async throws -> InboxStatus {

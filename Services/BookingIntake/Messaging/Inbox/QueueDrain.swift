@@ -5,7 +5,7 @@ import CarameloRuntime
 /// Proves that all messages which were published to a queue before some time are handled. Only then is a booking
 /// `not_found`: no clock can tell whether its request still waits in a backlog, or in a frozen replica.
 ///
-/// 1. A replica finds no message ready in the queue. It stores the time and the number of consumers.
+/// 1. A replica finds no message ready in the queue. It stores the time and the number of live consumers.
 /// 2. Each replica that has been consuming since before that time handles what it holds, and confirms.
 /// 3. When as many have confirmed as there were consumers, the queue is drained up to that time.
 ///
@@ -14,13 +14,12 @@ struct QueueDrain: Sendable {
     /// The queues through which a booking can come.
     static let requestQueues = [QueueName.requests, QueueName.groups, QueueName.records]
 
-    private let store: BookingStore
+    let store: BookingStore
+    let failoverTime: Duration
     private let replica = MessageID.random()
 
     /// The time that all replicas have to confirm a check.
     private static let timeout: PostgresStatement = "interval '3 seconds'"
-
-    init(store: BookingStore) { self.store = store }
 
     /// Does this replica's part in the checks of some queues.
     func check(_ queues: [String], _ broker: any StoreBroker) async throws {
@@ -44,8 +43,9 @@ struct QueueDrain: Sendable {
         if let emptyAt = try row.optionalTime("empty_ms") { return emptyAt }
         let now = try row.time("now_ms")
         guard let counted = await broker.consumers(ofEmpty: queue) else { return nil }
-        // A queue with a lease has one consumer. The broker also counts those that were lost with one of its nodes.
-        let consumers = CommandInbox.queues.contains(queue) ? 1 : counted
+        // A queue with a lease has one live consumer.
+        let live = ConsumerRegistry.live(in: queue, count: counted, failoverTime: failoverTime)
+        let consumers: PostgresStatement = CommandInbox.queues.contains(queue) ? "1" : live
         let opened = try await store.run(
             """
             INSERT INTO drains AS d (queue, empty_at, consumers, confirmed_by)

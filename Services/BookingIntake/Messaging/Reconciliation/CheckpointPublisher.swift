@@ -15,9 +15,8 @@ struct CheckpointPublisher: Sendable {
     func round(_ broker: any BackgroundBroker) async throws {
         // Skip it while stats is unavailable or behind. If only candy-accounting is, stats still checks its own
         // statistics, and later ignores candy-accounting's outdated checkpoints.
-        guard await broker.isIdle(QueueName.checkpoints),
-            await broker.hasRoom(in: QueueName.settled, limit: 1_000),
-            let (number, madeAt) = try await store.nextCheckpoint(after: interval)
+        guard let (number, madeAt) = try await store.nextCheckpoint(after: interval),
+            await broker.isIdle(QueueName.checkpoints), await broker.hasRoom(in: QueueName.settled, limit: 1_000)
         else { return }
         let last = try await store.lastBooking()
         let newest = last / SettledChunk.size

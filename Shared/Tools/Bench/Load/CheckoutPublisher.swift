@@ -51,7 +51,7 @@ struct CheckoutPublisher {
             batch.send(started / kind.scheduledMessages)
             while let incoming = try connection.next() {
                 try Publisher.check(incoming)
-                if case .confirmed(let tag, let multiple) = incoming { confirm(Int(tag), multiple: multiple) }
+                if case .confirmed(let tag, let multiple, _) = incoming { confirm(Int(tag), multiple: multiple) }
                 guard case .delivery(let reply) = incoming else { continue }
                 if let index = searches?.record(reply.message) { try hold(index, on: &connection) }
                 try book(after: reply.message, on: &connection)

@@ -58,7 +58,7 @@ struct Publisher: Sendable {
             batch.send(next)
             while let incoming = try connection.next() {
                 try Self.check(incoming)
-                guard case .confirmed(let tag, let multiple) = incoming else { continue }
+                guard case .confirmed(let tag, let multiple, _) = incoming else { continue }
                 batch.confirm(published[Int(tag) - 1], multiple: multiple)
             }
             counts = batch.counts

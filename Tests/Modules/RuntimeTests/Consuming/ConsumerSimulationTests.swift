@@ -40,10 +40,10 @@ private final class ChannelSimulation {
         case 1:
             isWithdrawn = true
             perform(consumer.machine.stop())
-        case 2: perform(consumer.replaceIfStale(after: 31))
+        case 2: perform(consumer.stopIfStale(after: 301))
         case 3..<15:
             if random(below: 2) == 0 { isWithdrawn = false }
-            perform([.restart])
+            perform(consumer.start(slowly: true, isWithdrawn: isWithdrawn))
         case 15..<30: perform(consumer.adaptPrefetch())
         case 30..<55: for _ in 0...random(below: 20) { deliver() }
         case 55..<60: drain()
@@ -83,7 +83,7 @@ private final class ChannelSimulation {
 
     private func perform(_ actions: TestConsumer.Actions) {
         for action in actions {
-            #expect(isOpen || action == .openChannel || action == .restart)
+            #expect(isOpen || action == .openChannel)
             switch action {
             case .openChannel:
                 #expect(!isOpen && !isWithdrawn)
@@ -92,12 +92,8 @@ private final class ChannelSimulation {
                 #expect(!isFetching && prefetch == nil && unacknowledged.isEmpty)
                 isFetching = true
             case .subscribe(let size, _):
-                #expect(!isFetching && prefetch == nil)
-                #expect(size > 0 && size <= 32)
-                prefetch = Int(size)
-            case .resubscribe(let size, _):
-                #expect(prefetch != nil && prefetch != Int(size))
-                #expect(size > 0 && size <= 1_024)
+                #expect(!isFetching && prefetch != Int(size))
+                #expect(size > 0 && size <= (prefetch == nil ? 32 : 1_024))
                 prefetch = Int(size)
             case .acknowledge(let tag, let multiple):
                 #expect(unacknowledged[tag] != nil)
@@ -107,7 +103,6 @@ private final class ChannelSimulation {
                     acknowledged += 1
                 }
             case .closeChannel, .reconnect: close()
-            case .restart: perform(consumer.start(slowly: true, isWithdrawn: isWithdrawn))
             }
         }
     }

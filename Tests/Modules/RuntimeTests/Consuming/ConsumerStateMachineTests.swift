@@ -45,7 +45,7 @@ import Testing
         #expect(consumer.machine.stop().isEmpty)
         #expect(!consumer.machine.accepts(channel: first))
         #expect(consumer.start(isWithdrawn: true).isEmpty)
-        #expect(consumer.replaceIfStale(after: 60).isEmpty)
+        #expect(consumer.stopIfStale(after: 600).isEmpty)
         #expect(!consumer.isPhantom(ready: 3))
         #expect(consumer.start() == [.openChannel, subscribe])
         #expect(consumer.start().isEmpty)
@@ -85,21 +85,22 @@ import Testing
         consumer.close()
         #expect(consumer.start().last == .subscribe(prefetch: 4, priority: 10))
         #expect(consumer.deliver(5, bytes: 8 << 20).isEmpty)
-        #expect(consumer.replaceIfStale(after: 30).isEmpty)
-        #expect(consumer.replaceIfStale(after: 1) == [.closeChannel, .restart])
+        #expect(consumer.stopIfStale(after: 30).isEmpty)
+        #expect(consumer.stopIfStale(after: 1) == [.closeChannel])
         consumer.close()
         #expect(consumer.start().last == subscribe)
         #expect(consumer.deliver(bytes: 64 << 20).isEmpty)
     }
 
-    @Test("a consumer is replaced after 30 s of silence, unless it holds a message")
+    @Test("on RabbitMQ 3, a consumer is replaced after five minutes of silence, unless it holds a message")
     func silence() {
         consumer.start()
-        #expect(consumer.replaceIfStale(after: 30).isEmpty)
+        #expect(consumer.stopIfStale(after: 300).isEmpty)
         consumer.deliver()
-        #expect(consumer.replaceIfStale(after: 31).isEmpty)
+        #expect(consumer.stopIfStale(after: 301).isEmpty)
         consumer.handleAll()
-        #expect(consumer.replaceIfStale(after: 0) == [.closeChannel, .restart])
+        #expect(consumer.stopIfStale(after: 0, distrustsSilence: false).isEmpty)
+        #expect(consumer.stopIfStale(after: 0) == [.closeChannel])
     }
 
     @Test("a consumer is a phantom if messages are ready, and it neither holds nor receives any")

@@ -1,3 +1,4 @@
+import CarameloAMQP
 import Glibc
 import Testing
 
@@ -14,8 +15,44 @@ import Testing
         cluster.publish(3)
         cluster.run(seconds: 149)
         #expect(cluster.stored.isEmpty)
-        cluster.run(seconds: 12)
+        cluster.run(seconds: 2)
         #expect(cluster.stored == [1, 2, 3, 4, 5, 6])
+    }
+
+    @Test("a broker that is slow once a minute does not restart the wait")
+    func slowBroker() {
+        cluster.publish(3)
+        cluster.run(seconds: 1, stores: false)
+        cluster.disconnectConsumer(losingNode: true)
+        for second in 1...152 {
+            cluster.isSlow = second.isMultiple(of: 60)
+            cluster.run(seconds: 1)
+        }
+        #expect(cluster.stored == [1, 2, 3])
+    }
+
+    @Test("a long election delays the takeover until the new leader has requeued the messages")
+    func longElection() {
+        cluster.publish(3)
+        cluster.run(seconds: 1, stores: false)
+        cluster.disconnectConsumer(losingNode: true)
+        cluster.hasLeader = false
+        cluster.publish(3)
+        cluster.run(seconds: 200)
+        cluster.hasLeader = true
+        cluster.run(seconds: 77)
+        #expect(cluster.stored == [1, 2, 3, 4, 5, 6])
+    }
+
+    @Test("a released lease is taken over within 2 s beside a lost node")
+    func handover() {
+        cluster.run(seconds: 1)
+        cluster.disconnectConsumer(losingNode: true)
+        cluster.run(seconds: 152)
+        cluster.releaseLease()
+        cluster.publish(1)
+        cluster.run(seconds: 2)
+        #expect(cluster.stored == [1])
     }
 
     @Test("a disconnected consumer is replaced within 2 s if messages are ready")
@@ -45,26 +82,29 @@ import Testing
             let fault = random(below: 40)
             if fault < 5 { cluster.disconnectConsumer(losingNode: fault == 0) }
             if fault > 36 { cluster.restoreNodes() }
-            // The order is not guaranteed if the queue has no leader while a lost consumer holds messages.
-            cluster.hasLeader = cluster.hasStrandedMessages || random(below: 8) > 0
+            if fault == 5 || fault == 6 { cluster.releaseLease() }
+            cluster.hasLeader = random(below: 8) > 0
+            cluster.isSlow = random(below: 8) == 0
             cluster.run(seconds: 1 + random(below: 8), stores: random(below: 2) == 0)
         }
         cluster.hasLeader = true
+        cluster.isSlow = false
         cluster.run(seconds: 320)
         #expect(cluster.stored == Array(1...cluster.published))
         #expect(cluster.term > 1)
     }
 }
 
-/// A queue of numbered messages, the store of its lease, and replicas with both state machines.
+/// A queue of numbered messages, the store of its lease, and replicas that apply the rule for takeovers.
 private final class LeaseSimulation {
     private final class Replica {
         let consumer = TestConsumer(prefetch: 256, needsLease: true)
-        var lease = LeaseStateMachine()
+        var rule = TakeoverRule(failoverTime: .seconds(150))
         var held: [Int] = []
     }
 
     var hasLeader = true
+    var isSlow = false
     private(set) var published = 0
     private(set) var stored: [Int] = []
     private(set) var term = 0
@@ -73,11 +113,13 @@ private final class LeaseSimulation {
     private var renewedAt = Duration.seconds(-1_000)
     private var ready: [Int] = []
     private var lostConsumers = 0
+    private var lostAtRelease: Int?
+    /// For how much longer the queue needs a leader before it requeues stranded messages.
+    private var leaderTime = Duration.zero
     /// The messages of lost consumers, and when the broker requeues them.
     private var stranded: [Int] = []
     private var requeueTime = Duration.zero
 
-    var hasStrandedMessages: Bool { !stranded.isEmpty }
     private var active: [Replica] { replicas.filter { $0.consumer.machine.isSubscribed } }
     private var counts: QueueCounts { hasLeader ? (ready.count, active.count + lostConsumers) : (0, 0) }
 
@@ -94,6 +136,7 @@ private final class LeaseSimulation {
             lostConsumers += 1
             stranded += replica.held
             requeueTime = time + .seconds(135)
+            leaderTime = .seconds(67)
         } else {
             ready = replica.held + ready
         }
@@ -101,7 +144,13 @@ private final class LeaseSimulation {
         replica.consumer.close()
     }
 
+    func releaseLease() {
+        if !active.isEmpty { lostAtRelease = lostConsumers }
+        disconnectConsumer(losingNode: false)
+    }
+
     func restoreNodes() {
+        leaderTime = .zero
         lostConsumers = 0
         requeueTime = time
     }
@@ -110,13 +159,14 @@ private final class LeaseSimulation {
     func run(seconds: Int, stores: Bool = true) {
         for _ in 0..<2 * seconds {
             time += .milliseconds(500)
-            if time >= requeueTime {
+            if hasLeader { leaderTime -= .milliseconds(500) }
+            if time >= requeueTime, leaderTime <= .zero {
                 ready = stranded + ready
                 stranded = []
             }
             for replica in replicas {
                 replica.consumer.now += .milliseconds(500)
-                if replica.consumer.machine.term == term { renewedAt = time }
+                if replica.consumer.machine.term?.number == term { renewedAt = time }
                 inspect(by: replica)
             }
             if active.count > 1 { Issue.record("several consumers at \(time)") }
@@ -132,13 +182,14 @@ private final class LeaseSimulation {
     }
 
     private func inspect(by replica: Replica) {
-        let finding = replica.consumer.inspect(counts)
-        let action = replica.lease.found(finding, at: replica.consumer.now)
-        guard case .takeOver(let unusedFor, let released, let messages, let lost) = action,
-            released == term || time - renewedAt >= unusedFor
-        else { return }
+        let status = LeaseStatus(term: term, age: time - renewedAt, lostConsumers: lostAtRelease)
+        // Without a leader, the fetch fails.
+        guard replica.rule.allowsTakeover(of: status, isSlow ? nil : counts, at: replica.consumer.now), hasLeader else {
+            return
+        }
+        lostAtRelease = nil
         term += 1
         renewedAt = time
-        replica.consumer.takeOver(term: term, (messages, lost), then: counts)
+        replica.consumer.takeOver(term: term, counts)
     }
 }

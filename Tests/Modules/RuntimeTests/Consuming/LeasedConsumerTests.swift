@@ -23,8 +23,7 @@ import Testing
         #expect(consumer.takeOver((3, 1), then: (3, 2)).isEmpty)
         #expect(consumer.takeOver((3, 0), then: (0, 0)).isEmpty)
         #expect(consumer.takeOver((3, 0), isWithdrawn: true).isEmpty)
-        #expect(consumer.inspect((3, 0), isWithdrawn: true) == .unknown)
-        #expect(consumer.inspect((3, 0)) == .counts(messages: 3, consumers: 0))
+        #expect(consumer.takeOver((0, 1), then: (0, 0)).isEmpty)
     }
 
     @Test("collects all ready redeliveries into its first batch, up to the prefetch", arguments: [3, 1_000])
@@ -48,41 +47,19 @@ import Testing
         #expect(!isCollecting)
     }
 
-    @Test("is idle only if it holds nothing and the leader reports an empty queue")
-    func idle() {
-        consumer.takeOver((1, 0))
-        consumer.deliver()
-        #expect(consumer.inspect((0, 1)) == .busy)
-        consumer.handleAll()
-        #expect(consumer.inspect((1, 1)) == .busy)
-        #expect(consumer.inspect((0, 0)) == .busy)
-        #expect(consumer.inspect((0, 1)) == .idle(term: 7, delivered: 1))
-    }
-
-    @Test("yields to a second consumer, but only after acknowledging its messages")
-    func shared() {
-        consumer.takeOver((1, 0))
-        consumer.deliver()
-        #expect(consumer.inspect((0, 2)) == .busy)
-        consumer.handleAll()
-        #expect(consumer.inspect((0, 2)) == .unknown)
-        #expect(consumer.machine.state == .stopped)
-    }
-
-    @Test("keeps an idle lease until the leader stops counting the lost consumers")
+    @Test("forgets lost consumers when the leader stops counting them, and takes no new consumer for lost")
     func lostConsumers() {
         consumer.takeOver((0, 1))
-        #expect(consumer.replaceIfStale(after: 31).isEmpty)
-        #expect(consumer.inspect((0, 0)) == .busy)
-        #expect(consumer.inspect((0, 2)) == .idle(term: 7, delivered: 0))
-        #expect(consumer.inspect((0, 1)) == .released(term: 7))
-        #expect(consumer.machine.state == .stopped)
+        for (consumers, lost) in [(0, 1), (2, 1), (3, 1), (1, 0), (2, 0)] {
+            consumer.machine.counted((0, consumers))
+            #expect(consumer.machine.term?.lostConsumers == lost)
+        }
     }
 
     @Test("stops after a failed batch of the current term only")
     func failedBatch() {
         consumer.takeOver((1, 0))
-        #expect(consumer.machine.batchFailed(term: 6).isEmpty)
-        #expect(consumer.machine.batchFailed(term: 7) == [.closeChannel])
+        #expect(consumer.machine.end(term: 6).isEmpty)
+        #expect(consumer.machine.end(term: 7) == [.closeChannel])
     }
 }

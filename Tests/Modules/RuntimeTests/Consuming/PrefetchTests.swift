@@ -25,7 +25,7 @@ import Testing
     func resize() {
         consumer.start()
         consumer.deliver(32)
-        #expect(consumer.adaptPrefetch() == [.resubscribe(prefetch: 128, priority: 11)])
+        #expect(consumer.adaptPrefetch() == [.subscribe(prefetch: 128, priority: 11)])
         #expect(consumer.handleAll() == [.acknowledge(tag: 32, multiple: true)])
         consumer.close()
         #expect(consumer.start().last == .subscribe(prefetch: 32, priority: 10))

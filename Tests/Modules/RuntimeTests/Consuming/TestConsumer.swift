@@ -16,12 +16,12 @@ final class TestConsumer {
         var options = ConsumerOptions(Subscription(queue, batchLimit: batchLimit, prefetch: prefetch) { _ in [] })
         options.priority? = 10
         options.needsLease = needsLease
-        machine = ConsumerStateMachine(options, channel: 2, at: now)
+        machine = ConsumerStateMachine(options, at: now)
     }
 
     @discardableResult
     func start(slowly: Bool = false, isWithdrawn: Bool = false) -> Actions {
-        machine.start(isWithdrawn: isWithdrawn, canFetch: slowly, at: now)
+        machine.start(isWithdrawn: isWithdrawn, slowly: slowly, at: now)
     }
 
     func close() {
@@ -63,9 +63,9 @@ final class TestConsumer {
         machine.adaptPrefetch(hasHandled: hasHandled, isShuttingDown: isShuttingDown, at: now)
     }
 
-    func replaceIfStale(after seconds: Int) -> Actions {
+    func stopIfStale(after seconds: Int, distrustsSilence: Bool = true) -> Actions {
         now += .seconds(seconds)
-        return machine.replaceIfStale(at: now)
+        return machine.stopIfStale(distrustsSilence: distrustsSilence, at: now)
     }
 
     func isPhantom(ready: Int, after seconds: Int = 5) -> Bool {
@@ -79,12 +79,5 @@ final class TestConsumer {
     {
         guard let term = LeaseTerm(term, before: before, after: after ?? before) else { return [] }
         return machine.leaseAcquired(term, isWithdrawn: isWithdrawn, at: now)
-    }
-
-    /// Reports the counts of the queue, and closes the channel if the state machine asks for that.
-    func inspect(_ counts: QueueCounts, isWithdrawn: Bool = false) -> LeaseStateMachine.Finding {
-        let result = machine.inspected(counts, isWithdrawn: isWithdrawn, at: now)
-        if result.actions == [.closeChannel] { close() }
-        return result.finding
     }
 }

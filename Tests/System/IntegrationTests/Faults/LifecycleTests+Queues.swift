@@ -52,7 +52,14 @@ extension LifecycleTests {
             try connection.declareQueue(queue, arguments: ["x-queue-type": .text("quorum")], channel: 1)
             try connection.bind(
                 queue: queue, to: "event_bundles", routingKey: "bundled.booking.accepted", channel: 1)
-            #expect(try await system.book().status == .confirmed)
+            // RabbitMQ 3 can drop the deliveries. That shows as soon as the prefetch is used up.
+            var sent = 0
+            try await eventually("requests are confirmed") {
+                try await system.client.publish(ClientMessage("booking.request", SampleRequest().body), timeout: .hang)
+                sent += 1
+                return try await system.bookings("status = 'confirmed'") > 0
+            }
+            try await eventually("all are confirmed") { try await system.bookings("status = 'confirmed'") == sent }
         }
     }
 }

@@ -26,20 +26,16 @@ struct LostConsumerTests {
                         || {Channel, Tag, _, _, _, _, _, _} <- rabbit_amqqueue:consumers(Record)].
                     """)
             let start = ContinuousClock.now
-            async let outcome = system.book()
-            try await eventually("pricing reports that it isn't ready") {
-                let ready = try await pricing.get("readyz")
-                return ready.status == 503 && ready.body.contains("gets nothing from [\"pricing.accepted\"]")
-            }
-            #expect(try await outcome.status == .confirmed)
+            #expect(try await system.book().status == .confirmed)
+            #expect(pricing.logged.contains("the consumer receives nothing"))
             print("lost consumer: replaced after \(ContinuousClock.now - start)")
             try await system.ready()
             #expect(pricing.isRunning)
         }
     }
 
-    @Test("end the process with status 70 if a new connection doesn't help")
-    func givenUp() async throws {
+    @Test("stall only their queue if a new connection doesn't help")
+    func stalled() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], isLong: true) { system in
             let pricing = try #require(system.replicas(of: "pricing").first)
             // It is ready before it has subscribed.
@@ -61,13 +57,11 @@ struct LostConsumerTests {
             try raw.consume("pricing.accepted", priority: .max)
             pricing.signal(SIGCONT)
             for _ in 0..<20 { try raw.publish(SampleRequest().body, key: "booking.request") }
-            let start = ContinuousClock.now
-            try await eventually("it ends: \(pricing.logged.suffix(300))") {
+            try await eventually("pricing reports the stall") {
                 try raw.hold()
-                return !pricing.isRunning
+                return try await pricing.isStalled("pricing.accepted")
             }
-            #expect(await pricing.end() == 70)
-            print("lost consumer: gave up after \(ContinuousClock.now - start)")
+            #expect(try await !pricing.isStalled("pricing.quotes"))
             raw.close()
         }
     }

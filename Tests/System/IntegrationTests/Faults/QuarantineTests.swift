@@ -12,11 +12,7 @@ struct QuarantineTests {
     @Test(
         "only messages that crash, hang or exhaust their consumer become dead letters")
     func poison() async throws {
-        // Without backtraces, because Swift's backtracer sometimes hangs and keeps the crashed process alive.
-        try await TestSystem.with(
-            Self.services, hasBrokerUsers: true, environment: ["SWIFT_BACKTRACE": "enable=no"], isLong: true
-        ) {
-            system in
+        try await TestSystem.with(Self.services, hasBrokerUsers: true, isLong: true) { system in
             var names = (1...300).map { "Guest \($0)" }
             for (index, name) in ["Crash", "Hang", "Hog"].enumerated() { names.insert(name, at: 60 * (index + 1)) }
             let requests = names.map { name in
@@ -43,6 +39,8 @@ struct QuarantineTests {
                 return (1...300).allSatisfy { logged.contains("passenger=Guest \($0)\n") }
                     || (1...300).allSatisfy { logged.contains("\"Guest \($0)\"") }
             }
+            #expect(
+                system.replicas(of: "poison-consumer").contains { $0.logged.contains(/CRITICAL .* crashed signal=/) })
             // Each message kills the service three times at most. After that only the quarantine's process dies.
             #expect(starts <= 1 + 3 * 3)
             let isRunning = system.replicas(of: "poison-consumer").last?.isRunning

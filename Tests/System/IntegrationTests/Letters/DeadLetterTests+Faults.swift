@@ -101,7 +101,8 @@ extension DeadLetterTests {
                 for connection in all {
                     let properties = connection["client_properties"] as? [String: Any]
                     guard let name = properties?["connection_name"] as? String,
-                        ["consume", "publish", "replies", "dead-letter log", "dead-letter reader"].contains(name),
+                        ["consume dead-letters", "publish", "replies", "dead-letter log", "dead-letter reader"]
+                            .contains(name),
                         let id = (connection["name"] as? String)?.addingPercentEncoding(
                             withAllowedCharacters: .alphanumerics)
                     else { continue }

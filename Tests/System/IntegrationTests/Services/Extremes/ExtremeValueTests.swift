@@ -81,17 +81,19 @@ struct ExtremeValueTests {
         }
     }
 
-    @Test("twice: a query that comes back is dropped")
-    func returnedQuery() async throws {
+    @Test("a query is dropped once it has come back three times", arguments: [2, 3])
+    func returnedQuery(returns: Int) async throws {
         try await TestSystem.with(["booking-intake"], hasBrokerUsers: false) { system in
             await system.endServices()
             var raw = try RawChannel(system.amqpURL)
             try raw.listen("replies")
             try raw.publish(Array("{}".utf8), key: "query.destinations", replyTo: "replies", correlationID: "returned")
-            var victim = try RawChannel(system.amqpURL)
-            try victim.consume(QueueName.intakeQueries)
-            try victim.holdNext()
-            victim.close()
+            for _ in 1...returns {
+                var victim = try RawChannel(system.amqpURL)
+                try victim.consume(QueueName.intakeQueries)
+                try victim.holdNext()
+                victim.close()
+            }
             let intake = try system.start("booking-intake")
             try await eventually("the query is consumed") {
                 try await intake.get("metrics").body.contains(
@@ -99,7 +101,7 @@ struct ExtremeValueTests {
             }
             // Replies leave in order.
             try raw.publish(Array("{}".utf8), key: "query.destinations", replyTo: "replies", correlationID: "new")
-            #expect(try raw.take(1).map(\.message.correlationID) == ["new"])
+            #expect(try raw.take(1).map(\.message.correlationID) == [returns < 3 ? "returned" : "new"])
         }
     }
 }

@@ -1,0 +1,84 @@
+import CarameloAMQP
+import CarameloConnections
+import CarameloContract
+import CarameloLocking
+import Logging
+
+/// Neither publishes nor consumes, so a broker alarm does not block the connection.
+struct InspectionRole: ConnectionRole {
+    let topology: TopologyDeclaration
+    var mustDeclare = false
+
+    func open(on connection: inout AMQPConnection) throws(AMQPError) {
+        try topology.prepare(&connection, declares: mustDeclare)
+    }
+
+    func receive(_: AMQPIncoming, on _: inout AMQPConnection) {}
+
+    mutating func lose(_ error: AMQPError?) { mustDeclare = error?.isAboutTopology == true }
+}
+
+/// Inspects queues and the topology on a separate connection, so that a slow call delays no message.
+final class Inspector: Sendable {
+    let connection: BrokerConnection<InspectionRole>
+    private let topology: TopologyDeclaration
+    private let latest = Locked<[String: (counts: QueueCounts, at: ContinuousClock.Instant)]>([:])
+
+    /// For how long a survey reports earlier counts if the broker is too slow for new counts.
+    private static let maxAge = Duration.seconds(ServiceHealth.stallSeconds)
+
+    init(_ service: ServiceContext) {
+        topology = service.topology
+        connection = BrokerConnection(
+            "inspection", to: service.settings.broker, role: InspectionRole(topology: topology),
+            maxBackoff: ServiceContext.maxBackoff
+        ) { [logger = service.logger] event in
+            guard case .lost(let error) = event else { return }
+            logger.warning("no connection", metadata: ["connection": "inspection", "error": "\(error)"])
+        }
+    }
+
+    /// The current counts of a queue; `nil` if they are unknown.
+    @discardableResult
+    func look(at queue: String) async -> QueueCounts? {
+        let counts = await connection.perform { [topology] _, connection throws(AMQPError) in
+            try topology.look(at: queue, on: &connection)
+        }
+        guard let counts = counts ?? nil else { return nil }
+        latest.withLock { $0[queue] = (counts, .now) }
+        return counts
+    }
+
+    /// The counts of all queues. The most outdated counts are refreshed first, so that repeated surveys of a slow broker
+    /// complete each other.
+    func survey(within timeout: Duration) async -> [ServiceHealth.Queue] {
+        let queues = topology.reportedQueues
+        let expiry = ContinuousClock.now - Self.maxAge
+        let before = latest.withLock { $0 }
+        let order = queues.sorted { before[$0]?.at ?? expiry < before[$1]?.at ?? expiry }
+        try? await withTimeout(timeout) { for queue in order where !Task.isCancelled { await self.look(at: queue) } }
+        let known = latest.withLock { $0 }.filter { $0.value.at > expiry && topology.missing.queue($0.key) == nil }
+        return queues.map {
+            ServiceHealth.Queue($0, messages: known[$0]?.counts.messages, consumers: known[$0]?.counts.consumers)
+        }
+    }
+
+    /// Checks or redeclares a part of the topology.
+    func refresh(_ part: TopologyDeclaration.Part) async {
+        await connection.perform { [topology] _, connection throws(AMQPError) in
+            try topology.refresh(part, on: &connection)
+        }
+    }
+
+    /// Moves to the next node if this node is cut off from its cluster. RabbitMQ 4 can keep such a node running, and
+    /// its counts then hide the waiting messages from ``ConsumerWatch``. A fetch succeeds only with a majority.
+    /// - Parameter queue: a queue that is usually empty, and whose order does not matter.
+    func majorityJob(fetchingFrom queue: String) -> BackgroundJob {
+        BackgroundJob("majority check", every: .seconds(15)) { [connection, topology] in
+            await connection.perform { _, connection throws(AMQPError) in
+                guard connection.majorVersion >= 4, topology.missing.queue(queue) == nil else { return }
+                try connection.expectEmpty(queue, channel: TopologyDeclaration.channel)
+            }
+        }
+    }
+}

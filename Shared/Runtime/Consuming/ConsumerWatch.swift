@@ -1,0 +1,52 @@
+import CarameloAMQP
+
+/// Compares a consumer with its queue's counts: every 5 s while the queue is in use, and otherwise every 30 s. The counts
+/// come from another connection, because the consumer's node may be cut off from its cluster.
+actor ConsumerWatch {
+    private enum Fault: String {
+        case noLeader = "the queue has no leader"
+        case phantom = "the consumer receives nothing, although messages are ready"
+        case shared = "another program consumes the queue, and can lose or reorder its commands"
+    }
+
+    private let consumer: Consumer
+    private let broker: BrokerAccess
+    private var lastCheck: ContinuousClock.Instant?
+    /// How many consecutive checks have found a fault. The third makes it a stall.
+    private var strikes = 0
+
+    init(_ consumer: Consumer, _ broker: BrokerAccess) {
+        self.consumer = consumer
+        self.broker = broker
+    }
+
+    nonisolated var job: BackgroundJob { BackgroundJob("consumer check", every: .seconds(5)) { await self.check() } }
+
+    private func check() async {
+        let isActive = await consumer.connection.perform { role, _ in role.machine.isActive(at: .now) }
+        let isDue = lastCheck.map { .now - $0 >= .seconds(30) } ?? true
+        guard isActive == true || isDue || strikes > 1 || consumer.buffer.waiting ?? 0 > 0 else { return }
+        let fault = consumer.buffer.isOpen ? await findFault() : nil
+        lastCheck = fault == .phantom ? nil : .now
+        strikes = fault == nil ? 0 : strikes + 1
+        broker.health.reportStall(of: consumer.queue, .consumer, strikes > 2 ? fault?.rawValue : nil, age: .seconds(10))
+        if fault == .phantom {
+            await consumer.connection.end(because: AMQPError(.connectionLost, Fault.phantom.rawValue))
+        }
+    }
+
+    private func findFault() async -> Fault? {
+        guard let counts = await broker.inspector.look(at: consumer.queue), AMQPConnection.isFromLeader(counts) else {
+            return .noLeader
+        }
+        consumer.buffer.recordWaiting(counts.messages)
+        return await consumer.connection.perform { role, connection throws(AMQPError) -> Fault? in
+            if role.machine.checkForPhantom(readyMessages: counts.messages, at: .now) { return .phantom }
+            if let term = role.machine.term, counts.consumers > term.lostConsumers + 1 { return .shared }
+            let actions = role.machine.stopIfStale(distrustsSilence: connection.majorVersion < 4, at: .now)
+            try role.perform(actions, on: &connection)
+            try role.start(on: &connection)
+            return nil
+        } ?? nil
+    }
+}

@@ -1,0 +1,37 @@
+import CarameloAMQP
+
+/// Decides when a lease that is no longer renewed may be taken over. The previous consumer may still hold messages, which
+/// later messages must not overtake. The broker's counts can shorten the wait, but never restart it.
+struct TakeoverRule {
+    static let renewalInterval = Duration.seconds(1)
+    /// A younger lease is in use.
+    static let minAge = Duration.milliseconds(1_300)
+    /// The age at which two zeros count, if a fetch then proves that the queue has a leader.
+    private static let idleAge = Duration.seconds(4)
+
+    let failoverTime: Duration
+    /// For how long the queue has had a leader since the last renewal. Only a leader requeues messages, and RabbitMQ 4.3
+    /// restarts its timeout after an election.
+    var timeWithLeader = Duration.zero
+    var leaderSeenAt: ContinuousClock.Instant?
+
+    /// - Parameter counts: `nil` if they are unknown.
+    mutating func allowsTakeover(of lease: LeaseStatus, _ counts: QueueCounts?, at now: ContinuousClock.Instant) -> Bool
+    {
+        let previous = leaderSeenAt.take()
+        if lease.age < Self.minAge { timeWithLeader = .zero }
+        guard lease.age >= Self.minAge, let counts else { return false }
+        guard AMQPConnection.isFromLeader(counts) else {
+            return lease.lostConsumers != nil || lease.age >= Self.idleAge
+        }
+        leaderSeenAt = now
+        timeWithLeader += min(now - (previous ?? now), .seconds(2))
+        return counts.consumers <= lease.lostConsumers ?? 0
+            || (lease.age >= failoverTime && timeWithLeader >= failoverTime / 2)
+    }
+
+    /// The time until a lease of this age is checked again.
+    static func delay(atAge age: Duration) -> Duration {
+        age < idleAge ? max(minAge - age, .milliseconds(250)) : .seconds(1)
+    }
+}

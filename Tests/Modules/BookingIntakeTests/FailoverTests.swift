@@ -1,0 +1,105 @@
+import CarameloContract
+import CarameloPostgres
+import CarameloRuntime
+import CarameloSupport
+import Testing
+
+@testable import CarameloBookingIntake
+
+@Suite("Leases and drain checks beside a lost broker node", .enabled(if: TestEnvironment.hasServers))
+struct FailoverTests {
+    private let queue = QueueName.changes
+
+    @Test("a lease is acquired only if nobody has renewed or acquired it since it was read")
+    func acquisition() async throws {
+        try await Intake.with { intake in
+            let inbox = intake.handlers.inbox
+            let unused = try await inbox.status(of: queue)
+            #expect(try await inbox.acquire(queue, after: unused) == 1)
+            #expect(try await inbox.acquire(queue, after: unused) == nil)
+            try await intake.execute("UPDATE leases SET acquired_at = now() - interval '2 hours'")
+            let old = try await inbox.status(of: queue)
+            #expect(try await inbox.renew(queue, term: 1))
+            #expect(try await inbox.acquire(queue, after: old) == nil)
+            try await intake.execute("UPDATE leases SET acquired_at = now() - interval '3 hours'")
+            #expect(try await inbox.acquire(queue, after: old) == 2)
+            #expect(try await !inbox.renew(queue, term: 1))
+        }
+    }
+
+    @Test("a release keeps the given age, ends the renewals, and applies to its own term only")
+    func release() async throws {
+        try await Intake.with { intake in
+            let inbox = intake.handlers.inbox
+            _ = try await inbox.acquire(queue, after: inbox.status(of: queue))
+            try await inbox.release(queue, as: LeaseStatus(term: 1, age: .seconds(3_600), lostConsumers: 2))
+            #expect(try await !inbox.renew(queue, term: 1))
+            let released = try await inbox.status(of: queue)
+            #expect(released.age >= .seconds(3_600) && released.lostConsumers == 2)
+            #expect(try await inbox.acquire(queue, after: released) == 2)
+            try await inbox.release(queue, as: released)
+            #expect(try await inbox.status(of: queue).lostConsumers == nil)
+        }
+    }
+
+    @Test("a drain check waits for a silent consumer until it has been silent for the failover time")
+    func lostConsumer() async throws {
+        try await Intake.with { intake in
+            let survivor = InboxBroker(consumers: 2)
+            try await intake.report([survivor, InboxBroker(consumers: 2)])
+            try await intake.report([survivor], rounds: 6)
+            #expect(try await !intake.drains(survivor))
+            try await intake.report([survivor])
+            #expect(try await intake.drains(survivor))
+        }
+    }
+
+    @Test("silence does not count while the queue has no leader")
+    func noLeader() async throws {
+        try await Intake.with { intake in
+            let survivor = InboxBroker(consumers: nil)
+            try await intake.report([survivor, InboxBroker(consumers: nil)])
+            try await intake.report([survivor], rounds: 10)
+            #expect(try await !intake.drains(InboxBroker(consumers: 2)))
+        }
+    }
+
+    @Test("a drain check always waits for a consumer that still reports")
+    func busyConsumer() async throws {
+        try await Intake.with { intake in
+            let replicas = [InboxBroker(consumers: 2), InboxBroker(consumers: 2)]
+            try await intake.report(replicas, rounds: 10)
+            #expect(try await !intake.drains(replicas[0]))
+        }
+    }
+
+    @Test("a consumer that the broker has dropped does not excuse a later consumer that never reports")
+    func unknownConsumer() async throws {
+        try await Intake.with { intake in
+            let survivor = InboxBroker(consumers: 1)
+            try await intake.report([survivor, InboxBroker(consumers: 2)])
+            try await intake.report([survivor], rounds: 10)
+            #expect(try await !intake.drains(InboxBroker(consumers: 2)))
+        }
+    }
+}
+
+extension Intake {
+    /// Before each round, all earlier reports become overdue. Between the rounds, none does.
+    fileprivate func report(_ replicas: [InboxBroker], rounds: Int = 1) async throws {
+        for _ in 0..<rounds {
+            try await execute("UPDATE consumers SET checked_at = now() - interval '1 hour'")
+            for replica in replicas {
+                try await ConsumerRegistry(store: handlers.store).round(replica)
+                try await execute("UPDATE consumers SET checked_at = now() + interval '1 hour'")
+            }
+        }
+    }
+
+    /// Whether the confirmation of one replica completes a check.
+    fileprivate func drains(_ replica: InboxBroker) async throws -> Bool {
+        try await execute("DELETE FROM drains")
+        try await QueueDrain(store: handlers.store, failoverTime: .seconds(30)).check([QueueName.requests], replica)
+        return try await !handlers.store.run("SELECT queue FROM drains WHERE drained_at IS NOT NULL").isEmpty
+    }
+}
