@@ -21,11 +21,7 @@ struct SetupPlan {
     init(_ inventory: Inventory, logins: [ServiceLogin], priority: Int?) {
         self.inventory = inventory
         for wanted in ShippedDefinitions.all where wanted.user.isEmpty {
-            if wanted.kind == .policy, let priority = priority ?? inventory[wanted]?.number("priority") {
-                require(wanted.setting("priority", to: priority))
-            } else {
-                require(wanted)
-            }
+            require(wanted.kind == .policy ? adapted(wanted, priority: priority) : wanted)
         }
         for role in ShippedDefinitions.users { plan(role, logins: logins) }
         for publisher in inventory.publishers {
@@ -47,6 +43,13 @@ struct SetupPlan {
         if !inventory.exists { try host.api.send("PUT", ["vhosts", host.name], json: "{}") }
         for (login, tags) in users { try host.save(user: login.user, password: login.password, tags: tags) }
         try host.apply(definitions)
+    }
+
+    private func adapted(_ shipped: Definition, priority: Int?) -> Definition {
+        let priority = priority ?? inventory[shipped]?.number("priority")
+        let policy = priority.map { shipped.setting("priority", to: $0) } ?? shipped
+        guard inventory.hasDisconnectedTimeout else { return policy }
+        return policy.addingPolicyKey(DisconnectedTimeout.policyKey, DisconnectedTimeout.shippedMilliseconds)
     }
 
     private mutating func require(_ wanted: Definition) {

@@ -10,6 +10,7 @@ struct Inventory {
     let objects: [String: BrokerResource]
     /// The users that have permissions in other virtual hosts.
     let usersElsewhere: Set<String>
+    var hasDisconnectedTimeout = false
 
     subscript(definition: Definition) -> BrokerResource? { objects[definition.title] }
 }
@@ -42,7 +43,9 @@ struct VirtualHost {
         }
         return Inventory(
             exists: try api.read("vhosts", name) != nil, users: .init(users.map { ($0.name, $0) }) { $1 },
-            objects: objects, usersElsewhere: usersElsewhere)
+            objects: objects, usersElsewhere: usersElsewhere,
+            hasDisconnectedTimeout: try DisconnectedTimeout.applies(
+                version: api.version(), nodes: api.read("nodes")?.count ?? 0))
     }
 
     /// Creates or replaces objects. Unlike a declaration, an import needs no permissions in the virtual host.

@@ -11,15 +11,14 @@ struct BrokerState {
     /// The queues that have a consumer; `nil` if the broker's statistics are off.
     let consumed: Set<String>?
     let policies: [String: [String: String]]
-    private let version: [Int]
+    let version: [Int]
 
     /// Reads everything; `nil` if there is no such vhost.
     init?(_ api: BrokerAPI, vhost: String) throws(BrokerAPI.Failure) {
         guard let queues = try api.read("queues", vhost), let exchanges = try api.read("exchanges", vhost) else {
             return nil
         }
-        let overview = try api.read("overview")?.first
-        version = overview?["rabbitmq_version"]?.string?.split(separator: ".").prefix(2).compactMap { Int($0) } ?? []
+        version = try api.version()
         self.queues = queues.map(BrokerResource.init)
         self.exchanges = exchanges.map(BrokerResource.init)
         nodes = (try api.read("nodes") ?? []).map(BrokerResource.init)

@@ -30,7 +30,8 @@ struct Checkup {
     var warnings: [String] = []
 
     init(
-        _ state: BrokerState, _ topology: Topology, vhost: String, address: @escaping (BrokerResource) -> String
+        _ state: BrokerState, _ topology: Topology, vhost: String, failoverTime: Duration,
+        address: @escaping (BrokerResource) -> String
     ) {
         self.state = state
         self.topology = topology
@@ -38,6 +39,7 @@ struct Checkup {
         self.address = address
         checkVersion()
         checkNodes()
+        checkFailover(within: failoverTime)
         checkExchanges()
         checkQueues()
         checkShippedPolicies()
@@ -73,7 +75,7 @@ struct Checkup {
     var declareAgain: String {
         topology.isOperators
             ? Self.runSetup
-            : "start a service: each declares everything, and again every 30 s"
+            : "start a service: each declares everything, and restores its own queues within 30 s"
     }
 
     // MARK: Nodes

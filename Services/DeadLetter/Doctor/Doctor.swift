@@ -14,8 +14,8 @@ struct Doctor: AsyncParsableCommand {
         abstract: "Compares the broker with what the services declare, and says how to repair what is wrong.",
         discussion: """
             The command reads the management API and changes nothing. User and vhost are those of AMQP_URL unless \
-            --url and --vhost say otherwise; the user needs the tag monitoring. Set FAST_RETRY and AMQP_TOPOLOGY as \
-            for the services: the first decides the names of the retry queues, the second who declares them. The API \
+            --url and --vhost say otherwise; the user needs the tag monitoring. Set FAST_RETRY, AMQP_TOPOLOGY and \
+            BROKER_FAILOVER_SECONDS as for the services, because the broker is checked against them. The API \
             does not show the nodes' consumer_timeout and cluster_partition_handling.
 
             A problem is reported only if it persists for 6 s, or 20 s for a stuck retry queue. Warnings do not change \
@@ -42,15 +42,15 @@ struct Doctor: AsyncParsableCommand {
     var json = false
 
     func run() async throws {
-        let (api, vhost, topology) = try settings()
+        let (api, vhost, topology, failoverTime) = try settings()
         do {
-            var checkup = try examine(api, vhost, topology)
+            var checkup = try examine(api, vhost, topology, failoverTime)
             // Only findings that persist count. Statistics lag by seconds, a message stays briefly in the queue that it
             // leaves, and a disconnected service soon consumes again.
             for round in 1...10 where checkup?.findings.contains(where: { round <= 3 || $0.needsWatching }) == true {
                 try await Task.sleep(for: .seconds(2))
                 let earlier = checkup
-                checkup = try examine(api, vhost, topology)
+                checkup = try examine(api, vhost, topology, failoverTime)
                 if let earlier { checkup?.keep(foundBy: earlier) }
             }
             try report(checkup)
@@ -59,9 +59,11 @@ struct Doctor: AsyncParsableCommand {
         }
     }
 
-    private func examine(_ api: BrokerAPI, _ vhost: String, _ topology: Topology) throws -> Checkup? {
+    private func examine(_ api: BrokerAPI, _ vhost: String, _ topology: Topology, _ failoverTime: Duration) throws
+        -> Checkup?
+    {
         try BrokerState(api, vhost: vhost).map { state in
-            Checkup(state, topology, vhost: vhost) { binding in
+            Checkup(state, topology, vhost: vhost, failoverTime: failoverTime) { binding in
                 api.address([
                     "bindings", vhost, "e", binding.source, binding.isToExchange ? "e" : "q", binding.destination,
                     binding.text("properties_key"),
@@ -70,7 +72,7 @@ struct Doctor: AsyncParsableCommand {
         }
     }
 
-    private func settings() throws -> (BrokerAPI, vhost: String, Topology) {
+    private func settings() throws -> (BrokerAPI, vhost: String, Topology, failoverTime: Duration) {
         do {
             let settings = try Settings()
             let broker = settings.broker[0]
@@ -82,7 +84,7 @@ struct Doctor: AsyncParsableCommand {
                 tag: "monitoring or administrator", files: settings.files)
             let topology = Topology(
                 ladder: RetryLadder(fast: settings.fastRetry), isOperators: settings.checksTopology)
-            return (api, vhost ?? broker.vhost, topology)
+            return (api, vhost ?? broker.vhost, topology, try settings.brokerFailoverTime())
         } catch let wrong as ServerURL.Invalid {
             throw complain("\(url == nil ? "ADMIN_URL" : "--url"): \(wrong)", 2)
         } catch {

@@ -40,7 +40,17 @@ package struct Definition: Sendable {
 
     /// A copy with another value in an existing field.
     package func setting(_ name: String, to value: some Encodable) -> Definition {
-        guard let json = JSON.value(encoded(replacing: [name: JSON.encode(value)]))?.object else {
+        replacing(name, with: JSON.encode(value))
+    }
+
+    /// A copy of a policy with one more key in its definition.
+    package func addingPolicyKey(_ key: String, _ value: Int) -> Definition {
+        guard let definition = fields.json["definition"]?.spelling else { return self }
+        return replacing("definition", with: Array("{\"\(key)\":\(value),".utf8) + definition.dropFirst())
+    }
+
+    private func replacing(_ name: String, with value: [UInt8]) -> Definition {
+        guard let json = JSON.value(encoded(replacing: [name: value]))?.object else {
             // Both the object and the new value are valid JSON.
             preconditionFailure("\(title) does not encode")
         }

@@ -4,6 +4,8 @@
 {{- $label := dict "root" . "component" "doctor" }}
 {{- $service := include "caramelo.service" (dict "root" . "name" "dead-letter") | fromYaml }}
 {{- $env := merge (dict "AMQP_TOPOLOGY" .Values.rabbitmq.topology) (pick ($service.env | default dict) "FAST_RETRY") }}
+{{- $intake := include "caramelo.service" (dict "root" . "name" "booking-intake") | fromYaml }}
+{{- $env = merge $env (pick ($intake.env | default dict) "BROKER_FAILOVER_SECONDS") }}
 {{- $script := include "caramelo.untilReachable" (list "dead-letter doctor" 4) }}
 {{- $management := "" }}
 {{- with .Values.rabbitmq.urlSecret }}
