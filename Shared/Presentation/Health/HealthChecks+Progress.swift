@@ -6,8 +6,8 @@ extension HealthChecks {
     var stalls: [ServiceHealth.Stall] {
         var seen: Set<String> = []
         return HealthReporter.allCases.filter { !isFailing($0.rawValue) }.flatMap { reporter in
-            // Single mails fail for reasons of their recipients. notifier reports when its server takes none.
-            (replies.answers[reporter]?.stalls ?? []).filter { reporter != .notifier || $0.error == nil }
+            // Single mails fail for reasons of their recipients, which notifier 0.6 reports as stalls.
+            (replies.answers[reporter]?.stalls ?? []).filter { reporter != .notifier || $0.seconds != nil }
         }.filter { queues[$0.queue]?.consumers != 0 && seen.insert($0.queue).inserted }
     }
 
@@ -17,11 +17,12 @@ extension HealthChecks {
 
     private func finding(about stall: ServiceHealth.Stall) -> Finding {
         let service = HealthStep.service(consuming: stall.queue)
-        guard let error = stall.error else {
+        guard let error = stall.error, stall.seconds == nil else {
+            let cause = stall.error.map { ": \($0)" } ?? ""
             let age = HealthReport.Waiting(seconds: stall.seconds).age ?? "?"
             let text = say(
-                "the consumer of \(stall.queue) has made no progress for \(age)",
-                "el consumidor de \(stall.queue) no avanza desde hace \(age)")
+                "the consumer of \(stall.queue) has made no progress for \(age)\(cause)",
+                "el consumidor de \(stall.queue) no avanza desde hace \(age)\(cause)")
             let advice = say(
                 "read the log of \(service). Look for a lock or an absent synchronous standby in its server, "
                     + "a frozen replica or a lost broker node",

@@ -46,8 +46,10 @@ extension HealthChecks {
             )
         case .notifier:
             say(
-                "check the mail server, then `SMTP_URL` and its login. Bookings continue, and their mails wait",
-                "revise el servidor de correo, luego `SMTP_URL` y su usuario. Las reservas siguen y sus correos esperan"
+                "check the mail server, then `SMTP_URL` and its login. Bookings continue, and their mails wait. "
+                    + "Mails that the server has rejected are dead letters: replay them",
+                "revise el servidor de correo, luego `SMTP_URL` y su usuario. Las reservas siguen y sus correos esperan. "
+                    + "Los correos que el servidor rechazó son mensajes fallidos: reenvíelos"
             )
         case .deadLetter:
             say(

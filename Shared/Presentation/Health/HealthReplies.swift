@@ -19,7 +19,7 @@ package struct HealthReplies: Sendable {
     /// How often a problem that may pass by itself is checked again, at intervals of a second.
     private static let maxRechecks = 5
     /// The findings of such problems.
-    private static let passingProblems = ["no_consumer", "booking_waits", "command_waits"]
+    private static let passingProblems = ["no_consumer", "queue_unknown", "booking_waits", "command_waits"]
     /// The maximum number of replicas that are asked for each service.
     private static let maxReplicas = 32
 
@@ -35,9 +35,14 @@ package struct HealthReplies: Sendable {
             return
         }
         await ask(HealthReporter.allCases.filter(\.hasServer), by: client, timeout: timeout)
+        // On a slow broker, the first replies can be late.
+        if answers.isEmpty { await ask(unanswered, by: client, timeout: timeout * 2) }
         await ask(answers.keys.filter { replicas(of: $0) > 1 }, by: client, timeout: timeout)
         // These queries are sent separately, because a login with the permissions of 0.5 loses its connection over them.
         await ask(HealthReporter.allCases.filter { !$0.hasServer && isListening($0) }, by: client, timeout: timeout)
+        await ask(
+            unanswered.filter { queues[QueueName.health(of: $0)].map { $0.consumers != 0 } ?? false }, by: client,
+            timeout: timeout * 2)
         let first = answers[.bookingIntake]
         for recheck in 0..<Self.maxRechecks where !answers.isEmpty {
             let problems = HealthReport(self, in: .english).findings.filter { $0.level == .problem }
@@ -46,6 +51,14 @@ package struct HealthReplies: Sendable {
             try? await Task.sleep(for: .seconds(1))
             earlier = first
             await ask(Array(answers.keys), by: client, timeout: timeout)
+        }
+    }
+
+    /// The services whose queries have timed out.
+    private var unanswered: [HealthReporter] {
+        failures.compactMap { reporter, error in
+            guard case .noAnswer = error, answers[reporter] == nil else { return nil }
+            return reporter
         }
     }
 
