@@ -86,5 +86,12 @@ def requests_fail(system):
     system.sql("ALTER TABLE bookings DROP CONSTRAINT broken")
 
 
-QUICK = [queue_deleted, publishing_denied, wrong_database, broker_down]
+def queue_without_leader(system):
+    member = "(quorum_queues, {'%2F_stats.forecasts', node()})."
+    system.servers.control("evaluate", "ok = ra:stop_server" + member)
+    yield 'alertname="CarameloWorkStalled",queue="stats.forecasts"', "stats.forecasts"
+    system.servers.control("evaluate", "ok = ra:restart_server" + member)
+
+
+QUICK = [queue_without_leader, queue_deleted, publishing_denied, wrong_database, broker_down]
 LONG = [scaled_to_zero, replica_frozen, exchange_deleted, binding_deleted, redis_full, database_read_only, standby_absent, requests_fail]

@@ -70,7 +70,7 @@ tests:
           - {labels: 'ALERTS{alertname="CarameloOutcomesSlow",alertstate="firing",severity="critical"}', value: 1}
           - {labels: 'ALERTS{alertname="CarameloOutcomesSlowly",alertstate="firing",severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarameloBookingsStuck",alertstate="firing",severity="warning"}', value: 1}
-          - {labels: 'ALERTS{alertname="CarameloCommandsWait",alertstate="firing",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarameloCommandsWait",alertstate="firing",severity="critical"}', value: 1}
           - {labels: 'ALERTS{alertname="CarameloFiguresDiffer",alertstate="firing",severity="warning"}', value: 1}
 
   - name: outcomes are a little slow, for hours

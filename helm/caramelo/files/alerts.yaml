@@ -71,6 +71,16 @@ groups:
           summary: Messages of {{ $labels.queue }} make no progress or fail repeatedly
           description: Their senders receive no outcome. Run `bookings health` to see the cause.
           runbook_url: helm/README.md#caramelobookingsstalled
+      - alert: CarameloWorkStalled
+        expr: >-
+          max by (namespace, queue) (avg_over_time(caramelo_stalled{
+          queue!~"booking-intake[.](requests|groups|holds|priced|aftersales|changes)|pricing[.]accepted"}[1m])) > 0.5
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: Messages of {{ $labels.queue }} make no progress or fail repeatedly
+          description: Bookings continue, but mails, statistics or queries may not. Run `bookings health` to see the cause.
+          runbook_url: helm/README.md#carameloworkstalled
 
       # Both metrics are times, and 0 if it has never happened. Whoever has evidence of a loss sets the first.
       - alert: CarameloDatabaseWentBack
@@ -95,7 +105,7 @@ groups:
       - alert: CarameloCommandsWait
         expr: max by (namespace) (caramelo_inbox_oldest_seconds) > 600
         for: 5m
-        labels: {severity: warning}
+        labels: {severity: critical}
         annotations:
           summary: 'A command has waited for {{ $value | humanizeDuration }}'
           description: Its booking is pending, or its request may still be in a queue. Later commands about it wait, too.
@@ -152,7 +162,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.queue }} has a consumer that gets nothing, and {{ $value }} messages'
-          description: The service has connected again after 10 s and ended itself after 25 s. That has not helped.
+          description: The service has reconnected, which has not helped.
           runbook_url: helm/README.md#caramelophantomconsumer
       - record: caramelo:consumed_messages:rate5m
         expr: >-

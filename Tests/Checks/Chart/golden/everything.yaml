@@ -1313,6 +1313,15 @@ spec:
             summary: Messages of {{ $labels.queue }} make no progress or fail repeatedly
             description: Their senders receive no outcome. Run `bookings health` to see the cause.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelobookingsstalled
+        - alert: CarameloWorkStalled
+          expr: max by (namespace, queue) (avg_over_time(caramelo_stalled{ queue!~"booking-intake[.](requests|groups|holds|priced|aftersales|changes)|pricing[.]accepted"}[1m])) > 0.5
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: Messages of {{ $labels.queue }} make no progress or fail repeatedly
+            description: Bookings continue, but mails, statistics or queries may not. Run `bookings health` to see the cause.
+            runbook_url: https://git.example.com/caramelo/helm/README.md#carameloworkstalled
         - alert: CarameloDatabaseWentBack
           expr: time() - max by (namespace) (caramelo_database_went_back_seconds > 0) < 6 * 3600
           labels:
@@ -1334,7 +1343,7 @@ spec:
           expr: max by (namespace) (caramelo_inbox_oldest_seconds) > 600
           for: 5m
           labels:
-            severity: warning
+            severity: critical
           annotations:
             summary: A command has waited for {{ $value | humanizeDuration }}
             description: Its booking is pending, or its request may still be in a queue. Later commands about it wait, too.
@@ -1375,7 +1384,7 @@ spec:
             severity: critical
           annotations:
             summary: '{{ $labels.queue }} has a consumer that gets nothing, and {{ $value }} messages'
-            description: The service has connected again after 10 s and ended itself after 25 s. That has not helped.
+            description: The service has reconnected, which has not helped.
             runbook_url: https://git.example.com/caramelo/helm/README.md#caramelophantomconsumer
         - record: caramelo:consumed_messages:rate5m
           expr: sum by (namespace, queue) (label_replace(rate(messaging_client_consumed_messages_total[5m]), "queue", "$1", "messaging_destination_name", "(.*)"))
