@@ -25,7 +25,8 @@ with_own_servers() {
     in_cluster create secret generic caramelo-postgresql --from-literal=url=postgres://bookings:secret@servers/bookings
     in_cluster create secret generic caramelo-redis --from-literal=url=rediss://:secret@servers:6380/0
     in_cluster create secret generic caramelo-ca --from-file="$scratch/ca.crt"
-    install -f helm/caramelo/values-production.yaml --set defaults.autoscaling.type=none,monitoring.enabled=false
+    install -f helm/caramelo/values-production.yaml --set defaults.autoscaling.type=none,monitoring.enabled=false \
+        --set-string services.booking-intake.env.BROKER_FAILOVER_SECONDS=30
     books
     are_ready
 }
@@ -79,7 +80,7 @@ crash_broker() { crash pod/broker-2; }
 loses_broker() {
     eventually consumes_requests_through broker-3
     matters broker-3
-    under_load 120 lose_node remove_lost_broker
+    under_load 120 lose_node stays_lost
     # A service also starts while a node of its URL is gone.
     in_cluster delete pod -l app.kubernetes.io/component=booking-intake --field-selector spec.nodeName=kube-1
     books
@@ -94,10 +95,8 @@ consumes_requests_through() {
     return 1
 }
 
-# The runbook's repair, after the whole load. The Job cancels some bookings that do not exist. These commands wait as
-# long as the broker counts the lost node's consumers, and the Job's health check reports them.
-remove_lost_broker() {
+# Nothing is repaired, so the broker keeps counting the lost node's consumers until after the verdict.
+stays_lost() {
     eventually has_logged 'All commands are sent'
     control cluster_status --formatter json | jq -e '.running_nodes | sort == ["rabbit@broker-1", "rabbit@broker-2"]'
-    control forget_cluster_node rabbit@broker-3
 }

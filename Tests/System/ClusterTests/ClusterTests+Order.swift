@@ -2,7 +2,6 @@ import CarameloAMQP
 import CarameloContract
 import CarameloSupport
 import Foundation
-import Synchronization
 import Testing
 
 extension ClusterTests {
@@ -46,31 +45,26 @@ extension ClusterTests {
         for _ in 0..<Self.replicas { try system.start("booking-intake", environment: ["AMQP_URL": url]) }
         try await system.ready()
 
-        let changes = """
-            SELECT count(*) FROM booking_changes JOIN bookings ON number = booking_number
-            WHERE request_id IN ('\(ids.joined(separator: "', '"))')
-            """
         let renamer = Renamer()
         async let published: Void = renamer.run(ids, at: url)
-        try await eventually("changes take effect") { try await system.stored(changes) >= 50 }
+        try await eventually("changes take effect") { try await system.renamings(of: ids).all >= 50 }
         try await moveLeader(to: node, system, cluster)
         try await cluster.act("shutdown", node)
         let sent = renamer.finish(after: 50)
         async let started: Void = cluster.act("start", node)
-        try await eventually("all \(sent) changes take effect") { try await system.stored(changes) >= sent }
+        try await eventually("all \(sent) changes take effect") { try await system.renamings(of: ids).all >= sent }
         renamer.close()
         try await published
         await system.endServices()
         try await started
 
-        let misplaced = try await system.stored(
-            changes + " AND details #>> '{after,passenger_name}' IS DISTINCT FROM 'Name ' || change")
+        let misplaced = try await system.renamings(of: ids).misplaced
         try #require(misplaced == 0, "\(misplaced) of \(sent) changes are out of order after a stop of node \(node)")
         return sent
     }
 
     /// Returns when a node leads the queue of the changes.
-    private func moveLeader(to node: Int, _ system: TestSystem, _ cluster: Cluster) async throws {
+    func moveLeader(to node: Int, _ system: TestSystem, _ cluster: Cluster) async throws {
         let transfer = """
             {ok, Queue} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"\(system.name)">>, queue, <<"\(QueueName.aftersales)">>)),
             Member = {element(1, amqqueue:get_pid(Queue)), node()},
@@ -82,36 +76,4 @@ extension ClusterTests {
             return true
         }
     }
-}
-
-/// Renames bookings in turn on one channel, 50 times a second. The nth change of a booking sets "Name n".
-private final class Renamer: Sendable {
-    private let state = Mutex((sent: 0, limit: Int.max, isOpen: true))
-
-    /// Keeps the channel open until ``close()``, because the channel resends what the lost leader had not stored.
-    func run(_ ids: [String], at url: String) async throws {
-        var raw = try RawChannel(url)
-        while case let (sent, limit, true) = state.withLock({ $0 }) {
-            if sent < limit {
-                let (round, index) = sent.quotientAndRemainder(dividingBy: ids.count)
-                let body = #"{"request_id": "\#(ids[index])", "passenger_name": "Name \#(round + 1)"}"#
-                try raw.publish(Array(body.utf8), key: RoutingKey.bookingChange)
-                state.withLock { $0.sent += 1 }
-            }
-            try raw.hold()
-            try await Task.sleep(for: .milliseconds(20))
-        }
-        raw.close()
-    }
-
-    /// Sends only `count` more changes.
-    /// - Returns: the total number of changes.
-    func finish(after count: Int) -> Int {
-        state.withLock { state in
-            state.limit = state.sent + count
-            return state.limit
-        }
-    }
-
-    func close() { state.withLock { $0.isOpen = false } }
 }

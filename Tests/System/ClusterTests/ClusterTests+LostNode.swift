@@ -1,0 +1,75 @@
+import CarameloAMQP
+import CarameloContract
+import CarameloSupport
+import Foundation
+import Testing
+
+extension ClusterTests {
+    /// Node 1 leads the queue of the changes, and has their consumer. That consumer is frozen with a full prefetch, so
+    /// that an early takeover would reorder the changes. It thaws after the takeover, and the node never returns.
+    @Test("keeps the order of changes, and resumes all work, when a node is lost for good", arguments: ["kill", "cut"])
+    func lostNode(fault: String) async throws {
+        let cluster = try await Cluster(hasPowerCuts: false)
+        try await attempt {
+            let environment = ["LOG_LEVEL": "info", "BROKER_FAILOVER_SECONDS": "30"]
+            try await TestSystem.with(
+                ["booking-intake", "pricing"], servers: cluster.servers, environment: environment
+            ) {
+                try await lose(by: fault, $0, cluster)
+            }
+        } finally: {
+            await cluster.stop()
+        }
+    }
+
+    private func lose(by fault: String, _ system: TestSystem, _ cluster: Cluster) async throws {
+        try await checkMembers(system)
+        let ids = try await [system.book().requestID, system.book().requestID]
+        await system.endServices()
+        try await moveLeader(to: 1, system, cluster)
+        let urls = system.amqpURL.split(separator: ",").map(String.init)
+        let frozen = try system.start("booking-intake", environment: ["AMQP_URL": urls[0]])
+        let renamer = Renamer()
+        async let published: Void = renamer.run(ids, at: urls[2])
+        func catchUp(_ when: String, since start: ContinuousClock.Instant = .now) async throws {
+            let next = renamer.sent + 1
+            try await eventually("changes take effect \(when)") { try await system.renamings(of: ids).all > next }
+            print("\(fault): changes take effect \((.now - start).components.seconds) s \(when)")
+        }
+        try await catchUp("after the start")
+        let successor = try system.start("booking-intake", environment: ["AMQP_URL": urls[1]])
+        try await system.ready()
+
+        frozen.signal(SIGSTOP)
+        let full = renamer.sent + 300
+        renamer.hurry(until: full)
+        try await eventually("the prefetch is full") { renamer.sent > full + 25 }
+        try await cluster.act(fault, 1)
+        let loss = ContinuousClock.now
+        try await catchUp("after the loss")
+        frozen.signal(SIGCONT)
+        try await catchUp("after the thaw")
+        #expect(successor.logged.contains("lost_consumers=1"))
+
+        var raw = try RawChannel(urls[2])
+        let replies = try raw.listenOnOwnQueue()
+        try raw.publish(Array(#"{"request_id": "unknown"}"#.utf8), key: RoutingKey.bookingCancel, replyTo: replies)
+        #expect(try raw.take(1).map { try JSON.decode(CommandReply.self, from: $0.message.body).code } == [.notFound])
+        print("\(fault): not_found comes \((.now - loss).components.seconds) s after the loss")
+
+        // This replica would outwait the test, unless the lease is released.
+        let last = try system.start(
+            "booking-intake", environment: ["AMQP_URL": urls[2], "BROKER_FAILOVER_SECONDS": "3600"])
+        try await eventually("a replica starts beside the lost node") { try await last.get("readyz").status == 200 }
+        let shutdown = ContinuousClock.now
+        #expect(await successor.end() == 0)
+        try await catchUp("after a shutdown", since: shutdown)
+
+        let sent = renamer.finish(after: 50)
+        try await eventually("all \(sent) changes take effect") { try await system.renamings(of: ids).all >= sent }
+        renamer.close()
+        try await published
+        let renamings = try await system.renamings(of: ids)
+        #expect(renamings.all == sent && renamings.misplaced == 0)
+    }
+}
