@@ -28,8 +28,10 @@ extension Checkup {
         let queues = state.queues.filter {
             $0.name.hasPrefix(HealthReporter.bookingIntake.rawValue) && Topology.isGuarded($0.name)
         }
-        let timeouts = queues.compactMap { $0.table("effective_policy_definition") }.map { policy in
-            policy[DisconnectedTimeout.policyKey].flatMap { Int($0) } ?? DisconnectedTimeout.defaultMilliseconds
+        let timeouts = queues.map { queue in
+            // The effective policy is part of the statistics, which a new queue does not have yet.
+            let policy = queue.table("effective_policy_definition") ?? queue.policy.flatMap { state.policies[$0] }
+            return policy?[DisconnectedTimeout.policyKey].flatMap { Int($0) } ?? DisconnectedTimeout.defaultMilliseconds
         }
         return ((timeouts.max() ?? 0) + 999) / 1_000
     }

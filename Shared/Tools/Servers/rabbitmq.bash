@@ -18,6 +18,10 @@ write_node_files() {
     : >"$1/rabbitmq-env.conf"
     echo '[rabbitmq_management].' >"$1/enabled_plugins"
     cat "$parts/../../../Shared/Broker/rabbitmq.conf" - >"$1/rabbitmq.conf"
+    local installed=("${CARAMELO_SERVERS_ROOT:-}"/usr/lib/rabbitmq/lib/rabbitmq_server-[0-9]*)
+    if [[ -d ${installed[-1]} ]] && printf '%s\n' 4.3 "${installed[-1]##*server-}" | sort --version-sort --check=quiet; then
+        cat "$parts/../../../Shared/Broker/rabbitmq-4.3.conf" >>"$1/rabbitmq.conf"
+    fi
     cat >>"$1/rabbitmq.conf" <<END
 loopback_users = none
 disk_free_limit.absolute = 50MB

@@ -22,8 +22,28 @@ extension ClusterTests {
         }
     }
 
+    /// The doctor cannot read the timeout in the configuration of RabbitMQ 4.3, so it needs the policies of setup.
+    private func checkDoctor(_ system: TestSystem) async throws {
+        let environment = [
+            "AMQP_URL": system.amqpURL, "BROKER_ADMIN_URL": system.adminURL.replacing("//", with: "//guest:guest@"),
+            "BROKER_FAILOVER_SECONDS": "30",
+            "FAST_RETRY": "1",
+        ]
+        func doctorObjects() async throws -> Bool {
+            try await run(TestEnvironment.binaries + "/dead-letter", ["doctor"], environment: environment).output
+                .contains("BROKER_FAILOVER_SECONDS is 30")
+        }
+        let hasTimeout = try await !system.brokerVersion().lexicographicallyPrecedes([4, 3])
+        #expect(try await doctorObjects() == hasTimeout)
+        let setup = try await run(
+            TestEnvironment.binaries + "/bookings", ["broker", "setup"], environment: environment)
+        try #require(setup.status == 0, "\(setup.errors)")
+        try await eventually("the doctor accepts the failover time") { try await !doctorObjects() }
+    }
+
     private func lose(by fault: String, _ system: TestSystem, _ cluster: Cluster) async throws {
         try await checkMembers(system)
+        if fault == "kill" { try await checkDoctor(system) }
         let ids = try await [system.book().requestID, system.book().requestID]
         await system.endServices()
         try await moveLeader(to: 1, system, cluster)
@@ -62,6 +82,7 @@ extension ClusterTests {
             "booking-intake", environment: ["AMQP_URL": urls[2], "BROKER_FAILOVER_SECONDS": "3600"])
         try await eventually("a replica starts beside the lost node") { try await last.get("readyz").status == 200 }
         let shutdown = ContinuousClock.now
+        successor.signal(SIGTERM)
         #expect(await successor.end() == 0)
         try await catchUp("after a shutdown", since: shutdown)
 
