@@ -76,7 +76,7 @@ final class Answerer: Sendable {
             by = "model"
         }
         // The notes are added last, so that a model cannot omit them.
-        text = ([text] + wording.fareNotes(request, bases)).joined(separator: " ")
+        text = ([text] + wording.fareNotes(request, bases) + wording.reductionNotes(request)).joined(separator: " ")
         let answer = AskAnswer(answer: text, language: language.rawValue, by: by, understood: wording.question(request))
         return .answer(answer, sentences.facts)
     }
@@ -92,6 +92,7 @@ final class Answerer: Sendable {
         _ request: Request, _ bases: [String: FareBasis], today: Day
     ) async throws(ClientError) -> [Fact] {
         var facts = try await services.ask(request.queries(today: today, bases: bases))
+        if case .booking(let id) = request { facts = try await services.followBooking(id, from: facts[0]) }
         if case .flights(let flights) = request, flights.view == .count || flights.filter != .all {
             var pages = facts.compactMap(\.nextPage)
             while !pages.isEmpty, facts.count + pages.count <= Request.maxQueries {

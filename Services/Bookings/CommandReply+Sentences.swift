@@ -26,7 +26,7 @@ extension CommandReply {
         return switch code {
         case .invalidRequest: "It was refused as invalid"
         case .notFound: "There is none by that name or id"
-        case .notConfirmed: "It is no confirmed booking"
+        case .notConfirmed: "The booking is not confirmed, or was exchanged. `bookings trip show` lists the valid ones"
         case .unknownFlight: "There is no such flight"
         case .flightCancelled: "The flight was cancelled"
         case .wrongDestination: "The flight goes elsewhere"

@@ -58,7 +58,7 @@ info:
     | `seats_below_taken` | The new number of seats is less than the number of seats taken or held. | `flight.schedule` |
     | `seats_taken` | The flight's destination or origin cannot be replaced, because seats are taken or held. | `flight.schedule` |
     | `request_id_reused` | The id was already used with different contents, belongs to another publisher's verified or erased booking, or occurs twice in a group or exchange. | `booking.request`, `booking.group`, `booking.record`, `seats.hold`, `trip.exchange` |
-    | `erased` | `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address, phone number or comment, and no mail is sent for it. | `booking.change`, `booking.comment`, `booking.resend`, `trip.change` |
+    | `erased` | `customer.forget` has erased the booking's personal data. The booking accepts no new name, e-mail address, phone number or comment, and no mail is sent for it. | `booking.change`, `booking.comment`, `booking.resend`, `trip.change`, `trip.exchange` |
     | `not_understood` | No query answers the question. `suggestions` lists questions that can be answered. | `query.ask` |
     | `unavailable` | No separate statistics are kept for the publisher, too many questions are in progress, or a service that the question needs is unavailable. | `query.report`, `query.ask` |
     | `wrong_state` | The state of the dead letter, action or replay does not allow the operation. | `dead-letter.replay`, `dead-letter.pause`, `dead-letter.resume`, `dead-letter.edit`, `dead-letter.discard`, `dead-letter.undo` |
@@ -263,6 +263,7 @@ operations:
     description: |-
       The result depends on the booking's status:
 
+      - Replaced by an exchange: the reply is `not_confirmed`, and names the new booking in `replaced_by`.
       - Confirmed: the booking is cancelled, its seat is released, and its amounts are subtracted from the
         statistics.
       - Pending: the reply is `{"ok": true}`, and the booking is cancelled as soon as it is confirmed.
@@ -993,25 +994,30 @@ operations:
   receiveTripExchange:
     action: receive
     channel: {$ref: '#/channels/tripExchange'}
-    summary: Replace bookings of a trip with new bookings at the current price.
+    summary: Replace bookings of a trip with new bookings.
     description: |-
       Use an exchange for any change that affects the price, such as a more expensive date or a pet. A single
       transaction accepts the requests as a group would, and cancels the replaced bookings with the reason
       `exchanged`. The seats of the replaced bookings count as free for the requests. A `hold_id` names a hold
       of the sender. The new bookings belong to the same trip and publisher, and have `replaces`.
 
+      A request without `flight_id`, `phone` or `language` has that of the replaced booking, and earns no
+      bonus for a first booking. The price is the current price, unless `keep_fare` is set.
+
       If one request cannot be booked, all are stored as rejected, the trip is unchanged, and nobody is mailed.
       A new attempt needs new request ids. If `reply_to` is set, the reply is sent when all new bookings have
       an outcome. Sending the same exchange again changes nothing, and returns the current state of its
-      bookings.
+      bookings. If the airline cancels the new flight while the new bookings are pending, they are rejected,
+      the replaced bookings stay cancelled, and the passenger is mailed.
 
       The command is refused, and nothing is stored, in these cases:
 
       - `not_found`, `not_confirmed`: a replaced booking is unknown, cancelled or rejected.
       - `flight_departed`: the flight of a replaced booking has departed.
+      - `erased`: the personal data of a replaced booking has been erased.
       - `request_id_reused`: a new `request_id` is repeated or already in use.
-      - `invalid_request`: an id is unusable, a booking is replaced twice, or the replaced bookings belong to
-        different trips.
+      - `invalid_request`: an id is unusable, a booking is replaced twice, the replaced bookings belong to
+        different trips, or `keep_fare` is combined with another flight, another destination or a hold.
     messages:
     - {$ref: '#/channels/tripExchange/messages/tripExchange'}
     bindings: {$ref: common.yaml#/operationBindings/command}

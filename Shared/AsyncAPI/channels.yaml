@@ -304,7 +304,7 @@ tripOwnCancel:
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 tripExchange:
   address: trip.exchange
-  description: Replace bookings of a trip with new bookings at the current price.
+  description: Replace bookings of a trip with new bookings.
   messages:
     tripExchange: {$ref: requests.yaml#/tripExchange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}

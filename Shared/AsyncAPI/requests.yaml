@@ -401,7 +401,7 @@ tripCancel:
 tripExchange:
   name: trip.exchange
   title: Trip exchange
-  summary: Replace bookings of a trip with new bookings at the current price.
+  summary: Replace bookings of a trip with new bookings.
   contentType: application/json
   correlationId: {$ref: common.yaml#/correlationId}
   headers: {$ref: schemas/headers.json}

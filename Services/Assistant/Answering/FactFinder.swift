@@ -44,6 +44,22 @@ final class FactFinder: Sendable {
         cache.withLock { cache in cache.flatMap { $0.at + .seconds(30) > .now ? $0.fact : nil } }
     }
 
+    /// The booking with an id, or else with that number. If it was exchanged, the booking that continues it follows.
+    /// - Parameter first: the reply to the query for the id.
+    func followBooking(_ id: String, from first: Fact) async throws(ClientError) -> [Fact] {
+        var facts = [first]
+        if first.isNotFound, let number = Int(id),
+            let found = try await ask([.find(FindQuery(text: id))])[0].value(FindQuery.Reply.self)?.bookings.first(
+                where: { $0.number == number })
+        {
+            facts = try await ask([.booking(BookingQuery(requestID: found.id))])
+        }
+        while facts.count < Request.maxQueries, let next = facts.last?.value(BookingStatus.self)?.outcome?.replacedBy {
+            facts += try await ask([.booking(BookingQuery(requestID: next))])
+        }
+        return facts
+    }
+
     /// The fare to quote for each destination of a question about a price; empty for other questions.
     /// - Parameter today: the date at the question's origin, if it names one.
     func fareBases(of request: Request, today: Day) async throws(ClientError) -> [String: FareBasis] {

@@ -28,7 +28,8 @@ struct KnownNumbers {
 
     private mutating func add(_ object: JSON.Object, areAmounts: Bool) {
         for name in object.names {
-            if let value = object[name] { add(value, isAmount: areAmounts || Self.amounts.contains(name)) }
+            let isAmount = areAmounts || Self.amounts.contains(name) || name.hasPrefix("revenue")
+            if let value = object[name] { add(value, isAmount: isAmount) }
         }
     }
 

@@ -19,6 +19,9 @@ extension Sentences {
     mutating func figures(_ result: Result<Report>, _ query: ReportQuery, _ figures: Request.Figures) -> String {
         let report = result.value
         let isMoney = figures.measures == [.takings]
+        for part in [report] + (report.periods ?? []) where part.revenue != part.totalCollected {
+            facts[result.index].derived["revenue" + (part.from.map { "_\($0)" } ?? "")] = part.revenue
+        }
         let text: String
         switch figures.view {
         case .totals: text = measures(figures.measures, of: report) + "."
@@ -47,9 +50,10 @@ extension Sentences {
             words.count(number) + " " + say(english, spanish)
         }
         // A report by dates counts a cancellation on its own day.
-        let cancellations = count(report.refunded?.count ?? report.bookingsCancelled, "cancellations", "cancelaciones")
+        let cancellations = count(
+            report.refunded?.count ?? report.bookingsCancelled, "cancellations or exchanges", "cancelaciones o cambios")
         switch measure {
-        case .takings: return money(report.totalCollected) + say(" taken", " recaudados")
+        case .takings: return money(report.revenue) + say(" of revenue", " de ingresos")
         case .bookings: return count(report.bookingsConfirmed, "bookings", "reservas")
         case .tax: return money(report.taxCollected) + say(" of taxes", " de impuestos")
         case .cancellations: return cancellations
@@ -78,9 +82,11 @@ extension Sentences {
 
     private func extreme(_ report: Report, _ unit: ReportUnit, isMoney: Bool, isLeast: Bool) -> String {
         func value(_ part: Report) -> Int {
-            (isMoney ? part.totalCollected : part.bookingsConfirmed) * (isLeast ? -1 : 1)
+            (isMoney ? part.revenue : part.bookingsConfirmed) * (isLeast ? -1 : 1)
         }
-        guard report.bookingsConfirmed > 0, let part = report.periods?.max(by: { value($0) < value($1) }) else {
+        guard report.bookingsConfirmed > 0 || isMoney && report.revenue != 0,
+            let part = report.periods?.max(by: { value($0) < value($1) })
+        else {
             return noBookings
         }
         let figures = measures([.bookings, .takings], of: part)
@@ -92,7 +98,8 @@ extension Sentences {
         _ result: Result<Report>, _ query: ReportQuery, _ unit: ReportUnit?, isMoney: Bool
     ) -> String {
         let report = result.value
-        guard report.bookingsConfirmed > 0 else { return String(noBookings.dropLast()) }
+        let hasRevenue = isMoney && unit != nil && query.days != nil && report.revenue != 0
+        guard report.bookingsConfirmed > 0 || hasRevenue else { return String(noBookings.dropLast()) }
         var units = Double(report.bookingsConfirmed)
         var each = say("booking", "reserva")
         if let unit, let days = query.days {
@@ -101,7 +108,8 @@ extension Sentences {
             each = wording.name(unit)
         }
         let step = currency.hasNegligibleCents ? 100 : 1
-        let amount = Int((Double(report.totalCollected) / units / Double(step)).rounded()) * step
+        let amount =
+            Int((Double(unit == nil ? report.totalCollected : report.revenue) / units / Double(step)).rounded()) * step
         let bookings = Int((Double(report.bookingsConfirmed) / units).rounded())
         let figure = derive(isMoney ? "amount" : "bookings", isMoney ? amount : bookings, at: result.index)
         let text = isMoney ? money(figure) : words.count(figure) + say(" bookings", " reservas")

@@ -29,7 +29,9 @@ struct Sentences {
         case .destinations(let listing): return each(DestinationList.self) { $0.list($1, listing) }
         case .flight: return each(Flight.self) { $0.flight($1) }
         case .flights(let flights): return self.flights(flights)
-        case .booking: return each(BookingStatus.self) { $0.booking($1) }
+        case .booking(let id):
+            let isByNumber = facts.first?.value(BookingStatus.self)?.id != id
+            return each(BookingStatus.self) { $0.booking($1, named: isByNumber ? "\($1.value.number)" : $1.value.id) }
         case .customer: return each(CustomerAnswer.self) { $0.customer($1.value) }
         case .figures(let figures): return reports { $0.figures($1, $2, figures) }
         case .opinions: return reports { $0.opinions($1.value, $2) }
@@ -67,6 +69,8 @@ struct Sentences {
     private func missing(_ request: Request) -> String {
         switch request {
         case .flight(let id): say("I find no flight \(id).", "No encuentro el vuelo \(id).")
+        case .booking(let id) where Int(id) != nil:
+            say("I find no booking with the number \(id).", "No encuentro una reserva con el número \(id).")
         case .booking(let id):
             say("I find no booking with the id \(id).", "No encuentro una reserva con el identificador \(id).")
         default: say("I find nothing about that.", "No encuentro nada sobre eso.")
@@ -75,14 +79,13 @@ struct Sentences {
 
     // MARK: Bookings and customers
 
-    private func booking(_ result: Result<BookingStatus>) -> String {
+    private func booking(_ result: Result<BookingStatus>, named id: String) -> String {
         switch result.value {
-        case .pending(let id, _):
+        case .pending:
             return say("Booking \(id) is not decided yet.", "La reserva \(id) todavía está pendiente.")
         case .decided(let outcome):
-            let id = outcome.requestID
             let place = outcome.destination ?? ""
-            switch outcome.status {
+            switch outcome.standing {
             case .confirmed:
                 let price = money(outcome.totalPrice ?? 0)
                 let text = say(
@@ -92,6 +95,10 @@ struct Sentences {
                 let time = facts[result.index].localDepartures.first.map { ", " + when($0) } ?? ""
                 return text + say(" Its flight is \(flight)\(time).", " Su vuelo es el \(flight)\(time).")
             case .cancelled: return say("Booking \(id) was cancelled.", "La reserva \(id) fue cancelada.")
+            case .replaced:
+                return say(
+                    "Booking \(id) was exchanged for a new booking.",
+                    "La reserva \(id) se cambió por una reserva nueva.")
             case .rejected:
                 let why = outcome.rawReason.map { Phrase(reason: $0)(in: words.language) } ?? ""
                 return say("Booking \(id) was rejected: \(why).", "La reserva \(id) fue rechazada: \(why).")

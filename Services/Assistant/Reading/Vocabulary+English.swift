@@ -45,7 +45,7 @@ extension Vocabulary {
             "fly* flies flew flown travel* travelled travelling go goes going went get_to visit*"
         ),
         ([.travel, .journey], "trip~ journey~"),
-        ([.destinations], "destination~ city cities places route~"),
+        ([.destinations], "destination~ city cities places"),
         ([.first], "first earliest soonest"),
         ([.people], "people person~ passenger~ traveller~ traveler~ of_us"),
         ([.adults], "adult~"),

@@ -42,7 +42,7 @@ extension Vocabulary {
         ([.departure], "salir* saldra salida despegar* parte"),
         ([.travel], "volar* vuela vuelan viajar* ir irme voy va van vamos visitar*"),
         ([.travel, .journey], "viajes"),
-        ([.destinations], "destino~ ciudad~ lugar~ ruta~ sitios"),
+        ([.destinations], "destino~ ciudad~ lugar~ sitios"),
         ([.first], "primer mas_temprano"),
         ([.people], "persona~ gente pasajero~ viajero~"),
         ([.adults], "adulto~"),

@@ -65,3 +65,27 @@ extension Wording {
         }
     }
 }
+
+extension Wording {
+    /// Says so if later cancellations reduce a figure of the answer.
+    func reductionNotes(_ request: Request) -> [String] {
+        guard case .figures(let figures) = request, !figures.scope.periods.isEmpty else { return [] }
+        let fixed: [Request.Measure] = [.takings, .cancellations, .refunds, .rejections, .customers]
+        var showsRevenue = figures.measures.contains(.takings)
+        switch figures.view {
+        case .totals, .series, .average(.some): if figures.measures.allSatisfy(fixed.contains) { return [] }
+        case .extreme: showsRevenue = true
+        case .byDestination, .ranking, .average(nil): showsRevenue = false
+        }
+        let subject =
+            showsRevenue
+            ? say("Except for the revenue, these figures", "Salvo los ingresos, estas cifras")
+            : say("These figures", "Estas cifras")
+        return [
+            subject
+                + say(
+                    " omit bookings that were cancelled or exchanged later.",
+                    " omiten las reservas que se cancelaron o cambiaron después.")
+        ]
+    }
+}

@@ -4,7 +4,10 @@ import CarameloPostgres
 extension BookingStore {
     /// A page of a trip's bookings; nil if the trip is unknown, or is not this publisher's.
     func trip(_ query: TripQuery, for publisher: String?) async throws -> TripBookings? {
-        guard let member = try await member(namedBy: query), member.booking.isVisible(to: publisher) else { return nil }
+        var named = try await member(namedBy: query)
+        // The request of a rejected exchange is in no trip, but was meant for one.
+        if named?.status == .rejected, let replaced = named?.replaces { named = try await booking(replaced) }
+        guard let member = named, member.booking.isVisible(to: publisher) else { return nil }
         // One statement reads all members, so that a page never shows half of a command.
         let found = try await bookings(
             where: """

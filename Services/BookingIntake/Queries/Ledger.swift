@@ -52,21 +52,27 @@ struct Ledger {
         let rows = try await store.run(
             """
             SELECT origin, destination, sum(sales)::bigint AS sales, sum(refunds)::bigint AS refunds,
-                sum(sold)::bigint AS sold, sum(refunded)::bigint AS refunded, count(*) OVER () AS routes
+                sum(sold)::bigint AS sold, sum(refunded)::bigint AS refunded, sum(exchanges)::bigint AS exchanges,
+                sum(exchanged)::bigint AS exchanged, count(*) OVER () AS routes
             FROM (
                 SELECT (SELECT origin FROM flights f WHERE f.flight_id = entries.flight_id), destination,
                     count(*) FILTER (WHERE NOT is_refund) AS sales, count(*) FILTER (WHERE is_refund) AS refunds,
                     coalesce(sum(total_price) FILTER (WHERE NOT is_refund), 0) AS sold,
-                    coalesce(sum(total_price) FILTER (WHERE is_refund), 0) AS refunded
+                    coalesce(sum(total_price) FILTER (WHERE is_refund), 0) AS refunded,
+                    count(replaced_by) FILTER (WHERE is_refund) AS exchanges,
+                    coalesce(sum(total_price) FILTER (WHERE is_refund AND replaced_by IS NOT NULL), 0) AS exchanged
                 FROM \(entries()) WHERE \(isWanted) GROUP BY flight_id, destination) by_flight
             GROUP BY origin, destination ORDER BY sum(sold - refunded) DESC, destination, origin
             LIMIT \(constant: BookingStore.maxPageSize)
             """)
         let routes = try rows.map { row in
-            RouteRevenue(
+            var route = RouteRevenue(
                 origin: try row.optionalString("origin"), destination: try row.string("destination"),
                 sales: try row.int("sales"), refunds: try row.int("refunds"), sold: try row.int("sold"),
                 refunded: try row.int("refunded"))
+            route.exchanges = try row.int("exchanges")
+            route.exchanged = try row.int("exchanged")
+            return route
         }
         let count = Page.count(of: routes)
         return RevenueList(routes: Array(routes.prefix(count)), omitted: (try rows.first?.int("routes") ?? 0) - count)
@@ -91,7 +97,7 @@ struct Ledger {
             let isRefund: PostgresStatement = kind == .refund ? "true" : "false"
             return """
                 (SELECT \(time) AS at, number, \(isRefund) AS is_refund, request_id, destination, base_fare, discount,
-                    tax, pet_tax, total_price, publisher, group_id, flight_id
+                    tax, pet_tax, total_price, publisher, group_id, flight_id, replaces, reason, replaced_by
                 FROM bookings WHERE \(condition) \(limit))
                 """
         }
@@ -124,5 +130,12 @@ extension LedgerEntry {
         origin = schedule?.origin
         departsAt = schedule?.departsAt
         originTimeZone = FlightZones(try row.optionalString("zones"))?.origin
+        switch kind {
+        case .sale:
+            replaces = try row.optionalString("replaces")
+        case .refund:
+            reason = try row.optionalString("reason")
+            replacedBy = try row.optionalString("replaced_by")
+        }
     }
 }

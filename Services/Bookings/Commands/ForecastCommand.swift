@@ -45,7 +45,7 @@ struct ForecastCommand: AsyncParsableCommand {
         if forecast.historyDays == 0 { return output.line("There are no bookings to learn from yet.") }
         var totals = Table([.text("\(forecast.days) DAYS"), .number("EXPECTED"), .number("FROM"), .number("TO")])
         for (name, range, write) in [
-            ("Bookings", forecast.bookings, NumberFormat.count), ("Collected", forecast.collected, Installation.amount),
+            ("Bookings", forecast.bookings, NumberFormat.count), ("Revenue", forecast.collected, Installation.amount),
             ("Candies", forecast.candies, NumberFormat.count),
         ] as [(String, Forecast.Range, (Int) -> String)] {
             let expected = write(Int(range.expected.rounded()))

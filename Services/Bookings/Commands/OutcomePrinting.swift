@@ -31,14 +31,16 @@ extension BookingOutcome {
     fileprivate func show(_ summary: BookingSummary) {
         let output = Output.standard
         let (mark, style): (String, Style) =
-            switch status {
+            switch standing {
             case .confirmed: ("✔ ", .green)
+            case .replaced: ("→ ", .yellow)
             case .cancelled: ("✘ ", .yellow)
             case .rejected: ("✘ ", .red)
             }
-        let why = rawReason.map { ": " + Reason.sentence(for: $0) } ?? ""
+        let why = standing == .replaced ? "" : rawReason.map { ": " + Reason.sentence(for: $0) } ?? ""
         output.line(
-            output.styled(mark, style) + "Booking \(bookingNumber)" + output.styled(" is \(status)", .bold) + why)
+            output.styled(mark, style) + "Booking \(bookingNumber)" + output.styled(" is \(summary.status)", .bold)
+                + why)
         for problem in problems ?? [] {
             output.line("    \(problem.field.printable) \(problem.problem.printable)")
         }

@@ -13,8 +13,10 @@ struct BookingSummary: Sendable {
     private(set) var outcome: BookingOutcome?
     private(set) var details = HistoryStep.Details()
     private(set) var isFlightCancelled = false
+    /// The number of the booking that has replaced this booking, if it could be looked up.
+    var successor: Int?
     private(set) var places = FlightPlaces()
-    private var arrivesAt: Timestamp?
+    private(set) var arrivesAt: Timestamp?
 
     /// - Parameter request: the values of the request, which the status of a pending booking lacks.
     init(_ booking: BookingStatus, request: HistoryStep.Details? = nil) {
@@ -53,7 +55,7 @@ struct BookingSummary: Sendable {
     /// Nil if it is unknown or erased.
     var name: String? { details.passengerName.flatMap { $0.isEmpty ? nil : $0 } }
 
-    var status: String { outcome?.status.rawValue ?? "pending" }
+    var status: String { successor.map { "exchanged, replaced by \($0)" } ?? outcome?.standing.rawValue ?? "pending" }
 
     /// `14 of Pedro Gil`
     var numberAndName: String { "\(number)" + (name.map { " of \($0.printable)" } ?? "") }
@@ -142,7 +144,12 @@ extension QueryClient {
         for booking in bookings {
             var request: HistoryStep.Details?
             if booking.outcome == nil { request = await read(HistoryQuery(requestID: booking.id))?.pendingDetails }
-            summaries.append(BookingSummary(booking, request: request))
+            var summary = BookingSummary(booking, request: request)
+            if let id = booking.outcome?.replacedBy {
+                summary.successor = bookings.first { $0.id == id }?.number
+                if summary.successor == nil { summary.successor = await read(BookingQuery(requestID: id))?.number }
+            }
+            summaries.append(summary)
         }
         let flights = await flights(summaries.compactMap(\.details.flightID))
         for index in summaries.indices { summaries[index].complete(from: flights) }

@@ -23,7 +23,8 @@ struct LedgerListing {
             output.line(
                 Self.line(
                     entry.at.local.toTheSecond, entry.kind.rawValue, "\(entry.bookingNumber)",
-                    currency.write(entry.totalPrice), entry.publisher ?? "", trip))
+                    currency.write(entry.totalPrice), entry.publisher ?? "",
+                    entry.isExchange ? trip + " (exchange)" : trip))
         }
     }
 
@@ -32,6 +33,15 @@ struct LedgerListing {
         var table = Table([.text(""), .number("")])
         table.add(["Sales", Table.Cell(NumberFormat.count(sums.sales))])
         table.add(["Refunds", Table.Cell(NumberFormat.count(sums.refunds))])
+        if sums.exchanges > 0 {
+            table.add([
+                .init("  \(NumberFormat.count(sums.exchanges)) exchanged"), .init(currency.write(sums.exchanged)),
+            ])
+            table.add([
+                .init("  \(NumberFormat.count(sums.refunds - sums.exchanges)) paid back"),
+                .init(currency.write(sums.paidBack)),
+            ])
+        }
         for amount in LedgerAmount.allCases {
             let texts = [amount.name(in: .english), currency.write(sums[amount])]
             table.add(texts.map { Table.Cell($0, amount == .total ? .bold : nil) })

@@ -8,12 +8,13 @@ import CarameloWorkbook
 /// The sums as a table, whose last row is the total.
 extension LedgerSummary {
     func sheet(clock: LocalClock) -> Spreadsheet {
-        let amounts = LedgerAmount.allCases.map { $0.heading(currency, in: .english) }
+        let amounts =
+            LedgerAmount.allCases.map { $0.heading(currency, in: .english) } + Self.refundHeadings(" (\(currency))")
         return Spreadsheet(title: "Sales", headings: subjectHeadings + Self.countHeadings + amounts, rows: rows(clock))
     }
 
     func write(to output: Output, clock: LocalClock) {
-        let numbers = Self.countHeadings + LedgerAmount.allCases.map { $0.name(in: .english) }
+        let numbers = Self.countHeadings + LedgerAmount.allCases.map { $0.name(in: .english) } + Self.refundHeadings("")
         var table = Table(subjectHeadings.map { .text($0.uppercased()) } + numbers.map { .number($0.uppercased()) })
         let rows = rows(clock)
         for (index, row) in rows.enumerated() {
@@ -25,6 +26,11 @@ extension LedgerSummary {
 
     private static let countHeadings = ["Sales", "Refunds"]
 
+    /// The columns that divide the refunds.
+    private static func refundHeadings(_ unit: String) -> [String] {
+        ["Exchanges", "Exchanged" + unit, "Paid back" + unit]
+    }
+
     private var subjectHeadings: [String] {
         switch grouping {
         case .route: ["Origin", "Destination"]
@@ -35,8 +41,12 @@ extension LedgerSummary {
 
     private func rows(_ clock: LocalClock) -> [[Spreadsheet.Cell]] {
         func row(_ texts: [String], _ sums: LedgerSums) -> [Spreadsheet.Cell] {
-            texts.map(Spreadsheet.Cell.text) + [.number(sums.sales), .number(sums.refunds)]
-                + LedgerAmount.allCases.map { .amount(sums[$0]) }
+            let counts: [Spreadsheet.Cell] = [.number(sums.sales), .number(sums.refunds)]
+            let amounts = LedgerAmount.allCases.map { Spreadsheet.Cell.amount(sums[$0]) }
+            let refunds: [Spreadsheet.Cell] = [
+                .number(sums.exchanges), .amount(sums.exchanged), .amount(sums.paidBack),
+            ]
+            return texts.map(Spreadsheet.Cell.text) + counts + amounts + refunds
         }
         let totalTexts = ["Total"] + subjectHeadings.dropFirst().map { _ in "" }
         return lines.map { row(subjectTexts(of: $0, clock), $0.sums) } + [row(totalTexts, total)]

@@ -7,6 +7,11 @@ import CarameloLedger
 struct LedgerSums: Encodable {
     private(set) var sales = 0
     private(set) var refunds = 0
+    /// The refunds that belong to exchanges.
+    private(set) var exchanges = 0
+    /// The totals of these refunds, and of all other refunds. Neither is negative.
+    private(set) var exchanged = 0
+    private(set) var paidBack = 0
     private var amounts: [LedgerAmount: Int] = [:]
 
     subscript(amount: LedgerAmount) -> Int { amounts[amount, default: 0] }
@@ -15,16 +20,22 @@ struct LedgerSums: Encodable {
     mutating func add(_ entry: LedgerEntry) throws(ExitCode) {
         switch entry.kind {
         case .sale: sales += 1
-        case .refund: refunds += 1
+        case .refund where entry.isExchange:
+            refunds += 1
+            exchanges += 1
+            exchanged = try Self.sum(exchanged, -entry.totalPrice)
+        case .refund:
+            refunds += 1
+            paidBack = try Self.sum(paidBack, -entry.totalPrice)
         }
-        for amount in LedgerAmount.allCases {
-            let (sum, overflows) = self[amount].addingReportingOverflow(amount.value(in: entry))
-            if overflows {
-                Output.error.line("bookings: the amounts are too large to be summed. Export the rows with --output.")
-                throw .failure
-            }
-            amounts[amount] = sum
-        }
+        for amount in LedgerAmount.allCases { amounts[amount] = try Self.sum(self[amount], amount.value(in: entry)) }
+    }
+
+    private static func sum(_ first: Int, _ second: Int) throws(ExitCode) -> Int {
+        let (sum, overflows) = first.addingReportingOverflow(second)
+        guard overflows else { return sum }
+        Output.error.line("bookings: the amounts are too large to be summed. Export the rows with --output.")
+        throw .failure
     }
 
     /// The amounts have the same names as in a row of `query.sales`.
@@ -34,6 +45,8 @@ struct LedgerSums: Encodable {
         case discount, tax
         case petTax = "pet_tax"
         case total = "total_price"
+        case exchanges, exchanged
+        case paidBack = "paid_back"
     }
 
     func encode(to encoder: any Encoder) throws {
@@ -45,5 +58,8 @@ struct LedgerSums: Encodable {
         try container.encode(self[.tax], forKey: .tax)
         try container.encode(self[.petTax], forKey: .petTax)
         try container.encode(self[.total], forKey: .total)
+        try container.encode(exchanges, forKey: .exchanges)
+        try container.encode(exchanged, forKey: .exchanged)
+        try container.encode(paidBack, forKey: .paidBack)
     }
 }

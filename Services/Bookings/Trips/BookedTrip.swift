@@ -23,7 +23,7 @@ extension BookingSummary {
     var isConfirmed: Bool { outcome?.status == .confirmed }
 
     /// Whether the booking was cancelled without a replacement.
-    var isGivenUp: Bool { outcome?.status == .cancelled && outcome?.rawReason != BookingOutcome.exchangedReason }
+    var isGivenUp: Bool { outcome?.standing == .cancelled }
 }
 
 extension [BookingSummary] {

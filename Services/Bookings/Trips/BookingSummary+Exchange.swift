@@ -23,20 +23,24 @@ extension BookingSummary {
             destination: target?.destination ?? outcome?.destination ?? "", hasPet: hasPet ?? outcome?.hasPet ?? false,
             hasPromotion: outcome?.hasPromotion ?? false, flightID: target?.flightID ?? details.flightID)
     }
+
+    /// The price of a replacement that keeps this booking's base fare and tax.
+    func price(hasPet: Bool, petTax: Int) -> Int {
+        FareAmounts(baseFare: outcome?.baseFare ?? 0, tax: outcome?.tax ?? 0, petTax: petTax)
+            .price(hasPet: hasPet, hasPromotion: outcome?.hasPromotion ?? false).total
+    }
 }
 
 extension [QuoteRequest] {
-    /// The price for each query; nil if a price is missing. Equal queries are sent once.
-    func prices(by quote: (QuoteRequest) async throws -> Quote?) async rethrows -> [Int]? {
-        var known: [(query: QuoteRequest, price: Int)] = []
-        var prices: [Int] = []
+    /// The reply to each query; nil if a reply is missing. Equal queries are sent once.
+    func quotes(by ask: (QuoteRequest) async throws -> Quote?) async rethrows -> [Quote]? {
+        var quotes: [Quote] = []
         for query in self {
-            var price = known.first { $0.query == query }?.price
-            if price == nil { price = try await quote(query)?.totalPrice }
-            guard let price else { return nil }
-            known.append((query, price))
-            prices.append(price)
+            var quote = zip(self, quotes).first { $0.0 == query }?.1
+            if quote == nil { quote = try await ask(query) }
+            guard let quote else { return nil }
+            quotes.append(quote)
         }
-        return prices
+        return quotes
     }
 }

@@ -9,11 +9,11 @@ extension Trips {
     struct ExchangeTrip: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "exchange",
-            abstract: "Replace bookings at today's price, for another flight or to add or remove a pet.",
+            abstract: "Replace bookings, for another flight at today's price, or to add or remove a pet.",
             discussion: """
                 The old bookings are refunded, and the new bookings get new numbers. The exchange takes place only at \
                 the prices that the command has shown. Caramelo takes no payments: collect or refund the difference \
-                yourself.
+                yourself. On the same flight, --pet and --no-pet keep the fare, so the difference is the pet fee.
 
                 Without --leg, --to replaces the only leg on the route of the new flight, and --pet alone applies to \
                 all legs that have not been flown.
@@ -31,7 +31,7 @@ extension Trips {
         var expectedTotal: TypedAmount?
         @OptionGroup var options: TripOptions
 
-        private var broker: Broker { options.broker }
+        var broker: Broker { options.broker }
 
         func validate() throws {
             if to == nil, pet == nil { throw ValidationError("Give --to, --pet or --no-pet.") }
@@ -48,20 +48,37 @@ extension Trips {
                     throw TripProblem(
                         code: .notConfirmed, message: "A booking whose data was erased can't be exchanged.")
                 }
-                let quotes = bookings.map { $0.quote(on: target, hasPet: pet) }
-                guard let prices = try await quotes.prices(by: { try await broker.stored($0) }) else {
-                    throw TripProblem(code: .unavailable, message: "There is no price for the new bookings.")
-                }
+                let keepsFare = zip(requests, bookings).allSatisfy { $0.flightID == $1.details.flightID }
+                let prices = try await prices(of: bookings, on: target, keepsFare: keepsFare)
                 var plan = TripPlan(
                     trip: trip, bookings: bookings, verb: "Exchange", goal: "as requested", prices: prices)
                 let balance = Self.balance(plan.difference ?? 0)
-                let petNote = pet.map { "The new bookings are \($0 ? "with" : "without") a pet, at today's fare." }
+                let fare = keepsFare ? "the fare that was paid" : "today's fare"
+                let petNote = pet.map { "The new bookings are \($0 ? "with" : "without") a pet, at \(fare)." }
                 plan.notes = [target?.asNewFlight, petNote, balance].compactMap(\.self)
-                if let target { plan.warnings = Self.warnings(aboutExchanging: bookings, of: trip, for: target) }
+                if let target {
+                    plan.warnings = Self.warnings(aboutExchanging: bookings, of: trip, for: target)
+                    plan.warnings += try await broker.lookUp {
+                        await trip.orderWarnings(moving: bookings, to: target, $0)
+                    }
+                }
                 try Self.check(plan, costs: expected)
                 guard try options.approves(plan) else { return }
-                try await send(Self.exchange(of: bookings, for: requests, at: prices), replacing: bookings, balance)
+                var exchange = Self.exchange(of: bookings, for: requests, at: prices)
+                exchange.keepsFare = keepsFare
+                try await send(exchange, replacing: bookings, balance)
             }
+        }
+
+        private func prices(of bookings: [BookingSummary], on target: Flight?, keepsFare: Bool) async throws -> [Int] {
+            var queries = bookings.map { $0.quote(on: target, hasPet: pet) }
+            // The pet fee is the destination's, and the flight may no longer be on sale.
+            for index in queries.indices where keepsFare { queries[index].flightID = nil }
+            guard let quotes = try await queries.quotes(by: { try await broker.stored($0) }) else {
+                throw TripProblem(code: .unavailable, message: "There is no price for the new bookings.")
+            }
+            guard keepsFare else { return quotes.map(\.totalPrice) }
+            return bookings.indices.map { bookings[$0].price(hasPet: queries[$0].hasPet, petTax: quotes[$0].petTax) }
         }
 
         private static func warnings(
@@ -98,60 +115,6 @@ extension Trips {
         private static func balance(_ difference: Int) -> String {
             if difference == 0 { return "There is no difference in fare." }
             return "The customer \(difference > 0 ? "pays" : "gets back") \(Installation.amount(abs(difference)))."
-        }
-
-        private func send(_ exchange: TripExchange, replacing old: [BookingSummary], _ balance: String) async throws {
-            try await broker.connected { client throws(ClientError) in
-                let reply = try await TripOptions.mayTimeOut { () throws(ClientError) in
-                    try await client.exchange(exchange, of: broker.publisher, timeout: broker.options.commandLimit)
-                }
-                switch reply {
-                case .answered(let answer) where broker.json: Output.standard.line(JSON.encode(answer))
-                case .failed(let refusal) where broker.json: Output.standard.line(JSON.encode(refusal))
-                case .answered, .failed: break
-                }
-                switch reply {
-                case .answered(let answer) where answer.bookings.allSatisfy({ $0.status != .rejected }):
-                    options.conclude(
-                        "Exchanged \(old.count.counted("booking")). \(balance)", brokenTrips: answer.brokenTrips)
-                    if !broker.json { Self.table(of: answer, replacing: old).write(to: .standard, indent: 2) }
-                    return .success
-                case .answered(let answer) where !broker.json: Self.explain(answer)
-                case .failed(let refusal) where !broker.json: explain(refusal)
-                case .answered, .failed: break
-                }
-                return ExitCode(1)
-            }
-        }
-
-        private static func table(of answer: ExchangeAnswer, replacing old: [BookingSummary]) -> Table {
-            var table = Table([.number("NUMBER"), .text("PASSENGER"), .number("REPLACES"), .number("PRICE")])
-            for (line, booking) in zip(answer.bookings, old) {
-                let cells = [
-                    line.bookingNumber.map(String.init), booking.name, "\(booking.number)",
-                    line.totalPrice.map(Installation.amount),
-                ]
-                table.add(cells.map { .init($0 ?? "") })
-            }
-            return table
-        }
-
-        private func explain(_ refusal: CommandReply) {
-            if refusal.code == .notConfirmed {
-                Output.error.line(
-                    Output.error.styled("✘ ", .red) + "A booking has been cancelled or exchanged in the meantime, "
-                        + "perhaps by an earlier attempt. Check with `bookings trip show`.")
-            } else {
-                broker.explain(refusal)
-            }
-            Output.error.line(TripOptions.unchanged)
-        }
-
-        private static func explain(_ rejection: ExchangeAnswer) {
-            let causes = rejection.bookings.filter { $0.reason != .group }.compactMap(\.rawReason).distinct
-            let why = causes.map(BookingOutcome.Reason.sentence).joined(separator: "; ")
-            Output.error.line(Output.error.styled("✘ ", .red) + "The exchange was rejected: \(why).")
-            Output.error.line(TripOptions.unchanged)
         }
     }
 }

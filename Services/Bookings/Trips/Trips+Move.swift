@@ -30,11 +30,14 @@ extension Trips {
                 let bookings = try selection.toMove(to: target)
                 var plan = TripPlan(trip: trip, bookings: bookings, verb: "Move", goal: "on \(target.flightID)")
                 plan.prices = try await options.broker.lookUp { queries in
-                    await bookings.map { $0.quote(on: target) }.prices { await queries.read($0) }
+                    await bookings.map { $0.quote(on: target) }.quotes { await queries.read($0) }?.map(\.totalPrice)
                 }
                 let isMissed = bookings.contains(where: trip.hasDeparted)
                 plan.notes = [target.asNewFlight, Self.fareNote(plan.difference, canExchange: !isMissed)]
                 plan.warnings = trip.warnings(aboutMoving: bookings, to: target.flightID)
+                plan.warnings += try await options.broker.lookUp {
+                    await trip.orderWarnings(moving: bookings, to: target, $0)
+                }
                 guard try options.approves(plan) else { return }
                 try await options.send(
                     TripChange(requestIDs: bookings.map(\.id), flightID: target.flightID),

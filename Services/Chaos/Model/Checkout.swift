@@ -82,7 +82,9 @@ extension Checkout.Hold {
 extension SentRequest {
     /// The price of this request at a fare.
     package func amounts(at fare: Fare) -> Amounts {
-        fare.amounts(hasPet: fields["has_pet"] == .flag(true), hasPromotion: fields["has_promotion"] == .flag(true))
+        let fare = keptFare.map { Fare(base: $0.base, tax: $0.tax, petTax: fare.petTax) } ?? fare
+        return fare.amounts(
+            hasPet: fields["has_pet"] == .flag(true), hasPromotion: fields["has_promotion"] == .flag(true))
     }
 
     package var flight: String? { fields["flight_id"]?.text }

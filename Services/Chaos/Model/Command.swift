@@ -68,6 +68,8 @@ package struct SentRequest: Sendable, Hashable {
     package var id: String
     /// All members but `request_id`, by their names in the message.
     package var fields: [String: Value]
+    /// The amounts of the replaced booking, if the exchange has `keep_fare`.
+    package var keptFare: Amounts?
 
     package init(id: String, fields: [String: Value]) {
         self.id = id

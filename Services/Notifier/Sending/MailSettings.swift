@@ -78,12 +78,16 @@ struct MailSettings: Sendable {
             text: text.text, html: text.html, language: text.language, id: notification.id,
             date: Int(notification.trueAt.unixSeconds))
         mail.replyTo = style.replyTo
-        mail.calendarEntries = zip(notification.parts, sequences).compactMap { part, sequence in
+        let entries = zip(notification.parts, sequences).compactMap { part, sequence -> CalendarEntry? in
+            // The passenger still takes this flight.
+            if notification.successor(of: part.booking)?.flightID == part.booking.flightID { return nil }
             var entry = part.calendarEntry(
                 isTrip ? MailText(part, style) : text, sequence: sequence, organizer: sender.address)
             if isTrip { entry?.name = "\(part.booking.flightID ?? "")-\(part.booking.bookingNumber)" }
             return entry
         }
+        // Some mail programs offer only the first entry.
+        mail.calendarEntries = entries.filter { !$0.isCancelled } + entries.filter(\.isCancelled)
         return mail
     }
 }

@@ -36,11 +36,31 @@ extension English: TripWording {
         case .new: "New"
         case .replaced: "Replaced"
         case .cancelled: "Cancelled"
+        case .cancelledSeats: "Cancelled for these passengers only"
         case .rejected: "Not booked"
         case .stillBooked: "Still booked"
         case .price: "Price of all bookings"
         case .newPrice: "New price"
         case .cancelledPrice: "Price of the cancelled bookings"
         }
+    }
+
+    var withPet: String { "with a pet" }
+
+    func flight(_ booking: BookingOutcome, departing: String?) -> String {
+        (booking.flightID.map { "flight \($0)" } ?? "the trip") + to(booking) + (departing.map { " on \($0)" } ?? "")
+    }
+
+    func move(of passengers: String, from former: String, to flight: String) -> String {
+        "For \(passengers), \(flight) replaces \(former)."
+    }
+
+    func pet(of passengers: String, isAdded: Bool, on flight: String) -> String {
+        "\(passengers) will now travel \(isAdded ? "with" : "without") a pet on \(flight)."
+    }
+
+    func newNumbers(_ numbers: [(old: Int, new: Int)]) -> String {
+        let list = numbers.map { "\($0.new) instead of \($0.old)" }.joined(separator: ", ")
+        return "Your booking \(numbers.count == 1 ? "number is" : "numbers are") now \(list)."
     }
 }

@@ -61,17 +61,19 @@ extension MailText {
     }
 
     private static func table(_ section: Section) -> String {
-        let rows = section.rows.map { html($0, isVoid: section.isVoid) }
+        let rows = section.rows.map { html($0, in: section) }
         let heading =
             section.title.map { "<h2 style=\"font-size:1.1em;margin:1.2em 0 .3em\">\($0.asHTML)</h2>\n" } ?? ""
         return "\(heading)<table style=\"border-collapse:collapse\">\n\(rows.joined())</table>"
     }
 
-    private static func html(_ row: Row, isVoid: Bool) -> String {
+    private static func html(_ row: Row, in section: Section) -> String {
         let value =
             switch row.detail {
-            case .departure where isVoid: "<s>\(row.value.asHTML)</s>"
+            case .departure where section.isVoid: "<s>\(row.value.asHTML)</s>"
             case .number, .flight, .departure: "<strong>\(row.value.asHTML)</strong>"
+            case .formerFlight where section.isFormerFlightTaken, .formerDeparture where section.isFormerFlightTaken:
+                row.value.asHTML
             case .formerPassenger, .formerFlight, .formerDeparture: "<s>\(row.value.asHTML)</s>"
             default: row.value.asHTML
             }

@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloSMTP
 
-/// The mail about a trip: what has happened, the affected flights, their sums, and what remains booked.
+/// The mail about a trip: what has changed, the bookings that have ended, and then the valid trip in the order of travel.
 extension MailText {
     /// Bookings with the same news share a sentence. These sentences name a flight, so each flight has its own.
     private static let newsOfOneFlight: [News] = [.cancelled, .seatLost, .rebooked, .otherFlight, .otherDeparture]
@@ -10,28 +10,30 @@ extension MailText {
 
     /// - Parameter trip: has at least one member.
     init(trip: Notification, _ style: MailStyle) {
-        let legs = MailedLeg.all(of: trip.members.map(\.withoutUnknownNames))
-        let members = legs.flatMap(\.members)
+        let all = MailedLeg.all(of: trip.members.map(\.withoutUnknownNames)).flatMap(\.members)
+        // A booking that another continues appears only in the sentences about their differences.
+        let shown = all.filter { trip.successor(of: $0.booking) == nil }
+        let members = shown.isEmpty ? all : shown
         self.init(members.first { !$0.isForChild } ?? members[0], style)
         let wording = style.wording
         greeting = Self.greeting(trip.addressee, style)
-        paragraphs = Self.paragraphs(of: members, in: trip, wording)
+        paragraphs = Self.differences(in: trip, style) + Self.paragraphs(of: members, in: trip, wording)
         help[0] = wording.quoteAnyNumber
-        // The news of a single booking keeps the details of a mail about that booking.
         if members.count > 1 {
-            let warnings = legs.compactMap { leg in
-                Self.warning(leg.first, style).map { "\(wording.calendarTitle(leg.first.booking)). \($0)".onOneLine }
-            }
+            let warnings = members.compactMap { member in
+                Self.warning(member, style).map { "\(wording.calendarTitle(member.booking)). \($0)".onOneLine }
+            }.grouped { [$0] }.map { $0[0] }
             warning = warnings.isEmpty ? nil : warnings.joined(separator: " ")
             subject = (warnings.isEmpty ? "" : wording.earlierMark + " ") + Self.subject(of: members, wording).onOneLine
-            sections = legs.map { $0.section($0.heading, style) }
-            if let sums = Self.sums(of: members, style) { sections.append(sums) }
         }
         // Like a resent booking, a remaining booking is shown without former values.
         let remaining = trip.rest.upcoming.map {
             Notification(id: trip.id, kind: .resent, occurredAt: trip.occurredAt, booking: $0)
         }
-        sections += MailedLeg.all(of: remaining).map { $0.section(.stillBooked, style) }
+        let legs = MailedLeg.all(of: shown + remaining).map { $0.section(in: trip, style) }
+        let sums = Self.sums(of: all, style).map { [$0] } ?? []
+        let valid = legs.filter { !$0.isVoid }
+        sections = legs.filter(\.isVoid) + (all.contains(where: \.isConfirmation) ? valid + sums : sums + valid)
     }
 
     private static func subject(of members: [Notification], _ wording: any Wording) -> String {

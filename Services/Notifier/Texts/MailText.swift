@@ -18,6 +18,8 @@ struct MailText: Equatable {
         let rows: [Row]
         /// Whether its flight is no longer booked, so that its departure must not stand out.
         var isVoid = false
+        /// Whether other passengers still take its former flight, which must then not be struck out.
+        var isFormerFlightTaken = false
     }
 
     let language: String
@@ -59,7 +61,12 @@ struct MailText: Equatable {
         signature = style.airline
         footer = style.footer
         closing = wording.closing(takesReplies: style.replyTo != nil)
-        let mark = booking.status == .cancelled ? wording.cancelledMark + " " : ""
+        let mark =
+            switch booking.standing {
+            case .confirmed, .rejected: ""
+            case .cancelled: wording.cancelledMark + " "
+            case .replaced: wording.heading(.replaced).uppercased() + ": "
+            }
         calendarTitle = mark + wording.calendarTitle(booking) + (notification.name.map { " (\($0))" } ?? "")
     }
 

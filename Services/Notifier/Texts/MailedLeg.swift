@@ -1,55 +1,69 @@
 import CarameloContract
 import CarameloSMTP
 
-/// The bookings of a mail that share a flight and what has happened to them.
+/// The bookings of a mail that share a flight and a state.
 struct MailedLeg {
     /// At least one.
     let members: [Notification]
 
-    private static let flightDetails: [Detail] = [.departure, .arrival, .formerFlight, .formerDeparture]
-
     var first: Notification { members[0] }
 
-    /// The legs in the order of departure, but replaced legs last. Members with another former flight or departure
-    /// are listed separately.
+    /// The legs in the order of departure.
     static func all(of members: [Notification]) -> [MailedLeg] {
         let legs = members.grouped { member in
             let booking = member.booking
-            return [
-                booking.status.rawValue, "\(booking.isReplaced)", booking.destination, booking.flightID,
-                booking.departsAt?.description, member.before.flightID, member.before.departsAt?.description,
-            ]
+            return [booking.standing.rawValue, booking.destination, booking.flightID, booking.departsAt?.description]
         }
-        return legs.map(MailedLeg.init).sorted { $0.place < $1.place }
+        return legs.map(MailedLeg.init).sorted { $0.departure < $1.departure }
     }
 
-    private var place: (Int, Int) {
-        (first.booking.isReplaced ? 1 : 0, first.booking.departsAt.map { Int($0.unixSeconds) } ?? .max)
+    private var departure: Timestamp { first.booking.departsAt ?? .latest }
+
+    /// The flight, followed by a row for each passenger.
+    /// - Parameter trip: the mail that has this leg.
+    func section(in trip: Notification, _ style: MailStyle) -> MailText.Section {
+        func rows(_ details: [Detail], of member: Notification) -> [MailText.Row] {
+            MailText.rows(of: member, style).filter { details.contains($0.detail) }
+        }
+        let wording = style.wording
+        // Former values stand below the flight if all passengers share them, and otherwise below each passenger.
+        let former: [Detail] = [.formerFlight, .formerDeparture]
+        let isShared = members.allSatisfy { rows(former, of: $0) == rows(former, of: first) }
+        let passengers = members.flatMap { member in
+            let pet = member.booking.hasPet == true ? [wording.withPet] : []
+            let values = rows([.passenger], of: member).map(\.value) + pet + rows([.total], of: member).map(\.value)
+            let label = wording.booking(member.booking.bookingNumber)
+            return [MailText.Row(detail: .passenger, label: label, value: values.joined(separator: ", "))]
+                + rows([.formerPassenger] + (isShared ? [] : former), of: member)
+        }
+        let isVoid = first.booking.status != .confirmed
+        // The valid trip shows the times of a flight that others still take.
+        let times: [Detail] = isVoid && trip.takes(first.booking.flightID) ? [] : [.departure, .arrival]
+        let title = (heading(in: trip).map { wording.heading($0) + ": " } ?? "") + wording.calendarTitle(first.booking)
+        return MailText.Section(
+            title: title.onOneLine, rows: rows(times + (isShared ? former : []), of: first) + passengers,
+            isVoid: isVoid,
+            isFormerFlightTaken: members.contains { trip.takes($0.before.flightID) })
     }
 
     /// Nil for a leg that is simply booked.
-    var heading: TripHeading? {
-        switch first.booking.status {
-        case .confirmed: first.isExchange ? .new : nil
-        case .rejected: .rejected
-        case .cancelled: first.booking.isReplaced ? .replaced : .cancelled
+    private func heading(in trip: Notification) -> TripHeading? {
+        switch first.booking.standing {
+        case .rejected: return .rejected
+        case .replaced: return .replaced
+        case .cancelled: return trip.takes(first.booking.flightID) ? .cancelledSeats : .cancelled
+        case .confirmed:
+            if trip.rest.upcoming.contains(first.booking) { return .stillBooked }
+            let wasBooked = trip.bookings.contains { $0.isReplaced && $0.flightID == first.booking.flightID }
+            return members.allSatisfy(\.isExchange) && !wasBooked ? .new : nil
         }
     }
+}
 
-    /// The flight, followed by a row for each passenger.
-    func section(_ heading: TripHeading?, _ style: MailStyle) -> MailText.Section {
-        let wording = style.wording
-        let passengers = members.flatMap { member in
-            let rows = MailText.rows(of: member, style)
-            let values = rows.filter { $0.detail == .passenger || $0.detail == .total }.map(\.value)
-            let label = wording.booking(member.booking.bookingNumber)
-            return [MailText.Row(detail: .passenger, label: label, value: values.joined(separator: ", "))]
-                + rows.filter { $0.detail == .formerPassenger }
-        }
-        let title = (heading.map { wording.heading($0) + ": " } ?? "") + wording.calendarTitle(first.booking)
-        let flight = MailText.rows(of: first, style).filter { Self.flightDetails.contains($0.detail) }
-        return MailText.Section(
-            title: title.onOneLine, rows: flight + passengers, isVoid: first.booking.status != .confirmed)
+extension Notification {
+    /// Whether a passenger of the mail has a seat on a flight.
+    fileprivate func takes(_ flightID: String?) -> Bool {
+        flightID != nil && bookings.contains { $0.status == .confirmed && $0.flightID == flightID }
     }
 }
 

@@ -46,11 +46,31 @@ extension Spanish: TripWording {
         case .new: "Nuevo"
         case .replaced: "Reemplazado"
         case .cancelled: "Cancelado"
+        case .cancelledSeats: "Cancelado solo para estos pasajeros"
         case .rejected: "Sin reservar"
         case .stillBooked: "Sigue reservado"
         case .price: "Precio de todas las reservas"
         case .newPrice: "Nuevo precio"
         case .cancelledPrice: "Precio de las reservas canceladas"
         }
+    }
+
+    var withPet: String { "con mascota" }
+
+    func flight(_ booking: BookingOutcome, departing: String?) -> String {
+        (booking.flightID.map { "vuelo \($0)" } ?? "viaje") + to(booking) + (departing.map { " del \($0)" } ?? "")
+    }
+
+    func move(of passengers: String, from former: String, to flight: String) -> String {
+        "Para \(passengers), el \(flight) reemplaza al \(former)."
+    }
+
+    func pet(of passengers: String, isAdded: Bool, on flight: String) -> String {
+        "\(isAdded ? "Agregamos" : "Retiramos") la mascota de \(passengers) en el \(flight)."
+    }
+
+    func newNumbers(_ numbers: [(old: Int, new: Int)]) -> String {
+        let list = numbers.map { "\($0.new) en lugar de \($0.old)" }.joined(separator: ", ")
+        return "\(numbers.count == 1 ? "Su número de reserva es" : "Sus números de reserva son") ahora \(list)."
     }
 }

@@ -48,12 +48,20 @@ protocol TripWording {
     /// - Returns: nil if the singular also fits several bookings.
     func sentence(_ news: News, _ first: BookingOutcome, count: Int) -> String?
     func heading(_ heading: TripHeading) -> String
+
+    /// Follows a passenger's name.
+    var withPet: String { get }
+    /// A booking's flight and route, within a sentence.
+    func flight(_ booking: BookingOutcome, departing: String?) -> String
+    func move(of passengers: String, from former: String, to flight: String) -> String
+    func pet(of passengers: String, isAdded: Bool, on flight: String) -> String
+    func newNumbers(_ numbers: [(old: Int, new: Int)]) -> String
 }
 
 /// The headings in a mail about a trip.
 enum TripHeading {
     /// The prefixes of a flight's title.
-    case new, replaced, cancelled, rejected, stillBooked
+    case new, replaced, cancelled, cancelledSeats, rejected, stillBooked
     /// The titles of the sums.
     case price, newPrice, cancelledPrice
 }

@@ -2,7 +2,7 @@ import CarameloContract
 
 extension BookingOutcome {
     /// Whether `trip.exchange` has cancelled the booking.
-    var isReplaced: Bool { status == .cancelled && rawReason == Self.exchangedReason }
+    var isReplaced: Bool { standing == .replaced }
 
     /// Whether the booking is confirmed, and its flight, if it has one, is still to come.
     var isUpcoming: Bool { status == .confirmed && departsAt.map { $0 > .now } ?? true }
@@ -27,6 +27,11 @@ extension Notification {
 
     /// All bookings that the mail shows.
     var bookings: [BookingOutcome] { parts.map(\.booking) + rest.upcoming }
+
+    /// The booking of this mail that has replaced another booking.
+    func successor(of booking: BookingOutcome) -> BookingOutcome? {
+        bookings.first { $0.requestID == booking.replacedBy && $0.status == .confirmed }
+    }
 
     /// The passenger whom the mail addresses: the first adult, if there is one.
     var addressee: Notification {

@@ -51,9 +51,11 @@ extension Notifications {
         // A replayed event gets no retries, so it sends the mail itself after the expected wait.
         let retries = delivery.isReplay && isOverdue(delivery) ? .max : delivery.attempts
         let plan = TripPlan(
-            for: present.requestID, in: view.members, retries: retries, awaitsPrices: event.awaitsPrices)
+            for: present.requestID, in: view.members, retries: retries, awaitsPrices: event.awaitsPrices,
+            repeatsFailure: delivery.isReplay || delivery.isRedelivered)
         switch plan {
-        case .alreadyMailed: return leaveOut(event, delivery, present, because: "the trip's mail is already sent")
+        case .alreadyMailed:
+            return leaveOut(event, delivery, present, because: "the trip's mail is already sent or has failed")
         case .wait(let reason): return wait(delivery, reason)
         case .send(let requestIDs): return try await send(view, newsOf: requestIDs, for: event, delivery, by: mailer)
         }

@@ -16,8 +16,10 @@ enum TripPlan: Equatable {
     private static let retriesForFirstMember = 4
 
     /// - Parameter awaitsPrices: whether pending members may belong to the same mail.
-    init(for requestID: String, in trip: [TripMember], retries: Int, awaitsPrices: Bool) {
-        let open = trip.filter { $0.state == .unmailed || $0.state == .failed }
+    /// - Parameter repeatsFailure: whether a mail that has failed is tried again. Otherwise each member's event would
+    ///   try it, and become a dead letter.
+    init(for requestID: String, in trip: [TripMember], retries: Int, awaitsPrices: Bool, repeatsFailure: Bool) {
+        let open = trip.filter { $0.state == .unmailed || ($0.state == .failed && repeatsFailure) }
         if !open.contains(where: { $0.requestID == requestID }) {
             self = .alreadyMailed
         } else if awaitsPrices, retries < Self.retriesForPricing, trip.contains(where: { $0.state == .pending }) {

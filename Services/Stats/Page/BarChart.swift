@@ -26,24 +26,27 @@ struct BarChart {
     private static let maxLabels = 5
 
     var html: HTML {
-        let step = self.step(for: bars.flatMap { [$0.value ?? 0, $0.forecast?.high ?? 0] }.max() ?? 0)
-        let maxValue = bars.flatMap { [$0.value ?? 0, $0.forecast?.high ?? 0] }.max() ?? 0
-        let lines = max(1, Int((maxValue / step).rounded(.up)))
-        let top = Double(lines) * step
-        func height(_ value: Double) -> Double { Self.bottom - value / top * (Self.bottom - Self.top) }
+        // The revenue is negative on a day with more refunds than sales.
+        let values: [Double] = bars.flatMap { [0, $0.value ?? 0, $0.forecast?.high ?? 0] }
+        let (minValue, maxValue) = (values.min() ?? 0, values.max() ?? 0)
+        let step = self.step(for: maxValue - minValue)
+        let lines = Int((minValue / step).rounded(.down))...max(1, Int((maxValue / step).rounded(.up)))
+        func height(_ value: Double) -> Double {
+            Self.bottom - (value / step - Double(lines.lowerBound)) / Double(lines.count - 1) * (Self.bottom - Self.top)
+        }
         return tag("div", ["class": "chart"]) {
             tag("svg", ["class": "axis", "aria-hidden": "true"]) {
-                for line in 0...lines {
+                for line in lines {
                     tag(
                         "text",
                         ["x": "100%", "y": percent(height(Double(line) * step)), "dy": "4", "text-anchor": "end"]
                     ) {
-                        axis(Double(line) * step)
+                        (line < 0 ? "−" : "") + axis(Double(abs(line)) * step)
                     }
                 }
             }
             tag("svg", ["class": "plot", "role": "img", "aria-label": summary]) {
-                for line in 0...lines {
+                for line in lines {
                     let y = percent(height(Double(line) * step))
                     tag("line", ["class": line == 0 ? "base" : nil, "x1": "0", "x2": "100%", "y1": y, "y2": y]) { "" }
                 }
@@ -79,7 +82,7 @@ struct BarChart {
                     ]
                 ) { "" }
             }
-            if let value = bar.value { box("bar", bar.forecast == nil ? 0.12 : 0.24, 0, value) }
+            if let value = bar.value { box("bar", bar.forecast == nil ? 0.12 : 0.24, min(0, value), max(0, value)) }
             if hasLabel(index) {
                 tag("text", ["x": percent(left + width / 2), "y": "98%", "text-anchor": "middle"]) { bar.label }
             }

@@ -7,11 +7,19 @@ import CarameloWorkbook
 enum Measure: String, CaseIterable {
     case takings, bookings, cancellations, children, candies, pets, points
 
+    /// The heading of amounts that later cancellations and exchanges reduce, unlike the revenue.
+    static let stillBooked = Phrase("Value still booked", "Valor vigente")
+    static let reductionNote = Phrase(
+        "Bookings, children, candies, pets, points and the value still booked omit what was cancelled or exchanged later. "
+            + "The revenue of a past period does not change.",
+        "Las reservas, los niños, los dulces, las mascotas, los puntos y el valor vigente omiten lo que se canceló o "
+            + "cambió después. Los ingresos de un periodo pasado no cambian.")
+
     var name: Phrase {
         switch self {
-        case .takings: Phrase("Takings", "Ingresos")
+        case .takings: Phrase("Revenue", "Ingresos")
         case .bookings: Phrase("Bookings", "Reservas")
-        case .cancellations: Phrase("Cancellations", "Cancelaciones")
+        case .cancellations: Phrase("Cancelled or exchanged", "Canceladas o cambiadas")
         case .children: Phrase("Children under 12", "Niños menores de 12")
         case .candies: Phrase("Candies", "Dulces")
         case .pets: Phrase("Pets", "Mascotas")
@@ -24,17 +32,17 @@ enum Measure: String, CaseIterable {
         switch self {
         case .takings:
             Phrase(
-                "The total prices of the bookings made in this time, taxes included, without those that were cancelled since.",
-                "El precio total de las reservas hechas en este tiempo, con impuestos y sin las que se cancelaron después."
+                "The sales minus the refunds of this time, taxes included, as in the ledger.",
+                "Las ventas menos los reembolsos de este tiempo, con impuestos, como en el libro de ventas."
             )
         case .bookings:
             Phrase(
-                "Bookings made in this time, without those that were cancelled since.",
-                "Reservas hechas en este tiempo, sin las que se cancelaron después.")
+                "Bookings made in this time, without those that were cancelled or exchanged since.",
+                "Reservas hechas en este tiempo, sin las que se cancelaron o cambiaron después.")
         case .cancellations:
             Phrase(
-                "Bookings that were cancelled in this time, whenever they were made.",
-                "Reservas que se cancelaron en este tiempo, sin importar cuándo se hicieron.")
+                "Bookings that were cancelled or exchanged in this time, whenever they were made.",
+                "Reservas que se cancelaron o cambiaron en este tiempo, sin importar cuándo se hicieron.")
         case .children: Phrase("Passengers younger than 12.", "Pasajeros menores de 12 años.")
         case .candies:
             Phrase("Candies for the children on board.", "Dulces para los niños a bordo.")
@@ -47,7 +55,7 @@ enum Measure: String, CaseIterable {
 
     func value(in report: Report) -> Int {
         switch self {
-        case .takings: report.totalCollected
+        case .takings: report.revenue
         case .bookings: report.bookingsConfirmed
         case .cancellations: report.refunded?.count ?? 0
         case .children: report.infants

@@ -62,7 +62,7 @@ extension Pages {
         }
     }
 
-    /// The last row has what the others leave out, so that the rows add up to the takings.
+    /// The last row has what the others leave out, so that the rows add up to the total.
     private func publisherTable(_ now: Report, _ choice: TimeChoice, _ visit: Visit, limit: Int = .max) -> PageTable {
         var lines = Array((now.publishers ?? []).prefix(limit))
         if let rest = now.salesBesides(lines, named: visit.say("(others)", "(otros)")) { lines.append(rest) }
@@ -70,7 +70,8 @@ extension Pages {
             sheet: Spreadsheet(
                 title: visit.say("Sales by channel", "Ventas por canal"),
                 headings: [
-                    visit.say("Channel", "Canal"), visit.say("Bookings", "Reservas"), visit.say("Takings", "Ingresos"),
+                    visit.say("Channel", "Canal"), visit.say("Bookings", "Reservas"),
+                    Measure.stillBooked(in: visit.language),
                 ], rows: lines.map { [.text($0.publisher), .number($0.bookings), .amount($0.collected)] }),
             path: "/publishers", query: choice.form + ["destination": visit.destination], words: visit.words)
     }

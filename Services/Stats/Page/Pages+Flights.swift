@@ -72,7 +72,7 @@ extension Pages {
             fact(visit.say("Seats taken", "Puestos ocupados"), words.count(flight.seatsTaken))
             fact(visit.say("Seats held", "Puestos apartados"), flight.seatsHeld.map(words.count))
             fact(visit.say("Load factor", "Ocupación"), load)
-            fact(visit.say("Revenue", "Ingresos"), revenue.map(visit.price))
+            fact(Measure.stillBooked(in: visit.language), revenue.map(visit.price))
         }
     }
 

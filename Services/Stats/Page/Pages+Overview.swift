@@ -23,6 +23,7 @@ extension Pages {
             tag("div", ["id": "live"]) {
                 rebuildingNote(now.rebuilding, visit)
                 tiles(now, before, choice, visit)
+                tag("p", ["class": "quiet"]) { Measure.reductionNote(in: visit.language) }
                 chart
                 destinationList(now, before, choice, visit, limit: 8)
                 breakdowns(now, choice, visit, limit: 8)

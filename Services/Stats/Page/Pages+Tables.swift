@@ -108,7 +108,7 @@ extension Pages {
                 headings: [
                     visit.say("Destination", "Destino"), visit.say("Bookings", "Reservas"),
                     visit.say("Before", "Antes"),
-                    visit.say("Takings", "Ingresos"), visit.say("Taxes included", "Impuestos incluidos"),
+                    Measure.stillBooked(in: visit.language), visit.say("Taxes included", "Impuestos incluidos"),
                 ],
                 rows: lines.map { line in
                     [

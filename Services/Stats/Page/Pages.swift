@@ -42,7 +42,7 @@ struct Pages: Sendable {
         site = try WebSite(
             Phrase("Caramelo", "Caramelo"),
             menu: [
-                (Phrase("Statistics", "Estadísticas"), "/"), (Phrase("Revenue", "Ventas"), "/revenue"),
+                (Phrase("Statistics", "Estadísticas"), "/"), (Phrase("Revenue", "Ingresos"), "/revenue"),
                 (Phrase("Forecast", "Pronóstico"), "/forecast"),
                 (Phrase("Advice", "Consejos"), "/advice"), (Phrase("Bookings", "Reservas"), "/find"),
                 (Phrase("Flights", "Vuelos"), "/flights"), (Phrase("Comments", "Comentarios"), "/comments"),

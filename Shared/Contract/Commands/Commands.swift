@@ -125,6 +125,8 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
     public private(set) var ignored: [String]?
     /// Up to three questions that can be answered, the nearest first; only with ``Code/notUnderstood``.
     public private(set) var suggestions: [String]?
+    /// With `not_confirmed`: the `request_id` of the booking that has replaced the named booking.
+    public package(set) var replacedBy: String?
 
     /// The same reply with more ``ignored`` fields. A refusal stays as it is.
     ///
@@ -191,6 +193,7 @@ public struct CommandReply: Codable, Sendable, Equatable, Error {
         case rawCode = "code"
         case detail, problems, moved, cancelled, bookings, letters, upcoming, pending, repeated, ignored, suggestions
         case seatsHeld = "seats_held"
+        case replacedBy = "replaced_by"
         case brokenTrips = "broken_trips"
         case moreBrokenTrips = "more_broken_trips"
     }

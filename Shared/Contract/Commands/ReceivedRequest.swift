@@ -3,7 +3,7 @@ public struct ReceivedRequest: Sendable, Equatable {
     /// The idempotency key, which is usable.
     public var requestID: String { contents.request.requestID }
     /// The valid fields.
-    public let contents: BookingContents
+    public private(set) var contents: BookingContents
     /// What is wrong, in the order of the fields in the contract; empty for a valid request.
     public private(set) var problems: [Problem]
     /// As ``BookingRequest/contentHash``; invalid fields count with their raw JSON.
@@ -62,6 +62,18 @@ public struct ReceivedRequest: Sendable, Equatable {
     package mutating func requireFlight() {
         guard contents.request.flightID == nil, !contents.invalid.contains("flight_id") else { return }
         problems.append(Problem(field: "flight_id", problem: "is missing", code: .missing))
+    }
+
+    /// The request with the flight, phone number and language of the booking that it replaces, where it has none. The
+    /// hashes stay those of the message.
+    package func continuing(_ former: BookingChanged.Before) -> ReceivedRequest {
+        var request = contents.request
+        request.flightID = request.flightID ?? former.flightID
+        request.phone = request.phone ?? former.phone
+        request.language = request.language ?? former.language
+        var continued = self
+        continued.contents = BookingContents(request: request, invalid: contents.invalid)
+        return continued
     }
 
     /// The hash of a request whose blank name counts as valid; nil if its name is not blank.

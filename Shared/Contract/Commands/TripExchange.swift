@@ -33,10 +33,27 @@ public struct TripExchange: Encodable, Sendable, Equatable {
     /// 1 to 50 replacements, in the order in which they take seats.
     public let requests: [Replacement]
 
+    /// Whether each new booking keeps the base fare and the tax of the replaced booking, also after the sale has ended.
+    /// Use it to add or remove a pet. The requests may then name no other flight or destination, and no hold.
+    public var keepsFare = false
+
     /// An exchange to send. The ids of the new requests are its idempotency key.
     public init(requests: [Replacement]) { self.requests = requests }
 
-    static let fieldNames = ["requests"]
+    /// An exchange that can keep the fare: see ``keepsFare``.
+    public init(requests: [Replacement], keepsFare: Bool) {
+        self.requests = requests
+        self.keepsFare = keepsFare
+    }
+
+    static let fieldNames = ["requests", "keep_fare"]
+
+    /// Writes `keep_fare` only if it is set.
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.container(keyedBy: FieldName.self)
+        try container.encode(requests, forKey: FieldName(stringValue: "requests"))
+        if keepsFare { try container.encode(true, forKey: FieldName(stringValue: "keep_fare")) }
+    }
 
     /// Reads a body. As in a group, a request with other problems than its ids is rejected later.
     public static func read(_ body: [UInt8]) throws(CommandError) -> TripExchange {
@@ -54,7 +71,8 @@ public struct TripExchange: Encodable, Sendable, Equatable {
             }
             fields.report(member.problems, in: "requests[\(index)]")
         }
-        return try fields.result(TripExchange(requests: requests))
+        let keepsFare = fields.optional("keep_fare", Rules.flag) ?? false
+        return try fields.result(TripExchange(requests: requests, keepsFare: keepsFare))
     }
 }
 
@@ -62,7 +80,8 @@ public struct TripExchange: Encodable, Sendable, Equatable {
 public struct ExchangeAnswer: Codable, Sendable, Equatable {
     /// The trip's group; absent for a trip without a group.
     public let groupID: String?
-    /// The new bookings, in the order of the requests. If they are rejected, the trip is unchanged.
+    /// The new bookings, in the order of the requests. If they are rejected, the trip is unchanged, unless the airline
+    /// has cancelled their flight while they were pending.
     public let bookings: [GroupAnswer.Line]
     /// The trip, if a passenger's flights are now out of order; otherwise absent.
     public let brokenTrips: [BrokenTrip]?
@@ -81,9 +100,4 @@ public struct ExchangeAnswer: Codable, Sendable, Equatable {
         case brokenTrips = "broken_trips"
         case bookings, ignored
     }
-}
-
-extension BookingOutcome {
-    /// The reason of a cancellation by `trip.exchange`.
-    package static let exchangedReason = "exchanged"
 }

@@ -31,6 +31,9 @@ package struct RouteRevenue: Codable, Sendable, Equatable {
     package let refunds: Int
     package let sold: Int
     package let refunded: Int
+    /// The parts of `refunds` and `refunded` that belong to exchanges. Release 0.6 omits them.
+    package var exchanges: Int?
+    package var exchanged: Int?
 
     package init(origin: String?, destination: String, sales: Int, refunds: Int, sold: Int, refunded: Int) {
         self.origin = origin
@@ -52,5 +55,14 @@ package struct RevenueList: Codable, Sendable, Equatable {
     package init(routes: [RouteRevenue], omitted: Int) {
         self.routes = routes
         self.omitted = omitted
+    }
+}
+
+extension Report {
+    /// The ledger's total: the sales minus the refunds of the period. Unlike ``totalCollected``, later cancellations do
+    /// not change it. Both are equal in a report without dates.
+    package var revenue: Int {
+        guard let sold, let refunded else { return totalCollected }
+        return sold.amount - refunded.amount
     }
 }

@@ -75,6 +75,15 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
     public var departsAt: Timestamp?
     /// The IANA name of the origin's time zone, if one is set.
     public var originTimeZone: String?
+    /// In the sale of an exchange: the `request_id` of the replaced booking.
+    public var replaces: String?
+    /// In a refund: `exchanged` or `flight_cancelled`; absent for a requested cancellation.
+    public var reason: String?
+    /// In the refund of an exchange: the `request_id` of the new booking.
+    public var replacedBy: String?
+
+    /// Whether the row is one half of an exchange. Its refund is credited to the new booking, and not paid back.
+    public var isExchange: Bool { replaces != nil || replacedBy != nil }
 
     /// An entry without its optional fields.
     /// - Parameter price: what the booking has cost. A refund negates the amounts.
@@ -107,6 +116,8 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
         case origin
         case departsAt = "departs_at"
         case originTimeZone = "origin_time_zone"
+        case replaces, reason
+        case replacedBy = "replaced_by"
     }
 }
 

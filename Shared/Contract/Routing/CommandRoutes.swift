@@ -43,6 +43,7 @@ package struct CommandRoutes: Sendable {
             details: """
                 The result depends on the booking's status:
 
+                - Replaced by an exchange: the reply is `not_confirmed`, and names the new booking in `replaced_by`.
                 - Confirmed: the booking is cancelled, its seat is released, and its amounts are subtracted from the
                   statistics.
                 - Pending: the reply is `{"ok": true}`, and the booking is cancelled as soon as it is confirmed.

@@ -32,25 +32,30 @@ package struct TripRoutes: Sendable {
         .command, RoutingKey.tripExchange, TripExchange.read, to: QueueName.aftersales, from: .upstreamAndOperator,
         named: .init(queue: QueueName.aftersales, senders: .everybody, details: "Other bookings get `not_found`."),
         documentation: .init(
-            title: "Trip exchange", summary: "Replace bookings of a trip with new bookings at the current price.",
+            title: "Trip exchange", summary: "Replace bookings of a trip with new bookings.",
             details: """
                 Use an exchange for any change that affects the price, such as a more expensive date or a pet. A single
                 transaction accepts the requests as a group would, and cancels the replaced bookings with the reason
                 `exchanged`. The seats of the replaced bookings count as free for the requests. A `hold_id` names a hold
                 of the sender. The new bookings belong to the same trip and publisher, and have `replaces`.
 
+                A request without `flight_id`, `phone` or `language` has that of the replaced booking, and earns no
+                bonus for a first booking. The price is the current price, unless `keep_fare` is set.
+
                 If one request cannot be booked, all are stored as rejected, the trip is unchanged, and nobody is mailed.
                 A new attempt needs new request ids. If `reply_to` is set, the reply is sent when all new bookings have
                 an outcome. Sending the same exchange again changes nothing, and returns the current state of its
-                bookings.
+                bookings. If the airline cancels the new flight while the new bookings are pending, they are rejected,
+                the replaced bookings stay cancelled, and the passenger is mailed.
 
                 The command is refused, and nothing is stored, in these cases:
 
                 - `not_found`, `not_confirmed`: a replaced booking is unknown, cancelled or rejected.
                 - `flight_departed`: the flight of a replaced booking has departed.
+                - `erased`: the personal data of a replaced booking has been erased.
                 - `request_id_reused`: a new `request_id` is repeated or already in use.
-                - `invalid_request`: an id is unusable, a booking is replaced twice, or the replaced bookings belong to
-                  different trips.
+                - `invalid_request`: an id is unusable, a booking is replaced twice, the replaced bookings belong to
+                  different trips, or `keep_fare` is combined with another flight, another destination or a hold.
                 """))
 
     package let queryTrip = TypedRoute(

@@ -156,6 +156,17 @@ public struct MessageField<Message>: Sendable {
         compared = { $0[keyPath: property].map(Rules.flag.compared) }
     }
 
+    /// A field of a message that is part of this message.
+    init<Part>(_ field: MessageField<Part>, in part: Property<Part>) {
+        name = field.name
+        partner = field.partner
+        isLenient = field.isLenient
+        property = part
+        read = { field.read(&$0, &$1[keyPath: part]) }
+        write = { try field.write($0[keyPath: part], &$1) }
+        compared = { field.compared($0[keyPath: part]) }
+    }
+
     /// The days `from` and `to`, which come together.
     init(from: Property<Day?>, to: Property<Day?>) {
         name = "from"

@@ -125,7 +125,7 @@ class Cancellation(Workflow):
 
     def cancel(self, key: str, sale: Object) -> str:
         reply = self.shop.ask(f"trip.cancel.{self.shop.name}", {"request_ids": sale["request_ids"]})
-        # The reply is also `ok` for a booking that another order has exchanged. That booking has paid for the new seat.
+        # Refund what is cancelled now, whatever the reply says. An exchanged booking has paid for the new seat.
         sale["refunds"] = {
             booking["request_id"]: booking["total_price"] for booking in trip(self.shop, sale["number"])
             if booking["request_id"] in sale["request_ids"]

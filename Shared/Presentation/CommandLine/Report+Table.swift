@@ -25,12 +25,13 @@ extension Report {
 
     private func writeStatistics(to output: Output) {
         var counts: [(String, Int)] = [
-            ("Confirmed", bookingsConfirmed), ("Rejected", bookingsRejected), ("Cancelled", bookingsCancelled),
+            ("Confirmed", bookingsConfirmed), ("Rejected", bookingsRejected),
+            ("Cancelled or exchanged", bookingsCancelled),
             ("With a pet", pets), ("With the promotion", promotions), ("Infants", infants), ("Candies", candies.count),
         ]
         if let customers { counts.append(("Customers", customers)) }
         var sums: [(String, String)] = [
-            ("Collected, in \(currency)", amount(totalCollected)),
+            ("Still booked, in \(currency)", amount(totalCollected)),
             ("Taxes among it", amount(taxCollected)),
             ("Discounts", amount(discounts)), ("Cost of candies", amount(candies.cost)),
             ("Loyalty points", NumberFormat.count(loyaltyPoints)),
@@ -40,13 +41,15 @@ extension Report {
         }
         if let refunded {
             sums.append(
-                ("Refunded, \(NumberFormat.count(refunded.count)) bookings", amount(refunded.amount)))
+                ("Refunded or exchanged, \(NumberFormat.count(refunded.count)) bookings", amount(refunded.amount)))
         }
+        sums.append(("Revenue", amount(revenue)))
         var table = Table([.text(""), .number(""), .text(""), .text(""), .number("")])
-        for (index, count) in counts.enumerated() {
+        for index in 0..<max(counts.count, sums.count) {
+            let count = index < counts.count ? (counts[index].0, NumberFormat.count(counts[index].1)) : ("", "")
             let sum = index < sums.count ? sums[index] : ("", "")
             table.add([
-                .init(count.0), .init(NumberFormat.count(count.1), .bold), "", .init(sum.0), .init(sum.1, .bold),
+                .init(count.0), .init(count.1, .bold), "", .init(sum.0), .init(sum.1, .bold),
             ])
         }
         table.write(to: output, indent: 2)
@@ -55,15 +58,15 @@ extension Report {
     private func write(_ periods: [Report], to output: Output) {
         let maxBookings = periods.map(\.bookingsConfirmed).max() ?? 0
         var table = Table([
-            .text("DAYS"), .number("BOOKINGS"), .text(""), .number("COLLECTED (\(currency))"), .number("SOLD"),
-            .number("REFUNDED"),
+            .text("DAYS"), .number("BOOKINGS"), .text(""), .number("STILL BOOKED (\(currency))"), .number("SOLD"),
+            .number("REFUNDED OR EXCHANGED"), .number("REVENUE"),
         ])
         for period in periods {
             table.add([
                 .init(period.days, .bold), .init(NumberFormat.count(period.bookingsConfirmed)),
                 .init(NumberFormat.bar(period.bookingsConfirmed, of: maxBookings, width: 24), .cyan),
                 .init(amount(period.totalCollected)), .init(amount(period.sold?.amount ?? 0)),
-                .init(amount(period.refunded?.amount ?? 0)),
+                .init(amount(period.refunded?.amount ?? 0)), .init(amount(period.revenue)),
             ])
         }
         table.write(to: output, indent: 2)
@@ -92,7 +95,7 @@ extension Report {
         guard let publishers else { return }
         let lines = publishers + [salesBesides(publishers, named: "(others)")].compactMap(\.self)
         let maxBookings = lines.map(\.bookings).max() ?? 0
-        var table = Table([.text("PUBLISHER"), .number("BOOKINGS"), .text(""), .number("COLLECTED (\(currency))")])
+        var table = Table([.text("PUBLISHER"), .number("BOOKINGS"), .text(""), .number("STILL BOOKED (\(currency))")])
         for line in lines {
             table.add([
                 .init(line.publisher.cut(to: 40), .bold), .init(NumberFormat.count(line.bookings)),
@@ -123,7 +126,8 @@ extension Report {
     private func writeDestinations(to output: Output) {
         let maxBookings = destinations.map(\.bookings).max() ?? 0
         var table = Table([
-            .text("DESTINATION"), .number("BOOKINGS"), .text(""), .number("COLLECTED (\(currency))"), .number("TAXES"),
+            .text("DESTINATION"), .number("BOOKINGS"), .text(""), .number("STILL BOOKED (\(currency))"),
+            .number("TAXES"),
         ])
         for line in destinations {
             table.add([

@@ -96,6 +96,7 @@ package struct HistoryWords {
         case .confirmed: say("Confirmed", "Confirmada")
         case .rejected: say("Rejected", "Rechazada")
         case .changed: say("Changed", "Modificada")
+        case .cancelled where step.reason == BookingOutcome.exchangedReason: say("Replaced", "Reemplazada")
         case .cancelled: say("Cancelled", "Cancelada")
         case .commented: say("Commented on", "Comentada")
         case .erased: say("Personal data erased", "Datos personales borrados")

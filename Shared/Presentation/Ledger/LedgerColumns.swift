@@ -42,11 +42,17 @@ package struct LedgerColumns: Sendable {
     }
 
     package func headings(currency: String) -> [String] {
-        columns.map { $0.heading(in: language) } + LedgerAmount.allCases.map { $0.heading(currency, in: language) }
+        let amounts = LedgerAmount.allCases.map { $0.heading(currency, in: language) }
+        let links = [
+            Phrase("Reason", "Motivo"), Phrase("Replaces", "Reemplaza a"), Phrase("Replaced by", "Reemplazada por"),
+        ]
+        return columns.map { $0.heading(in: language) } + amounts + links.map { $0(in: language) }
     }
 
     package func row(_ entry: LedgerEntry) -> [Spreadsheet.Cell] {
-        columns.map { $0.cell(entry) } + LedgerAmount.allCases.map { .amount($0.value(in: entry)) }
+        let amounts = LedgerAmount.allCases.map { Spreadsheet.Cell.amount($0.value(in: entry)) }
+        let links = [entry.cause.map { $0(in: language) }, entry.replaces, entry.replacedBy]
+        return columns.map { $0.cell(entry) } + amounts + links.map { Spreadsheet.Cell.text($0 ?? "") }
     }
 }
 
@@ -80,4 +86,15 @@ package enum LedgerAmount: CaseIterable, Sendable {
 
 extension LedgerEntry.Kind {
     fileprivate var name: Phrase { self == .sale ? Phrase("sale", "venta") : Phrase("refund", "reembolso") }
+}
+
+extension LedgerEntry {
+    /// Why the row exists; nil for an ordinary sale.
+    package var cause: Phrase? {
+        if isExchange { return Phrase("exchange", "cambio") }
+        if reason == BookingOutcome.Reason.flightCancelled.rawValue {
+            return Phrase("flight cancelled", "vuelo cancelado")
+        }
+        return kind == .refund ? Phrase("cancellation", "cancelación") : nil
+    }
 }

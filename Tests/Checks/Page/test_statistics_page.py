@@ -111,16 +111,16 @@ def test_questions(browser):
 def test_table_and_csv(browser):
     browser.open("/?lang=en&time=month")
     browser.press(browser.run("document.querySelector('.tiles a').innerText.trim()"))
-    browser.assert_readable("figures-rows", "Takings by day, in pesos", "The total prices of the bookings")
+    browser.assert_readable("figures-rows", "Revenue by day, in pesos", "The sales minus the refunds")
     file = browser.run("fetch([...document.links].find(a => a.innerText == 'CSV').href).then(answer => answer.text())")
     lines = file.splitlines()
-    assert len(lines) == 31 and "Takings" in lines[0], lines[:3]
+    assert len(lines) == 31 and "Revenue" in lines[0], lines[:3]
 
 
 def test_revenue(browser):
     """The accountant finds the revenue by route and the ledger on the overview."""
     browser.open("/?lang=es&time=year")
-    browser.press("Ventas por ruta")
+    browser.press("Ingresos por ruta")
     browser.assert_readable("figures-revenue", DESTINATION, "Total", "Libro de ventas")
     browser.press("English")
     browser.assert_readable("figures-revenue-english", "Revenue by route", "Ledger")

@@ -51,13 +51,16 @@ import Testing
     }
 
     @Test(arguments: [
-        ("ventas por mes", "septiembre de 2026: 4.000 pesos recaudados; octubre de 2026: 5.300 pesos recaudados."),
-        ("ventas hasta septiembre", "Hasta el 30 de septiembre de 2026: 9.300 pesos recaudados."),
+        ("ventas por mes", "septiembre de 2026: 4.000 pesos de ingresos; octubre de 2026: 5.300 pesos de ingresos."),
+        ("ventas hasta septiembre", "Hasta el 30 de septiembre de 2026: 9.300 pesos de ingresos."),
         (
             "Which month had the most bookings?",
-            "September 2026 had the most bookings (500 bookings, 4,000 pesos taken)."
+            "September 2026 had the most bookings (500 bookings, 4,000 pesos of revenue)."
         ),
-        ("Which month had the most revenue?", "October 2026 had the highest sales (120 bookings, 5,300 pesos taken)."),
+        (
+            "Which month had the most revenue?",
+            "October 2026 had the highest sales (120 bookings, 5,300 pesos of revenue)."
+        ),
         ("Which destination had the most revenue?", "Leticia (220 bookings, 6,300 pesos) had the highest sales."),
         ("most popular destination", "Cali (400 bookings, 3,000 pesos) had the most bookings."),
         ("average bookings per day in October", "In October 2026: 20 bookings a day on average."),

@@ -96,7 +96,9 @@ struct BackgroundTests {
                 store: intake.store, interval: .seconds(3_600))
             let behind = RecordingBroker(backlogs: [QueueName.checkpoints: 1])
             let idle = RecordingBroker()
-            for broker in [behind, idle, idle] { try await publisher.round(broker) }
+            try await publisher.round(behind)
+            try await intake.execute("UPDATE checkpoints SET made_at = now() - interval '2 hours'")
+            for _ in 1...2 { try await publisher.round(idle) }
             #expect(behind.messages.isEmpty)
             let checkpoints = try idle.messages.bodies(RoutingKey.figuresSettled, as: FiguresCheckpoint.self)
             #expect(checkpoints.map(\.lastBooking) == [2])

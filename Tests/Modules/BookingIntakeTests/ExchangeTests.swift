@@ -101,7 +101,9 @@ struct ExchangeTests {
             }
             let ids = ["ana", "ana2", "ana22"]
             for id in ids { #expect(try await intake.trip(TripQuery(requestID: id)).map(\.requestID) == ids) }
-            #expect(try await intake.handle(SampleMessage(cancelling: ids, key: "trip.cancel.tests")).code == "ok")
+            for (legs, code) in [(ids, "not_confirmed"), (["ana22"], "ok")] {
+                #expect(try await intake.handle(SampleMessage(cancelling: legs, key: "trip.cancel.tests")).code == code)
+            }
             #expect(try await intake.seatsTaken("F") == 0)
             #expect(try await intake.ask("query.trip.clerk", #"{"request_id": "ana2"}"#).code == .notFound)
         }

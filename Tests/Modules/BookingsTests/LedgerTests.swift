@@ -35,10 +35,11 @@ import Testing
             title: "", headings: columns.headings(currency: "COP"),
             rows: [columns.row(try entry(.refund, flight: "=1+1", publisher: "-shop"))])
         let lines = lines(sheet.file(.csv(hasDecimalCommas: true, hasByteOrderMark: false)))
-        #expect(lines[0].hasPrefix("Fecha;Hora;") && lines[0].hasSuffix(";Total (COP)"))
+        #expect(
+            lines[0].hasPrefix("Fecha;Hora;") && lines[0].hasSuffix(";Total (COP);Motivo;Reemplaza a;Reemplazada por"))
         #expect(
             lines[1] == "2026-11-30;21:30:05;UTC−5;reembolso;7;r-7;;'-shop;'=1+1;Pasto;Cali;2027-02-01;07:00;"
-                + "-100,00;-10,00;-5,50;-20,00;-115,50")
+                + "-100,00;-10,00;-5,50;-20,00;-115,50;cancelación;;")
     }
 
     @Test func sumsEachGroupingOverSeveralPages() throws {
@@ -53,13 +54,15 @@ import Testing
         }
         #expect(
             try sums(by: .route) == [
-                "Pasto,Cali,2,1,300.00,10.00,5.50,20.00,315.50", "(none),Cali,0,1,-100.00,-10.00,-5.50,-20.00,-115.50",
-                "Total,,2,2,200.00,0.00,0.00,0.00,200.00",
+                "Pasto,Cali,2,1,300.00,10.00,5.50,20.00,315.50,0,0.00,115.50",
+                "(none),Cali,0,1,-100.00,-10.00,-5.50,-20.00,-115.50,0,0.00,115.50",
+                "Total,,2,2,200.00,0.00,0.00,0.00,200.00,0,0.00,231.00",
             ])
         #expect(try sums(by: .flight).map { String($0.prefix { $0 != "," }) } == ["early", "late", "(none)", "Total"])
         #expect(
             try sums(by: .publisher).prefix(2) == [
-                "shop,1,1,200.00,0.00,0.00,0.00,200.00", "(none),1,1,0.00,0.00,0.00,0.00,0.00",
+                "shop,1,1,200.00,0.00,0.00,0.00,200.00,0,0.00,115.50",
+                "(none),1,1,0.00,0.00,0.00,0.00,0.00,0,0.00,115.50",
             ])
     }
 

@@ -31,7 +31,8 @@ import Testing
         let names = Message.fields.flatMap { $0.name == "from" ? ["from", "to"] : [$0.name] }
         let published = try #require(try read("schemas/\(message).json")["properties"]?.object?.names)
         #expect(Set(names + (names.contains("preview") ? ["dry_run"] : [])) == Set(published))
-        #expect(names.count == Mirror(reflecting: Message()).children.count)
+        // TripChange stores its fields in a BookingChange, whose table is checked here.
+        if type != TripChange.self { #expect(names.count == Mirror(reflecting: Message()).children.count) }
         let examples = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path + "/examples")
             .filter { $0.hasPrefix(message + ".") && !$0.contains(".answer.") }
         #expect(examples.count >= 2)

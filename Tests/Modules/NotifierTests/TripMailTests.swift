@@ -165,14 +165,17 @@ struct TripMailTests {
 
     @Test("waits a limited time for prices and for the first member")
     func limits() {
-        func plan(after state: TripMember.State, retries: Int) -> TripPlan {
+        func plan(after state: TripMember.State, retries: Int, isReplay: Bool = false) -> TripPlan {
             let trip = [TripMember(requestID: "a", state: state), TripMember(requestID: "b", state: .unmailed)]
-            return TripPlan(for: "b", in: trip, retries: retries, awaitsPrices: true)
+            return TripPlan(for: "b", in: trip, retries: retries, awaitsPrices: true, repeatsFailure: isReplay)
         }
         #expect(plan(after: .pending, retries: 2) == .wait(reason: "another booking of the trip is not priced yet"))
         #expect(plan(after: .pending, retries: 3) == .send(requestIDs: ["b"]))
         #expect(plan(after: .unmailed, retries: 3) == .wait(reason: "the trip's mail is not sent yet"))
         #expect(plan(after: .unmailed, retries: 4) == .send(requestIDs: ["a", "b"]))
-        #expect(plan(after: .failed, retries: 0) == .send(requestIDs: ["a", "b"]))
+        let refused = ["a", "b"].map { TripMember(requestID: $0, state: .failed) }
+        #expect(
+            TripPlan(for: "b", in: refused, retries: 0, awaitsPrices: true, repeatsFailure: false) == .alreadyMailed)
+        #expect(plan(after: .failed, retries: 0, isReplay: true) == .send(requestIDs: ["a", "b"]))
     }
 }

@@ -12,12 +12,14 @@ import Testing
     ]
 
     @Test func hasATotalOnlyIfAllRoutesAreListed() {
+        let noExchanges: [Spreadsheet.Cell] = [.number(0), .amount(0)]
         #expect(
-            RevenueList(routes: routes, omitted: 0).sheet(in: .english).rows == [
-                [.text("Pasto → Cali"), .number(3), .amount(900), .number(1), .amount(300), .amount(600)],
-                [.text("Cali"), .number(0), .amount(0), .number(1), .amount(200), .amount(-200)],
-                [.text("Total"), .number(3), .amount(900), .number(2), .amount(500), .amount(400)],
-            ])
+            RevenueList(routes: routes, omitted: 0).sheet(in: .english).rows
+                == [
+                    [.text("Pasto → Cali"), .number(3), .amount(900), .number(1), .amount(300), .amount(600)],
+                    [.text("Cali"), .number(0), .amount(0), .number(1), .amount(200), .amount(-200)],
+                    [.text("Total"), .number(3), .amount(900), .number(2), .amount(500), .amount(400)],
+                ].map { $0 + noExchanges })
         let partial = RevenueList(routes: routes, omitted: 12).sheet(in: .english)
         let text = String(decoding: partial.csv, as: UTF8.self)
         #expect(text.contains("Routes not shown: 12") && !text.contains("Total"))

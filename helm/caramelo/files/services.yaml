@@ -53,5 +53,5 @@ assistant:
   queues: [assistant.questions]
   servers: []
   publishes: [query.advice, query.booking, query.customer, query.destination, query.destinations, query.flight,
-              query.flights, query.forecast, query.quote, query.report]
+              query.find, query.flights, query.forecast, query.quote, query.report]
   exchanges: [amq.default, dead-letters, retry.*]

@@ -28,7 +28,7 @@ extension UnitOfWork {
                 flights += moving.flatMap { [$0.flightID, target] }
             case .exchanged(let targets):
                 cancelled += state.bookings(of: footprint.changes)
-                flights += targets
+                flights += footprint.flights(ofExchangeFor: targets, in: state)
             case .scheduled(let flight, let departure):
                 let stored = try connection.run("SELECT \(milliseconds: "departure_of(\(flight))") AS departs_ms")
                 if let former = try stored[0].optionalTime("departs_ms"), former != departure {

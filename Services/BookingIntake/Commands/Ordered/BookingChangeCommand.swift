@@ -36,12 +36,8 @@ extension UnitOfWork {
         move: BookingState.Action = .changeFlight
     ) throws(Obstacle) -> Decision {
         if bookings.contains(where: { editLog[$0].isApplied }) { return Decision(reply: .repeated.ignoring(ignored)) }
-        if change.passengerName != nil { try bookings.requireOneName() }
-        var changes: [Change] = []
-        for booking in bookings {
-            let allowed = try state.change(booking, as: change, after: editLog[booking], by: publisher, move: move)
-            if let allowed { changes.append(allowed) }
-        }
+        let edited = bookings.map { ($0, editLog[$0]) }
+        let changes = try state.change(edited, as: change, by: publisher, move: move)
         if changes.isEmpty { return Decision(reply: .superseded.ignoring(ignored)) }
         // A booking that is missing from the changes has later values in all of the fields.
         let outdated =

@@ -9,8 +9,7 @@ struct GroupCancelCommand: BookingCommand {
     var footprint: Footprint { Footprint(changes: [.group(message.groupID)], seats: .freed) }
 
     func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
-        // `flight.cancel` may have rejected some members of a group, and left the others.
-        try work.state.cancel(bookings.filter { $0.status != .rejected }, by: received.publisher)
+        try work.state.cancel(group: bookings, by: received.publisher)
         return Decision(reply: done, cancellations: bookings)
     }
 }

@@ -16,29 +16,24 @@ struct TripExchangeCommand: OrderedCommand {
     var footprint: Footprint {
         Footprint(
             changes: message.requests.map { .booking($0.replaces) }, creates: requests.map { .booking($0.requestID) },
-            seats: .exchanged(for: requests.compactMap(\.contents.flightID)))
+            seats: .exchanged(for: requests.map(\.contents.flightID)))
     }
 
     func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
         -> Execution
     {
         if !work.state.bookings(of: footprint.creates).isEmpty { return try answerDuplicate(in: work, on: connection) }
-        let replaced: [Booking]
-        do throws(Obstacle) {
-            replaced = try work.state.find(footprint.changes, for: received.publisher)
-            try replaced.requireOneTrip(namedIn: "requests")
-            for booking in replaced { try work.state.allow([.exchange], on: booking, by: received.publisher) }
-        } catch {
-            return Execution(error)
-        }
+        let pairs: [(replaced: Booking, request: ReceivedRequest)]
+        do { pairs = try work.state.exchange(message, by: received.publisher) } catch { return Execution(error) }
+        let replaced = pairs.map(\.replaced)
         let publisher = replaced[0].publisher ?? received.sender
-        let new = requests.map { NewBooking(request: work.sale.validated($0), publisher: publisher) }
+        let new = pairs.map { NewBooking(request: work.sale.validated($0.request), publisher: publisher) }
         guard let inserted = try connection.insertAllOrNone(new) else { return .reply(Self.reused) }
 
         let holder = received.publisher ?? received.sender
         let party = inserted.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID, holder: holder) }
         var sale = try connection.beginSale(to: party, of: work.state.seats, logger: work.logger)
-        let isBooked = sale.decide(party, replacing: replaced)
+        let isBooked = sale.decide(party, replacing: replaced, keepingFares: message.keepsFare)
         work.state.seats = sale.seats
         try connection.storeExceptSeats(sale)
 
@@ -46,6 +41,7 @@ struct TripExchangeCommand: OrderedCommand {
         result.requested = try connection.storeExchange(
             message.id, of: replaced, for: inserted.map(\.booking), isBooked: isBooked)
         if isBooked {
+            connection.registerCustomers(of: result.requested)
             connection.takePointsBack(of: work.rows(of: replaced))
             result.cancelled = try connection.markCancelled(work.rows(of: replaced).map { ($0, received.author) })
         }
@@ -60,8 +56,11 @@ struct TripExchangeCommand: OrderedCommand {
     {
         let stored = try connection.members(ofGroups: [message.id])[message.id] ?? []
         let isDuplicate = stored.elementsEqual(message.requests) { row, replacement in
-            row.requestID == replacement.request.requestID && row.replaces == replacement.replaces
-                && replacement.request.matches(row) && row.booking.isVisible(to: received.publisher)
+            // The hash is that of the message. After an erasure, only the completed request can be compared.
+            let former = work.state.bookings[replacement.replaces]?.details ?? PassengerDetails()
+            let matches = replacement.request.matches(row) || replacement.request.continuing(former).matches(row)
+            return row.requestID == replacement.request.requestID && row.replaces == replacement.replaces
+                && matches && row.booking.isVisible(to: received.publisher)
         }
         guard isDuplicate else { return .reply(Self.reused) }
         var result = CommandResult()

@@ -2,6 +2,8 @@ import CarameloContract
 
 /// The states of a booking, and what may happen in each. Every command about a booking asks here.
 ///
+///                  replaced
+///                     ▲
 ///     pending ──▶ confirmed ──▶ flown
 ///        │            │           │
 ///        ▼            ▼           │ (operators only)
@@ -14,6 +16,8 @@ enum BookingState: Equatable, Sendable {
     /// Confirmed, and its flight has left.
     case flown
     case cancelled(byAirline: Bool)
+    /// An exchange continues it as the booking with this request id. Its stored status is `cancelled`.
+    case replaced(by: String)
     case rejected
     /// `customer.forget` has emptied it.
     case erased
@@ -60,14 +64,24 @@ enum BookingState: Equatable, Sendable {
         case (.cancelled(byAirline: true), .comment): .allowed
         case (.cancelled, _): .refused(.failed(.notConfirmed, "the booking is cancelled"))
 
+        case (.replaced, .resend): .allowed
+        case (.replaced(let successor), _): .refused(Self.wasReplaced(by: successor))
+
         case (.rejected, .resend): .allowed
         case (.rejected, _): .refused(Self.wasRejected)
 
-        case (.erased, .changeName), (.erased, .changeAddress), (.erased, .comment), (.erased, .resend):
+        case (.erased, .changeName), (.erased, .changeAddress), (.erased, .comment), (.erased, .resend),
+            (.erased, .exchange):
             .refused(.erased)
-        case (.erased, .cancel), (.erased, .cancelUnflown), (.erased, .exchange): .allowed
+        case (.erased, .cancel), (.erased, .cancelUnflown): .allowed
         case (.erased, .change), (.erased, .changeFlight), (.erased, .rebook): .allowed
         }
+    }
+
+    private static func wasReplaced(by successor: String) -> CommandReply {
+        var reply = CommandReply.failed(.notConfirmed, "the booking was exchanged, and is replaced by \(successor)")
+        reply.replacedBy = successor
+        return reply
     }
 
     static let wasRejected = CommandReply.failed(.notConfirmed, "the booking was rejected")
@@ -82,6 +96,7 @@ extension Booking {
         case .pending: return [.pending]
         case .rejected: return [.rejected] + erased
         case .cancelled:
+            if let replacedBy { return erased + [.replaced(by: replacedBy)] }
             return erased + [.cancelled(byAirline: reason == BookingOutcome.Reason.flightCancelled.rawValue)]
         // The cancellation that was remembered follows the confirmation in a moment.
         case .confirmed where cancelRequested: return erased + [.cancelled(byAirline: false)]

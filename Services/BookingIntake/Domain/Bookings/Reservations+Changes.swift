@@ -15,6 +15,23 @@ struct Change {
 }
 
 extension Reservations {
+    /// Decides the same change for several bookings. A field whose revision is outdated for one is ignored for all.
+    mutating func change(
+        _ bookings: [(booking: Booking, earlier: EarlierEdits)], as command: BookingChange, by publisher: String?,
+        move: BookingState.Action
+    ) throws(Obstacle) -> [Change] {
+        if command.passengerName != nil { try bookings.map(\.booking).requireOneName() }
+        let outdated = bookings.flatMap { $0.earlier.revisions.fields(reaching: command.revision) }
+        var changes: [Change] = []
+        for (booking, var earlier) in bookings {
+            earlier.superseded.formUnion(outdated)
+            if let change = try change(booking, as: command, after: earlier, by: publisher, move: move) {
+                changes.append(change)
+            }
+        }
+        return changes
+    }
+
     /// Decides a change of the passenger's details or of the flight, and moves the seat.
     /// - Parameter move: what the booking's state must allow for another flight.
     /// - Returns: nil if later commands have set all of its fields.

@@ -3,6 +3,11 @@ struct Revisions {
     /// By the field's name; absent where no change had a revision.
     var values: [String: Int] = [:]
 
+    /// The names of the fields that already have this revision or a later revision.
+    func fields(reaching revision: Int?) -> [String] {
+        revision.map { revision in values.filter { $0.value >= revision }.map(\.key) } ?? []
+    }
+
     /// - Returns: false if the field already has this revision or a later revision.
     mutating func advance(_ field: PassengerField, to revision: Int?) -> Bool {
         guard let revision else { return true }

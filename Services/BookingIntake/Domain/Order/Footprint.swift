@@ -9,8 +9,8 @@ struct Footprint: Sendable {
         case freed
         /// The command moves its bookings to a flight.
         case moved(to: String)
-        /// The command cancels its bookings, and takes one seat for each entry of a list of flights.
-        case exchanged(for: [String])
+        /// The command cancels its bookings, and takes a seat for each. Nil stands for the booking's own flight.
+        case exchanged(for: [String?])
         /// The command sets a flight's terms. Another departure changes all bookings of the flight.
         case scheduled(flight: String, departure: Timestamp)
         /// The command moves the passengers of a flight to other flights, or cancels their bookings.
@@ -43,6 +43,11 @@ struct Footprint: Sendable {
             }
     }
 
+    /// The flight of each seat that an exchange takes.
+    func flights(ofExchangeFor targets: [String?], in state: Reservations) -> [String] {
+        zip(targets, changes).compactMap { $0 ?? state.bookings(of: [$1]).first?.flightID }
+    }
+
     /// The subjects whose earlier commands must take effect first.
     ///
     /// A command that needs seats depends on a flight's passengers only while too few seats are free. Otherwise one
@@ -59,7 +64,8 @@ struct Footprint: Sendable {
             return own
         case .moved(let target):
             return own + needing(bookings.count { !$0.isOnFlight(target) }, on: target)
-        case .exchanged(let targets):
+        case .exchanged(let named):
+            let targets = flights(ofExchangeFor: named, in: state)
             return own
                 + Set(targets).flatMap { target in
                     needing(targets.count { $0 == target } - bookings.count { $0.isOnFlight(target) }, on: target)

@@ -19,6 +19,8 @@ struct Sale {
         var holdID: String?
         /// Whose hold the request names, if that is not the booking's publisher.
         var holder: String?
+        /// The amounts of the replaced booking, if the request keeps its seat, base fare and tax.
+        var keptFare: FareAmounts?
 
         var hold: HeldSeats.Key? {
             guard let holdID, let publisher = holder ?? booking.publisher, let flight = booking.flightID else {
@@ -64,7 +66,9 @@ struct Sale {
     /// Books a party in place of other bookings, whose seats count as free for the party. If the party is rejected, the
     /// other bookings keep their seats, and there is nothing to tell the passengers.
     /// - Returns: whether the party is booked.
-    mutating func decide(_ party: [Request], replacing replaced: [Booking]) -> Bool {
+    mutating func decide(_ party: [Request], replacing replaced: [Booking], keepingFares: Bool = false) -> Bool {
+        var party = party
+        for (index, booking) in zip(party.indices, replaced) where keepingFares { party[index].keptFare = booking.fare }
         for booking in replaced { seats.freeSeat(on: booking.flightID) }
         if decide(party) { return true }
         for booking in replaced { seats.takeSeat(on: booking.flightID) }
@@ -85,9 +89,10 @@ struct Sale {
         }
         let flight = seats[booking.flightID]
         let hold = request.hold.flatMap { holds[$0] }.flatMap { $0.remaining > 0 ? $0 : nil }
+        let kept = request.keptFare.map { FareAmounts(baseFare: $0.baseFare, tax: $0.tax, petTax: usual.petTax) }
         let demand = SeatDemand(destination: booking.destination, isHeld: hold != nil)
-        if booking.flightID != nil, let refusal = demand.refusal(by: flight) { return Rejection(refusal) }
-        let price = booking.price(at: .chosen(destination: usual, flight: flight?.stored, held: hold?.fare))
+        if booking.flightID != nil, kept == nil, let refusal = demand.refusal(by: flight) { return Rejection(refusal) }
+        let price = booking.price(at: kept ?? .chosen(destination: usual, flight: flight?.stored, held: hold?.fare))
         if let expected = booking.promisedTotal, expected != price.total {
             return Rejection(reason: SaleRefusal.priceChanged.rawValue, currentTotal: price.total)
         }

@@ -1,19 +1,6 @@
 import CarameloContract
 
-/// One flight of a trip.
-struct TripLeg: Hashable {
-    let flightID: String
-    let departsAt: Timestamp
-    let arrivesAt: Timestamp?
-
-    func endsBefore(_ next: TripLeg) -> Bool { (arrivesAt ?? departsAt) < next.departsAt }
-}
-
 extension TripLeg {
-    init(_ flight: Flight) {
-        self.init(flightID: flight.flightID, departsAt: flight.departsAt, arrivesAt: flight.arrivesAt)
-    }
-
     /// Nil for a booking without a flight.
     init?(_ booking: Booking) {
         guard let id = booking.flightID, let schedule = booking.schedule else { return nil }
@@ -42,25 +29,16 @@ extension BrokenTrip {
         self.init(groupID: group, legs: others)
     }
 
-    /// A trip breaks if a passenger who has just got another flight can no longer take their flights in the order in
-    /// which they were sold. The bookings of one passenger are those with the same name.
+    /// A trip breaks if a passenger's flights are out of order after a move.
     /// - Parameter moved: the request ids of the bookings with new flights.
     init?(_ trip: Trip, afterMoving moved: Set<String>) {
-        let legs = trip.seated.compactMap { booking in
-            TripLeg(booking).map { (booking: booking, leg: $0, sold: trip.soldDeparture(of: booking) ?? $0.departsAt) }
+        let seats = trip.seated.compactMap { booking -> TripLeg.Seat? in
+            guard let leg = TripLeg(booking) else { return nil }
+            let sold = trip.soldDeparture(of: booking) ?? leg.departsAt
+            return (booking.passengerName, leg, sold, moved.contains(booking.requestID))
         }
-        let passengers = Dictionary(grouping: legs) { $0.booking.passengerName?.lowercased() }
-        let isBroken = passengers.values.contains { own in
-            own.contains { earlier in
-                own.contains { later in
-                    earlier.sold < later.sold && !earlier.leg.endsBefore(later.leg)
-                        && earlier.leg.flightID != later.leg.flightID
-                        && !moved.isDisjoint(with: [earlier.booking.requestID, later.booking.requestID])
-                }
-            }
-        }
-        guard isBroken, let group = trip.bookings.first?.groupID else { return nil }
-        self.init(groupID: group, legs: Set(legs.filter { !moved.contains($0.booking.requestID) }.map(\.leg)))
+        guard !TripLeg.outOfOrder(seats).isEmpty, let group = trip.bookings.first?.groupID else { return nil }
+        self.init(groupID: group, legs: Set(seats.filter { !$0.isMoved }.map(\.leg)))
     }
 
     private init(groupID: String, legs: Set<TripLeg>) {

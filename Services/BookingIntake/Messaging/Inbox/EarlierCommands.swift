@@ -9,13 +9,18 @@ extension PostgresConnection {
         return enqueue("SELECT key, command FROM commands_about(\(keys)::text[], \(number))")
     }
 
-    /// Queues the search for the commands about the passengers of a locked flight.
+    /// Queues the search for the commands about the passengers of a locked flight. A command that also names an undecided
+    /// booking may wait indefinitely, and is left out unless it moves or frees seats.
     func lookUpCommands(aboutPassengersOf flight: String, before number: Int) -> QueuedStatement {
         enqueue(
             """
             SELECT \(Subject.passengers(flight: flight).key)::text AS key, command FROM commands_about(ARRAY(
                 SELECT DISTINCT unnest(ARRAY['booking ' || request_id, 'group ' || group_id]) FROM bookings
                 WHERE flight_id = \(flight) AND status = 'confirmed'), \(number))
+            WHERE (SELECT bool_or(coalesce(
+                    (SELECT status = 'pending' FROM bookings WHERE request_id = split_part(named, ' ', 2)), true))
+                FROM unnest((SELECT affects FROM inbox WHERE number = command AND \(InboxLabel.noSeats) = ANY(affects))) named
+                WHERE named LIKE 'booking %') IS NOT TRUE
             """)
     }
 

@@ -26,6 +26,9 @@ struct InboxLabel: Sendable {
         ]
     }
 
+    /// An entry of `affects` that marks a command which neither frees nor takes a seat. No subject has this key.
+    static let noSeats = "no seats"
+
     static let affects: PostgresStatement =
         "CASE WHEN r.affects IS NOT NULL THEN ARRAY(SELECT json_array_elements_text(r.affects)) END"
 }
@@ -36,7 +39,9 @@ extension InboxLabel {
         self.init(publisher: delivery.turnOwner, subject: footprint.changes.first)
         let affected = footprint.changes + footprint.creates
         if affected.count > 1 || footprint.followsSchedules {
-            affects = String(decoding: JSON.encode(affected.map(\.key)), as: UTF8.self)
+            var keys = affected.map(\.key)
+            if case .untouched = footprint.seats { keys.append(Self.noSeats) }
+            affects = String(decoding: JSON.encode(keys), as: UTF8.self)
         }
     }
 }

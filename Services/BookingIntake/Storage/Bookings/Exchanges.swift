@@ -47,6 +47,16 @@ extension PostgresConnection {
         return numbers.compactMap { number in stored.first { $0.number == number } }
     }
 
+    /// Registers the addresses of replacements before their confirmation, which then awards no bonus for a new customer.
+    func registerCustomers(of bookings: [StoredBooking]) {
+        enqueue(
+            """
+            INSERT INTO customers (email, points, bookings, latest)
+            SELECT email, 0, 0, '{}' FROM unnest(\(bookings.compactMap(\.customer))::text[]) AS email ORDER BY email
+            ON CONFLICT DO NOTHING
+            """)
+    }
+
     private func mark(_ replaced: [Booking], asReplacedBy new: [Booking]) {
         let numbers = PostgresBinding(.ints(replaced.map(\.number)))
         enqueue(

@@ -31,7 +31,7 @@ extension Edit {
     /// One edit for each booking of a trip's change. Each identity depends on the whole command.
     static func all(of trip: TripChange, in delivery: Delivery) -> [Edit] {
         let contents = String(ContentHash(of: [JSON.encode(trip)]).bits, radix: 16)
-        let fields = PassengerDetails(trip.change(of: "")).fields.map(\.name)
+        let fields = PassengerDetails(trip.change).fields.map(\.name)
         return trip.requestIDs.map { id in
             Edit(
                 delivery: delivery, requestID: id, fields: fields,

@@ -3,7 +3,7 @@ import CarameloPostgres
 
 /// Where an address is stored in a range of bookings.
 struct AddressMatches {
-    /// The decided bookings whose present address it is.
+    /// The decided bookings whose present address it is, and the bookings that they have replaced.
     var own: [StoredBooking] = []
     /// The bookings that had it before a change. They are somebody else's.
     var former: [StoredBooking] = []
@@ -31,9 +31,22 @@ extension PostgresConnection {
             spellings.insert(StoredKey(email))
         }
         var matches = AddressMatches(spellings: spellings.map(\.text))
-        for booking in try matchingBookings(Array(numbers.union(unfinished)), isLocking: isLocking) {
+        let found = try matchingBookings(
+            Array(numbers.union(unfinished)) + predecessors(of: numbers), isLocking: isLocking)
+        // A replacement has a higher number than the booking that it replaces.
+        var continued: Set<String?> = []
+        for booking in found.reversed() where booking.status != .pending {
+            if address.matches(booking.email) || continued.contains(booking.replacedBy) {
+                continued.insert(booking.requestID)
+            }
+        }
+        for booking in found {
             if unfinished.contains(booking.number) {
                 matches.unfinished.append(booking)
+            } else if continued.contains(booking.replacedBy), !booking.isErased, !address.matches(booking.email) {
+                matches.own.append(booking)
+            } else if !numbers.contains(booking.number) {
+                continue
             } else if !address.matches(booking.email) {
                 matches.former.append(booking)
             } else if booking.status == .pending {
@@ -43,6 +56,20 @@ extension PostgresConnection {
             }
         }
         return matches
+    }
+
+    /// The numbers of the bookings that these bookings were requested to replace, directly or not.
+    private func predecessors(of numbers: Set<Int>) throws(PostgresError) -> [Int] {
+        if numbers.isEmpty { return [] }
+        return try run(
+            """
+            WITH RECURSIVE chain AS (
+                SELECT number, replaces FROM bookings WHERE number = ANY(\(Array(numbers))::bigint[])
+                UNION SELECT p.number, p.replaces FROM chain c, LATERAL (
+                    SELECT number, replaces FROM bookings WHERE request_id = c.replaces LIMIT 1) p)
+            SELECT number FROM chain
+            """
+        ).map { row throws(PostgresError) in try row.int("number") }.filter { !numbers.contains($0) }
     }
 
     private func matchingBookings(_ numbers: [Int], isLocking: Bool) throws(PostgresError) -> [StoredBooking] {

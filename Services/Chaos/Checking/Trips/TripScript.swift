@@ -57,10 +57,11 @@ struct TripScript {
             let name = state.view.members[someone]?.details.name
             let ids = random.happens(75) ? confirmed { $0.name == name } : confirmed()
             add(.trip(.change(ids, Details(name: "Corregido \(serial)"))))
-        case 46..<74: exchange(random.happens(75) ? leg(of: someone) : [someone])
+        case 46..<54: exchangeOnSameFlights(leg(of: someone))
+        case 54..<74: exchange(random.happens(75) ? leg(of: someone) : [someone])
         case 74..<88:
             let stranger = state.rejected.suffix(random.happens(40) ? 1 : 0)
-            add(.trip(.cancel((random.happens(60) ? leg(of: someone) : [someone]) + stranger)))
+            add(.trip(.cancel((random.happens(60) ? leg(of: someone) : [someone]) + stranger + cancelledMember())))
         default: if let link = random.one(of: executed) { add(link) }
         }
     }
@@ -112,6 +113,17 @@ struct TripScript {
         add(.trip(.release(hold)))
     }
 
+    /// Omits the flights, and mostly keeps the fares.
+    private mutating func exchangeOnSameFlights(_ ids: [String]) {
+        var requests = replacements(for: ids, on: back)
+        let keepsFare = random.happens(70)
+        for (index, id) in ids.enumerated() {
+            requests[index].fields["flight_id"] = nil
+            if keepsFare { requests[index].keptFare = state.paid[id] }
+        }
+        add(.trip(.exchange(requests)))
+    }
+
     private mutating func replacements(for ids: [String], on flight: String) -> [SentRequest] {
         ids.map { id in
             var request = request(name: state.view.members[id]?.details.name ?? "", on: flight)
@@ -137,7 +149,8 @@ struct TripScript {
         confirmed { ($0.flight == back) == (state.view.members[id]?.details.flight == back) }
     }
 
-    /// Sometimes returns a cancelled booking, which makes a whole command fail.
+    /// Sometimes returns a cancelled booking, which makes a change or an exchange fail. A replaced booking also
+    /// makes a cancellation fail.
     private mutating func cancelledMember() -> [String] {
         let cancelled = state.view.members.filter { $1.status == .cancelled }.keys.sorted()
         return Array(cancelled.suffix(random.happens(25) ? 1 : 0))

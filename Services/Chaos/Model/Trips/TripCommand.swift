@@ -32,6 +32,7 @@ package enum TripCommand: Sendable, Hashable {
         case .cancel(let ids): return [list("request_ids", ids.map(Value.quoted))]
         case .exchange(let requests):
             return [list("requests", requests.map { String(decoding: $0.body, as: UTF8.self) })]
+                + (requests.contains { $0.keptFare != nil } ? [#""keep_fare": true"#] : [])
         case .hold(let id, let flight, let seats, let seconds):
             let leg = "{\(member("flight_id", flight)), \"seats\": \(seats)}"
             return [member("hold_id", id), list("flights", [leg]), "\"seconds\": \(seconds)"]

@@ -9,7 +9,7 @@ package struct TripState: Sendable {
     package private(set) var rejected: [String] = []
     /// Each booking as it was requested, and after each of its changes.
     private(set) var versions: [String: [Details]] = [:]
-    private var paid: [String: Amounts] = [:]
+    package private(set) var paid: [String: Amounts] = [:]
     /// The message ids of the changes that have taken effect.
     private var applied: Set<String?> = []
     private let fare: Fare
@@ -26,7 +26,18 @@ package struct TripState: Sendable {
 
     /// The price of a request on its flight.
     package func amounts(of request: SentRequest) -> Amounts {
-        request.amounts(at: request.flight.flatMap { flights[$0] }?.fare(fare) ?? fare)
+        request.amounts(at: continued(request).flight.flatMap { flights[$0] }?.fare(fare) ?? fare)
+    }
+
+    /// A replacement without a flight has the flight of the booking that it replaces.
+    private func continued(_ request: SentRequest) -> SentRequest {
+        var request = request
+        if request.flight == nil { request.fields["flight_id"] = formerFlight(of: request).map(Value.text) }
+        return request
+    }
+
+    private func formerFlight(of request: SentRequest) -> String? {
+        request.replaces.flatMap { view.members[$0]?.details.flight }
     }
 
     /// Executes a command for all of its bookings or for none.
@@ -47,8 +58,14 @@ package struct TripState: Sendable {
             let codes = refusals(of: ids, needsConfirmed: false, needsFutureFlight: true)
             guard codes.isEmpty else { return Set(codes.map(Reply.refused)) }
             for id in ids { view.members[id]?.status = .cancelled }
-        case .trip(.exchange(let requests)) where !sales.contains(requests):
-            let codes = refusals(of: requests.compactMap(\.replaces), needsConfirmed: true, needsFutureFlight: true)
+        case .trip(.exchange(let sent)) where !sales.contains(where: { $0.map(\.id) == sent.map(\.id) }):
+            let requests = sent.map(continued)
+            var codes = refusals(of: requests.compactMap(\.replaces), needsConfirmed: true, needsFutureFlight: true)
+            for request in requests where request.keptFare != nil {
+                if request.flight != formerFlight(of: request) || request.fields["hold_id"] != nil {
+                    codes.append("invalid_request")
+                }
+            }
             guard codes.isEmpty else { return Set(codes.map(Reply.refused)) }
             sell(requests)
         // The limit is a setting. The exchange has the same result without its hold, because nobody competes.
@@ -106,7 +123,9 @@ package struct TripState: Sendable {
     private func refusals(of ids: [String], needsConfirmed: Bool, needsFutureFlight: Bool) -> [String] {
         ids.flatMap { id -> [String] in
             guard let member = view.members[id] else { return ["invalid_request", "not_confirmed"] }
-            if member.status == .cancelled { return needsConfirmed ? ["not_confirmed"] : [] }
+            if member.status == .cancelled {
+                return needsConfirmed || member.replacedBy != nil ? ["not_confirmed"] : []
+            }
             let departs = member.details.flight.flatMap { flights[$0]?.departs } ?? .max
             return needsFutureFlight && departs <= Self.now ? ["flight_departed"] : []
         }

@@ -56,12 +56,13 @@ extension Visit {
     func number(ofBooking number: Int) -> String { say("no.\u{a0}\(number)", "n.º\u{a0}\(number)") }
 
     func badge(of booking: BookingStatus) -> HTML {
-        let status = booking.outcome?.status
+        let status = booking.outcome?.standing
         let name =
             switch status {
             case .confirmed: say("confirmed", "confirmada")
             case .rejected: say("rejected", "rechazada")
             case .cancelled: say("cancelled", "cancelada")
+            case .replaced: say("exchanged", "cambiada")
             case nil: say("pending", "pendiente")
             }
         return tag("span", ["class": "badge \(status?.rawValue ?? "pending")"]) { name }

@@ -32,8 +32,11 @@ struct TripView {
     private var totals: HTML {
         tag("dl", ["class": "facts"]) {
             fact(visit.say("Trip total", "Total del viaje"), total(of: .confirmed))
-            if outcomes.contains(where: { $0.status == .cancelled }) {
-                fact(visit.say("Cancelled or replaced", "Cancelado o reemplazado"), total(of: .cancelled))
+            if outcomes.contains(where: { $0.standing == .cancelled }) {
+                fact(visit.say("Cancelled", "Cancelado"), total(of: .cancelled))
+            }
+            if outcomes.contains(where: { $0.standing == .replaced }) {
+                fact(visit.say("Exchanged", "Cambiado"), total(of: .replaced))
             }
         }
     }
@@ -52,8 +55,8 @@ struct TripView {
         return legs.values.sorted { rank($0) < rank($1) }
     }
 
-    private func total(of status: BookingOutcome.Status) -> String? {
-        outcomes.filter { $0.status == status }.compactMap(\.totalPrice).checkedSum.map(visit.price)
+    private func total(of standing: BookingOutcome.Standing) -> String? {
+        outcomes.filter { $0.standing == standing }.compactMap(\.totalPrice).checkedSum.map(visit.price)
     }
 
     private var headings: [String] {

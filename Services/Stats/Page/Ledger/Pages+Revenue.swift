@@ -22,7 +22,7 @@ extension Pages {
                 query: choice.form + ["destination": visit.destination], words: visit.words)
         }
         if let table, let format = visit.query["file"] { return try table.file(format) }
-        return visit.page(visit.say("Revenue", "Ventas"), list == nil ? .serviceUnavailable : .ok) {
+        return visit.page(visit.say("Revenue", "Ingresos"), list == nil ? .serviceUnavailable : .ok) {
             tag("h1") { visit.words.range(choice.days) }
             timeMenu(choice, visit)
             tag("section", ["id": "routes"]) {
@@ -42,15 +42,17 @@ extension Pages {
 
     private func revenueExplanation(_ visit: Visit) -> String {
         visit.say(
-            "Taxes are included. A refund counts on the day of the cancellation, so the total can differ from the "
-                + "takings. Bookings without an origin are listed under their destination alone.",
-            "Incluye impuestos. Un reembolso cuenta el día de la cancelación, por lo que el total puede diferir de los "
-                + "ingresos. Las reservas sin origen aparecen solo con su destino.")
+            "Taxes are included. A refund counts on the day of the cancellation. An exchange counts as a refund and a "
+                + "sale; the last two columns show that part of the refunds, which is not paid back. "
+                + "Bookings without an origin are listed under their destination alone.",
+            "Incluye impuestos. Un reembolso cuenta el día de la cancelación. Un cambio cuenta como un reembolso y una "
+                + "venta; las dos últimas columnas muestran esa parte de los reembolsos, que no se devuelve. "
+                + "Las reservas sin origen aparecen solo con su destino.")
     }
 }
 
 extension RevenueList {
-    static let title = Phrase("Revenue by route", "Ventas por ruta")
+    static let title = Phrase("Revenue by route", "Ingresos por ruta")
 
     /// A row for each route. The last row has the total or, if routes are missing, their number.
     func sheet(in language: Language) -> Spreadsheet {
@@ -62,11 +64,13 @@ extension RevenueList {
             return [
                 .text(name), sum(number, \.sales), sum(amount, \.sold), sum(number, \.refunds),
                 sum(amount, \.refunded), sum(amount) { $0.sold - $0.refunded },
+                sum(number) { $0.exchanges ?? 0 }, sum(amount) { $0.exchanged ?? 0 },
             ]
         }
         let headings = [
             Phrase("Route", "Ruta"), Phrase("Sales", "Ventas"), Phrase("Sold", "Vendido"),
-            Phrase("Refunds", "Reembolsos"), Phrase("Refunded", "Reembolsado"), Phrase("Revenue", "Neto"),
+            Phrase("Refunds", "Reembolsos"), Phrase("Refunded", "Reembolsado"), Phrase("Revenue", "Ingresos"),
+            Phrase("Exchanges", "Cambios"), Phrase("Exchanged", "Cambiado"),
         ]
         let missing = Phrase(
             "Routes not shown: \(omitted). The command bookings sales --by route lists all routes.",

@@ -7,14 +7,13 @@ struct TripChangeCommand: BookingCommand {
     static let route = RouteTable.routes.tripChange
     let received: Received<TripChange>
 
-    private var change: BookingChange { message.change(of: message.requestIDs[0]) }
-
-    var footprint: Footprint { change.footprint(on: message.requestIDs) }
+    var footprint: Footprint { message.change.footprint(on: message.requestIDs) }
 
     var edits: [Edit] { Edit.all(of: message, in: delivery) }
 
     func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
         let half = Array(bookings.prefix((bookings.count + 1) / 2))
-        return try work.decide(change, on: half, by: received.publisher, ignoring: received.ignored, move: .rebook)
+        return try work.decide(
+            message.change, on: half, by: received.publisher, ignoring: received.ignored, move: .rebook)
     }
 }

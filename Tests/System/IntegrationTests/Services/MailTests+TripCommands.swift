@@ -49,7 +49,19 @@ extension MailTests {
             let entries = exchanged[0].calendarFiles.sorted { $0.key < $1.key }
             #expect(entries.map { $0.value.contains("METHOD:CANCEL") } == [false, false, true, true])
 
-            let cancelled = try await mails(after: "trip.cancel", #"{"request_ids": ["c", "d"]}"#, about: ["c", "d"])
+            #expect(
+                exchanged[0].parts[0].text.contains(/(?s)flight NEW to Cali replaces .*New: Flight NEW.*Still booked/))
+
+            let dog =
+                #"{"keep_fare": true, "requests": [\#(request("dog", "BACK", #", "replaces": "d", "has_pet": true"#))]}"#
+            let pet = try #require(try await mails(after: "trip.exchange", dog, about: ["d", "dog"]).first)
+            #expect(pet.parts[0].text.contains("Ana dog will now travel with a pet on flight BACK"))
+            #expect(pet.parts[0].text.matches(of: /Flight (\w+)/).map(\.1) == ["NEW", "BACK"])
+            #expect(!pet.parts[1].text.contains("<s>"))
+            #expect(pet.calendarFiles.map { $0.value.contains("METHOD:CANCEL") } == [false])
+
+            let cancelled = try await mails(
+                after: "trip.cancel", #"{"request_ids": ["c", "dog"]}"#, about: ["c", "dog"])
             #expect(cancelled.map { $0.parts[0].text.contains("Still booked: Flight NEW") } == [true])
 
             let lost = try await mails(after: "flight.cancel", #"{"flight_id": "NEW"}"#, about: ["new-a", "new-b"])

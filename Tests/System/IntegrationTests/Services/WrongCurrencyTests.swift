@@ -47,7 +47,7 @@ struct WrongCurrencyTests {
             let request = try await sell(system)
             try await schedule(system, at: "11:30")
             try await eventually("candies") { try await system.report().candies.cost == 30 }
-            try await expect(system, "/?lang=en", has: "Takings, in EUR", "EUR 89.90", "Takings (EUR)")
+            try await expect(system, "/?lang=en", has: "Revenue, in EUR", "EUR 89.90", "Value still booked (EUR)")
             try await expect(system, "/rows?figure=takings&lang=es", has: "por día, en EUR", "EUR 89,90")
             try await expect(system, "/revenue?lang=en", has: "Sold (EUR)", "EUR 89.90")
             try await expect(system, "/advice?lang=en", has: "EUR 0.00")

@@ -1,0 +1,30 @@
+import CarameloClient
+import CarameloContract
+
+extension BookedTrip {
+    /// Warns if a passenger could no longer take the flights in the order in which they were sold.
+    func orderWarnings(moving bookings: [BookingSummary], to target: Flight, _ queries: QueryClient) async -> [String] {
+        var seats: [TripLeg.Seat] = []
+        var departures = [target.flightID: target.places.origin.inWords(target.departsAt)]
+        for booking in confirmed {
+            guard let id = booking.details.flightID, let departure = booking.details.departsAt else { continue }
+            let isMoved = bookings.contains { $0.id == booking.id }
+            let leg =
+                isMoved ? TripLeg(target) : TripLeg(flightID: id, departsAt: departure, arrivesAt: booking.arrivesAt)
+            seats.append((booking.name, leg, await soldDeparture(of: booking, queries) ?? departure, isMoved))
+            departures[id] = booking.places.origin.inWords(departure)
+        }
+        func name(_ leg: TripLeg) -> String { "\(leg.flightID) (\(departures[leg.flightID] ?? ""))" }
+        return TripLeg.outOfOrder(seats).map {
+            "The flights would be out of order: \(name($0.later)) departs before \(name($0.earlier)) arrives."
+        }.distinct
+    }
+
+    /// The departure before all exchanges and changes.
+    private func soldDeparture(of booking: BookingSummary, _ queries: QueryClient) async -> Timestamp? {
+        var first = booking
+        while let replaced = bookings.first(where: { $0.id == first.outcome?.replaces }) { first = replaced }
+        let history = first.outcome?.change == nil ? nil : await queries.read(HistoryQuery(requestID: first.id))
+        return history?.steps.compactMap { $0.before?.departsAt }.first ?? first.details.departsAt
+    }
+}

@@ -1,0 +1,18 @@
+extension BookingOutcome {
+    /// The state of a decided booking as people see it. In messages, a replaced booking has the status `cancelled`.
+    package enum Standing: String, Sendable {
+        case confirmed, rejected, cancelled
+        case replaced = "exchanged"
+    }
+
+    /// The reason of a cancellation by `trip.exchange`.
+    package static let exchangedReason = "exchanged"
+
+    package var standing: Standing {
+        switch status {
+        case .confirmed: .confirmed
+        case .rejected: .rejected
+        case .cancelled: rawReason == Self.exchangedReason ? .replaced : .cancelled
+        }
+    }
+}
