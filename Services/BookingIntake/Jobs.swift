@@ -24,13 +24,13 @@ extension Handlers {
                 broker.health.reportStall(of: QueueName.aftersales, .service, await watch.stall, age: age)
                 return .after(delay)
             },
-            BackgroundJob("consumer reports", every: .milliseconds(500)) { try await registry.round(broker) },
+            BackgroundJob("consumer reports", every: .seconds(1)) { try await registry.round(broker) },
             BackgroundJob("heartbeat", every: .seconds(1), work: store.beat),
             BackgroundJob("refused events", every: .seconds(1)) {
                 try await RefusedEvents(store: store).round(broker.offer)
             },
             BackgroundJob("logins", every: .seconds(5), startsAtOnce: true, work: logins.reload),
-            BackgroundJob("checkpoints", every: checkpoints.interval / 4, startsAtOnce: true) {
+            BackgroundJob("checkpoints", every: checkpoints.interval / 2, startsAtOnce: true) {
                 try await checkpoints.round(broker)
             },
             BackgroundJob("stuck bookings", every: sweeper.timeout) { try await sweeper.round(broker) },

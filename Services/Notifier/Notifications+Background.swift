@@ -27,11 +27,11 @@ extension Notifications {
     func jobs(_ broker: BrokerAccess) -> [BackgroundJob] {
         guard let mailer else { return [] }
         return [
-            Self.job("mail reports", every: .milliseconds(250)) { await reports.publish() },
-            Self.job("mail backlog", every: .milliseconds(250)) { await backlog.measure(broker) },
-            Self.job("follow-up mails", every: .seconds(1)) { await followUps.check() },
-            Self.job("recipient probe", every: .seconds(1)) { await mailer.monitor.probeRecipients() },
-            Self.job("mail progress", every: .seconds(1)) {
+            job("mail reports", every: .milliseconds(250)) { await reports.publish() },
+            job("mail backlog", every: .milliseconds(250), wokenBy: backlog.activity) { await backlog.measure(broker) },
+            job("follow-up mails", every: .seconds(1)) { await followUps.check() },
+            job("recipient probe", every: .seconds(1)) { await mailer.monitor.probeRecipients() },
+            job("mail progress", every: .seconds(5)) {
                 broker.health.reportStall(of: QueueName.notifications, .service, mailer.monitor.stall())
             },
         ]
@@ -57,14 +57,16 @@ extension Notifications {
         health.dependencies.append(ServiceHealth.Dependency("mail", problem: state?.problem, note: note))
     }
 
-    /// A job that ends when the shutdown begins, so that it doesn't run concurrently with ``finish()``.
-    private static func job(
-        _ name: String, every interval: Duration, work: @escaping @Sendable () async -> Void
+    /// A job that ends when the shutdown begins, so that it doesn't run concurrently with ``finish()``. While no
+    /// mail arrives, it runs at most once a second.
+    private func job(
+        _ name: String, every interval: Duration, wokenBy signal: Signal? = nil,
+        work: @escaping @Sendable () async -> Void
     ) -> BackgroundJob {
-        BackgroundJob(name, initialDelay: interval, retryDelay: interval) {
+        BackgroundJob(name, initialDelay: interval, retryDelay: interval, wokenBy: signal) {
             if Task.isShuttingDownGracefully { return .never }
             await cancelWhenGracefulShutdown(work)
-            return .after(interval)
+            return .after(backlog.isIdle ? max(interval, .seconds(1)) : interval)
         }
     }
 }

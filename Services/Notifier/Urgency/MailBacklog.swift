@@ -11,15 +11,25 @@ final class MailBacklog: Sendable {
     private struct State {
         var exists = false
         var hasNewMails = false
+        var lastMail: ContinuousClock.Instant?
     }
 
     private let state = Locked(State())
+    /// Rings for the first mail after an idle period.
+    let activity = Signal()
 
     /// Shorter than the time after which the health report names a queue without progress.
     private static let maxWait = Duration.seconds(10)
 
     /// Records that a mail has arrived. An idle replica does not inspect its queues.
-    func noteMail() { state.withLock { $0.hasNewMails = true } }
+    func noteMail() {
+        let wasIdle = isIdle
+        state.withLock { ($0.hasNewMails, $0.lastMail) = (true, .now) }
+        if wasIdle { activity.ring() }
+    }
+
+    /// Whether no mail is queued, and none has arrived for a while.
+    var isIdle: Bool { state.withLock { !$0.exists && $0.lastMail.map { .now - $0 > Self.maxWait } != false } }
 
     /// Inspects the queues. The prefetch equals the number of workers, so a message is ready only if all are busy.
     func measure(_ broker: some BackgroundBroker) async {

@@ -20,8 +20,9 @@ package protocol ConnectionRole: SendableMetatype {
 }
 
 extension ConnectionRole {
-    /// Two seconds, which heartbeats need.
-    package var maxIdleMilliseconds: Int32 { 2_000 }
+    /// A heartbeat is sent only when the connection is read. The broker tolerates a delay of a whole interval.
+    package var heartbeatCheckMilliseconds: Int32 { heartbeatSeconds * 1_000 / 2 + 50 }
+    package var maxIdleMilliseconds: Int32 { heartbeatCheckMilliseconds }
     package var isReady: Bool { true }
     package static var onlyReads: Bool { true }
     package var heartbeatSeconds: Int32 { AMQPConnection.Limits.heartbeatSeconds }

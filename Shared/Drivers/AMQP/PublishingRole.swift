@@ -143,6 +143,9 @@ package struct PublishingRole: RoundPublisher {
         if let position { entries[position].returned = .returned(why) }
     }
 
+    /// The resolution of the timeout for confirms.
+    package var maxIdleMilliseconds: Int32 { 2_000 }
+
     /// Whether no message awaits its confirm.
     var isIdle: Bool { head == entries.count }
 

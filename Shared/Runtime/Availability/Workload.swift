@@ -6,7 +6,7 @@ import CarameloLocking
 final class Workload: Sendable {
     private struct State {
         var batches: [(start: ContinuousClock.Instant, deliveries: [Delivery])] = []
-        var lastEnd = ContinuousClock.now
+        var lastEnd: ContinuousClock.Instant?
         var isWithdrawn = false
         var failure: (error: String, until: ContinuousClock.Instant)?
         /// The latest period in which messages were set aside again and again.
@@ -33,9 +33,12 @@ final class Workload: Sendable {
     /// The batches in progress.
     var batches: [[Delivery]] { state.withLock { $0.batches.map(\.deliveries) } }
 
+    /// Whether a batch is in progress, or has ended in the last 40 s.
+    var isActive: Bool { state.withLock { !$0.batches.isEmpty || $0.lastEnd.map { .now - $0 < .seconds(40) } == true } }
+
     /// For how long batches have been in progress without one ending.
     func stall(now: ContinuousClock.Instant = .now) -> Duration {
-        state.withLock { state in state.batches.first.map { now - max($0.start, state.lastEnd) } ?? .zero }
+        state.withLock { state in state.batches.first.map { now - max($0.start, state.lastEnd ?? $0.start) } ?? .zero }
     }
 
     /// Records that a message has failed, unless the failure may still be a passing one.

@@ -40,7 +40,7 @@ struct ConsumeRole: ConnectionRole {
     }
 
     var queue: String { subscription.queue }
-    var maxIdleMilliseconds: Int32 { machine.isIdle ? 2_000 : Self.ackDelayMilliseconds }
+    var maxIdleMilliseconds: Int32 { machine.isIdle ? heartbeatCheckMilliseconds : Self.ackDelayMilliseconds }
     /// The broker drops a frozen consumer within three heartbeats, which must be well before its lease is taken over.
     var heartbeatSeconds: Int32 { subscription.lease == nil ? AMQPConnection.Limits.heartbeatSeconds : 5 }
 

@@ -242,9 +242,6 @@ extension ConsumerStateMachine {
 
     var term: LeaseTerm? { if case .leased(let term) = state { term } else { nil } }
 
-    /// Whether the consumer holds messages, or has received any in the last 40 s.
-    func isActive(at now: Instant) -> Bool { !acks.isEmpty || (acks.high > 0 && now - lastDeliveryAt < .seconds(40)) }
-
     /// Whether no message awaits its acknowledgement, and the prefetch has no need to shrink.
     var isIdle: Bool { acks.isEmpty && (state == .stopped || !prefetch.isGrown) }
 

@@ -23,9 +23,8 @@ actor ConsumerWatch {
     nonisolated var job: BackgroundJob { BackgroundJob("consumer check", every: .seconds(5)) { await self.check() } }
 
     private func check() async {
-        let isActive = await consumer.connection.perform { role, _ in role.machine.isActive(at: .now) }
         let isDue = lastCheck.map { .now - $0 >= .seconds(30) } ?? true
-        guard isActive == true || isDue || strikes > 1 || consumer.buffer.waiting ?? 0 > 0 else { return }
+        guard consumer.workload.isActive || isDue || strikes > 1 || consumer.buffer.waiting ?? 0 > 0 else { return }
         let fault = consumer.buffer.isOpen ? await findFault() : nil
         lastCheck = fault == .phantom ? nil : .now
         strikes = fault == nil ? 0 : strikes + 1

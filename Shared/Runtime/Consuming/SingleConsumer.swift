@@ -46,7 +46,9 @@ actor SingleConsumer {
     /// Deletes the fingerprints of an idle queue, so that an equal new command is not taken for a redelivery.
     private func settle() async throws -> Duration {
         service.health.reportStall(of: queue, .lease, nil)
-        guard let idle = await consumer.connection.idleState(unless: settledDeliveries) else {
+        guard settledDeliveries == nil || consumer.workload.isActive,
+            let idle = await consumer.connection.idleState(unless: settledDeliveries)
+        else {
             return .milliseconds(500)
         }
         let fingerprints = try await lease.fingerprints(of: queue)
