@@ -79,11 +79,17 @@ extension Checkout.Hold {
     }
 }
 
+extension Fare {
+    /// With `keep_fare`, only the pet fee is today's.
+    func keeping(_ paid: Amounts?) -> Fare {
+        paid.map { Fare(base: $0.base, tax: $0.tax, petTax: petTax) } ?? self
+    }
+}
+
 extension SentRequest {
     /// The price of this request at a fare.
     package func amounts(at fare: Fare) -> Amounts {
-        let fare = keptFare.map { Fare(base: $0.base, tax: $0.tax, petTax: fare.petTax) } ?? fare
-        return fare.amounts(
+        fare.keeping(keptFare).amounts(
             hasPet: fields["has_pet"] == .flag(true), hasPromotion: fields["has_promotion"] == .flag(true))
     }
 

@@ -7,15 +7,17 @@ enum Decision: Hashable {
     case priceChanged(Int, wantsSeat: Bool)
 
     /// Applies the contract's checks in their order. The first that fails is the reason.
-    static func of(_ contents: Contents, at time: Int, fare: Fare?, flight: ScheduledFlight?) -> Decision {
+    static func of(
+        _ contents: Contents, at time: Int, fare: Fare?, flight: ScheduledFlight?, keeping paid: Amounts? = nil
+    ) -> Decision {
         if !contents.isValid { return .rejected("invalid_request") }
         if let expires = contents.expires, expires <= time { return .rejected("expired") }
         guard let fare else { return .rejected("unknown_destination") }
-        if contents.flight == nil { return priced(contents, at: fare) }
+        if contents.flight == nil { return priced(contents, at: fare.keeping(paid)) }
         guard let flight else { return .rejected("unknown_flight") }
         if flight.destination != contents.destination { return .rejected("wrong_destination") }
         if flight.departs <= time { return .rejected("flight_departed") }
-        return priced(contents, at: flight.fare(fare))
+        return priced(contents, at: flight.fare(fare).keeping(paid))
     }
 
     private static func priced(_ contents: Contents, at fare: Fare) -> Decision {

@@ -64,14 +64,14 @@ extension Judgement {
     }
 
     /// The possible results of a request, over all fares and schedules that were in force during the phase.
-    func decisions(_ contents: Contents) -> Set<Decision> {
+    func decisions(_ contents: Contents, keeping paid: Amounts? = nil) -> Set<Decision> {
         let fares = contents.destination.map(faresInForce) ?? [nil]
         let flights = contents.flight.map(schedulesInForce) ?? [nil]
         var decisions: Set<Decision> = []
         for time in [phase.begins, phase.ends] {
             for fare in fares {
                 for flight in flights {
-                    decisions.insert(.of(contents, at: time, fare: fare, flight: flight))
+                    decisions.insert(.of(contents, at: time, fare: fare, flight: flight, keeping: paid))
                 }
             }
         }

@@ -14,7 +14,7 @@ extension Judgement {
         if settled.allSatisfy({ $0.reason == "group" }) { report(id, "was rejected without a reason") }
         for (request, outcome) in zip(group.requests, settled) {
             let contents = Contents(request, before.rules)
-            let isRight = decisions(contents).contains { decision in
+            let isRight = decisions(contents, keeping: request.keptFare).contains { decision in
                 guard outcome.reason == "group" else { return decision.allows(outcome, before.rules) }
                 if case .booked = decision { return outcome.status == .rejected && outcome.amounts == nil }
                 return false

@@ -9,8 +9,8 @@ struct TripTests {
     private let ids = ["t.0", "t.1"]
 
     /// Books two passengers on F, and sends a command. G has two seats, and S has one.
-    private func trip(_ command: TripCommand) -> Trip {
-        var trip = Trip("t", at: Fare(base: 25_000_000, tax: 1_250_000, petTax: 4_000_000), isNamed: true)
+    private func trip(_ command: TripCommand, isNamed: Bool = true) -> Trip {
+        var trip = Trip("t", at: Fare(base: 25_000_000, tax: 1_250_000, petTax: 4_000_000), isNamed: isNamed)
         let flights = [("F", 2), ("G", 2), ("S", 1)].map { id, seats in
             Command.schedule(FlightChange(id, to: "Cartagena", departs: "2099-01-01T00:00:00Z", seats: seats))
         }
@@ -93,6 +93,19 @@ struct TripTests {
         var seatless = booked
         for id in ids { seatless.members[id]?.status = .cancelled }
         #expect(judge(trip(exchange(onto: "S")), stored: seatless).kinds == [.partial])
+    }
+
+    @Test(
+        "after a move to a dearer flight, an exchange has the old price only with keep_fare", arguments: [true, false])
+    func keptFare(isKept: Bool) {
+        var dearer = FlightChange("D", to: "Cartagena", departs: "2099-01-01T00:00:00Z", seats: 2)
+        dearer.baseFare = 30_000_000
+        var trip = trip(.change(ids, Details(flight: "D")), isNamed: false)
+        trip.rounds[0].links.append(Chain.Link(.schedule(dearer), messageID: "d", wantsReply: true))
+        var request = Sample.request("t.0n", ["replaces": .text("t.0")])
+        if isKept { request.keptFare = trip.finalState.paid["t.0"] }
+        trip.rounds.append(.init([Chain.Link(.trip(.exchange([request])), messageID: "e", wantsReply: true)]))
+        #expect(judge(trip, stored: trip.finalState.view).kinds == (isKept ? [] : [.unexpected]))
     }
 
     @Test("the ledger has each sale and refund once, and equals the report")
