@@ -17,6 +17,7 @@ extension CommandReply {
         if rawCode == CommandReply.erased.rawCode {
             return "The passenger's data was erased, so the booking takes no name, address or comment"
         }
+        if let replacedBy { return "The booking was exchanged, and its replacement has the id \(replacedBy.printable)" }
         switch rawCode.flatMap(SaleRefusal.init) {
         case .wrongOrigin: return "The other flight departs from a different origin"
         case .saleClosed: return "The sale of seats on the flight is closed"
@@ -26,7 +27,7 @@ extension CommandReply {
         return switch code {
         case .invalidRequest: "It was refused as invalid"
         case .notFound: "There is none by that name or id"
-        case .notConfirmed: "The booking is not confirmed, or was exchanged. `bookings trip show` lists the valid ones"
+        case .notConfirmed: "The booking is not confirmed"
         case .unknownFlight: "There is no such flight"
         case .flightCancelled: "The flight was cancelled"
         case .wrongDestination: "The flight goes elsewhere"
