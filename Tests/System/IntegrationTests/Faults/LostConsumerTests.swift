@@ -40,8 +40,8 @@ struct LostConsumerTests {
             let pricing = try #require(system.replicas(of: "pricing").first)
             // It is ready before it has subscribed.
             #expect(try await system.book().status == .confirmed)
-            // Makes the queue serve only its first consumer. The delivery limit must be the default, or RabbitMQ 4 soon
-            // resets the configuration.
+            // Makes the queue serve only its first consumer. The limit and the timeout must be the broker's, or
+            // RabbitMQ 4 soon resets the configuration.
             pricing.signal(SIGSTOP)
             var raw = try RawChannel(system.amqpURL)
             try await TestEnvironment.evaluate(
@@ -51,6 +51,7 @@ struct LostConsumerTests {
                     ra:process_command(Leader, rabbit_fifo:make_update_config(#{
                         name => element(1, Leader), queue_resource => Queue, dead_letter_handler => undefined,
                         single_active_consumer_on => true, delivery_limit => 20,
+                        consumer_disconnected_timeout => application:get_env(rabbit, consumer_disconnected_timeout, 60000),
                         become_leader_handler => {rabbit_quorum_queue, become_leader, [Queue]}})).
                     """)
             // RabbitMQ 4 would hand the queue over to a consumer with a higher priority.
