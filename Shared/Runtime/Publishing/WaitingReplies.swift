@@ -5,7 +5,7 @@ struct WaitingReplies {
     /// Replies are best effort, because senders retry. Replies beyond these limits are dropped, to bound memory.
     static let limits = (replies: 10_000, bytes: 64 << 20)
     /// A recipient that takes longer for a batch does not hold up the handling of queries.
-    private static let patience = Duration.milliseconds(500)
+    private static let stallTime = Duration.milliseconds(500)
 
     /// Exists from an address's first reply until its last batch has been sent.
     private struct Backlog {
@@ -20,7 +20,7 @@ struct WaitingReplies {
 
     /// Whether so much waits for responsive recipients that no more queries should be handled for now.
     func isCrowded(at now: ContinuousClock.Instant = .now) -> Bool {
-        let moving = backlogs.values.filter { now - $0.batchStart < Self.patience }
+        let moving = backlogs.values.filter { now - $0.batchStart < Self.stallTime }
         return moving.reduce(0) { $0 + $1.replies.count } >= 256 || moving.reduce(0) { $0 + $1.bytes } >= 256 << 10
     }
 
