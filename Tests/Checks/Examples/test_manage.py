@@ -156,7 +156,7 @@ def test_cancellation_of_an_exchanged_leg_is_not_refunded(stage):
     stage.buy()
     stage.kill(PLANNED, *stage.cancel())
     assert stage.manage(*stage.change())[0] == 0
-    stage.assert_settled([("booked", ""), ("failed", "exchanged")], [stage.new, stage.back], charged=DIFFERENCE)
+    stage.assert_settled([("booked", ""), ("failed", "not_confirmed")], [stage.new, stage.back], charged=DIFFERENCE)
 
 
 def test_change_of_a_cancelled_leg_is_refunded(stage):

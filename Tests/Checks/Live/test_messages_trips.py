@@ -23,7 +23,10 @@ def test_examples_and_ledger(client):
         old = client.assert_answer("query.booking", {"request_id": body["requests"][0]["replaces"]}, reason="exchanged")
         client.assert_event("booking.cancelled", old)
     for body in CONTRACT.examples("trip.cancel").values():
-        client.assert_answer("trip.cancel", body, ok=True)
+        if ids[0] in body["request_ids"]:
+            client.assert_answer("trip.cancel", body, code="not_confirmed", replaced_by=client.name("order-4713-5"))
+        else:
+            client.assert_answer("trip.cancel", body, ok=True)
     trip = client.ask(f"query.trip.{PUBLISHER}", {"group_id": "order-4713"}).get("bookings", [])
     assert [booking["status"] for booking in trip] == ["cancelled"] * 3 + ["confirmed"] * 2
     client.assert_invalid("trip.change", {"request_ids": [], "email": "@"}, "request_ids", "email")

@@ -172,7 +172,7 @@ def test_clerk_finds_a_booking_and_its_flight(browser, publish):
     browser.press("English")
     browser.assert_readable("figures-booking-english", "the flight was rescheduled", "Trip total")
     browser.press(FLIGHT)
-    browser.assert_readable("figures-passengers", "group of 3", "with a pet", "Revenue")
+    browser.assert_readable("figures-passengers", "group of 3", "with a pet", "Value still booked")
     browser.look(360, 740)
     heights = browser.run("[...document.querySelectorAll('.people tbody tr')].map(row => row.offsetHeight)")
     browser.look()

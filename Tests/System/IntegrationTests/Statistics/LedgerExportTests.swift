@@ -23,7 +23,8 @@ struct LedgerExportTests {
 
             let rows = lines(try await system.command("sales --output -"))
             #expect(
-                rows.count == count + 2 && rows.last?.hasSuffix(",-250000.00,0.00,-12500.00,0.00,-262500.00") == true)
+                rows.count == count + 2
+                    && rows.last?.hasSuffix(",-250000.00,0.00,-12500.00,0.00,-262500.00,cancellation,,") == true)
             #expect(lines(try await page(system, "/ledger?file=csv").body).dropFirst() == rows.dropFirst())
             #expect(lines(try await system.command("sales --json")).count > 1)
             #expect(try await system.command("sales").contains(/Sales +600\nRefunds +1\n/))
@@ -90,9 +91,9 @@ struct LedgerExportTests {
             let old = try await page(system, "/booking?id=old").body
             #expect(old.contains(#"replaced by <a href="/booking?id=new">"#) && old.contains("<dt>Replaced by"))
             #expect(old.contains(#"replaces <a href="/booking?id=old">"#) && !old.contains("<b>"))
-            #expect(old.contains("Trip total</dt><dd>$120,000 COP") && old.contains("replaced</dt><dd>$90,000 COP"))
-            #expect(try await page(system, "/flights?id=F1").body.contains("Revenue</dt><dd>$0 COP"))
-            #expect(try await page(system, "/flights?id=F2").body.contains("Revenue</dt><dd>$120,000 COP"))
+            #expect(old.contains("Trip total</dt><dd>$120,000 COP") && old.contains("Exchanged</dt><dd>$90,000 COP"))
+            #expect(try await page(system, "/flights?id=F1").body.contains("Value still booked</dt><dd>$0 COP"))
+            #expect(try await page(system, "/flights?id=F2").body.contains("Value still booked</dt><dd>$120,000 COP"))
             #expect(try await page(system, "/revenue").body.contains("&lt;b&gt; → San Andrés"))
         }
     }
