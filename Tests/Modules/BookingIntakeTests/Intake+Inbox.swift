@@ -73,8 +73,15 @@ extension Intake {
             // A queue must have been empty after the millisecond in which a command was stored.
             try await Task.sleep(for: .milliseconds(2))
             try await watch.round(broker)
-        } while !handlers.inbox.claims.isIdle
+        } while try await hasClaimableCommand()
         return broker.conclusions
+    }
+
+    /// A locked command is reported as due, but no executor can claim it.
+    private func hasClaimableCommand() async throws -> Bool {
+        if handlers.inbox.claims.isIdle { return false }
+        return try await !store.run("SELECT FROM inbox WHERE \(InboxClaims.isClaimable) FOR NO KEY UPDATE SKIP LOCKED")
+            .isEmpty
     }
 
     /// The replies of the commands that can be executed now, in their order.
@@ -137,8 +144,9 @@ extension Intake {
         return broker.conclusions.map(\.verdict)
     }
 
-    /// Keeps the current claims from ending, however slow the machine is.
-    func extendClaims(during body: @Sendable () async throws -> Void) async throws {
+    /// Keeps other replicas from the claimed commands. A lock replaces the claims, which a slow test would outlast.
+    func lockClaimedCommands(during body: @Sendable () async throws -> Void) async throws {
+        try await execute("UPDATE inbox SET claimed_until = '-infinity' WHERE claimed_until IS NOT NULL")
         try await holding("SELECT FROM inbox WHERE claimed_until IS NOT NULL FOR UPDATE", body)
     }
 }

@@ -16,7 +16,7 @@ struct ParallelInboxTests {
         let replica = try intake.replica
         try await intake.deliver([first])
         try await intake.executeBatch {
-            try await intake.extendClaims {
+            try await intake.lockClaimedCommands {
                 for command in later { try await replica.deliver([command]) }
                 #expect(try await replica.executeInbox().count == passing)
             }
