@@ -3,6 +3,7 @@
 
 policies.json has the policies alone, for brokers in which the services declare the topology.
 shipped.json, which is compiled into the executables, also has the templates for publishers.
+permissions.tsv collects the patterns of every version, by which `bookings broker setup` recognizes unedited permissions.
 The sources are the published contract with its routes.json (Shared/AsyncAPI), and helm/caramelo/files/services.yaml.
 """
 
@@ -25,6 +26,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 FILE = ROOT / "helm" / "caramelo" / "files" / "definitions.json"
 POLICIES_FILE = FILE.with_name("policies.json")
 SHIPPED_FILE = ROOT / "Shared" / "Drivers" / "Management" / "shipped.json"
+PERMISSIONS_FILE = SHIPPED_FILE.with_name("permissions.tsv")
 ASYNCAPI = ROOT / "Shared" / "AsyncAPI"
 NOTHING = "^$"
 # Services check that all queues exist. Since RabbitMQ 4.2.7 and 4.3.1 that needs a permission on each queue. `write` allows nothing else:
@@ -101,12 +103,12 @@ def definitions() -> dict:
     exchanges, queues, bindings, sources, consumed, made = topology()
     users, permissions, topics = [], [], []
 
-    def user(name, configure, write, read, keys=None, tags=()):
+    def user(name, configure, write, read, keys=None, tags=(), bindable=NOTHING):
         users.append({"name": name, "password_hash": "", "hashing_algorithm": "rabbit_password_hashing_sha256",
                       "tags": list(tags)})
         permissions.append({"user": name, "vhost": "/", "configure": configure, "write": write, "read": read})
         for exchange, allowed in (keys or {}).items():
-            topics.append({"user": name, "vhost": "/", "exchange": exchange, "write": allowed, "read": NOTHING})
+            topics.append({"user": name, "vhost": "/", "exchange": exchange, "write": allowed, "read": bindable})
 
     for name, facts in SERVICES.items():
         exchanges_used = facts["exchanges"] + (["bookings"] if facts["publishes"] else [])
@@ -129,6 +131,11 @@ def definitions() -> dict:
          {"bookings": routes.permission("operator"), "dead-letters": ".*"})
     # For KEDA and Prometheus, which read the lengths of queues.
     user("monitor", NOTHING, NOTHING, NOTHING, tags=("monitoring",))
+    # For the chaos verifier, which sends an operator's commands, and observes all events in queues of its own.
+    own_queues = "caramelo-chaos-*"
+    user("chaos", "^caramelo-chaos-.*$", pattern(["bookings", own_queues]),
+         pattern(["bookings", "booking_notifications", "booking_outcomes", "customer_events", own_queues]),
+         {"bookings": routes.permission("operator")}, bindable=".*")
     durable = {"vhost": "/", "durable": True, "auto_delete": False}
     return {
         "vhosts": [{"name": "/"}],
@@ -147,7 +154,7 @@ def definitions() -> dict:
 
 
 def policies(queues: dict) -> list:
-    """Each quorum queue has exactly one policy, because a broker applies no more than one.
+    """Each queue has exactly one policy, because a broker applies no more than one.
 
     The length is limited only where a message may be refused or dropped: requests, which publishers send again, and queries,
     which are asked again, and dead letters, which services publish again until there is room.
@@ -175,6 +182,8 @@ def policies(queues: dict) -> list:
         policy("caramelo-letters", ["dead-letters"], {
             "max-length": 1_000_000, "max-length-bytes": 1 << 30, "overflow": "reject-publish", "delivery-limit": DELIVERY_LIMIT}),
         policy("caramelo-work", others, {"delivery-limit": DELIVERY_LIMIT}),
+        # It only repeats the broker's default, by a key that is valid for both streams and quorum queues.
+        policy("caramelo-store", ["dead-letter.store", "dead-letter.store.*"], {"queue-leader-locator": "client-local"}),
     ]
 
 
@@ -192,11 +201,20 @@ def check_pattern_lengths(sections: dict) -> None:
                 sys.exit(f"{field} of {item.get('user') or item['name']} is longer than {MAX_PATTERN_LENGTH} characters")
 
 
+def permission_patterns(shipped: dict[str, publishers.Objects]) -> set[str]:
+    """A line for each pattern: the user (@ for publishers), the exchange of a topic permission, the field, and the pattern."""
+    return {f"{item['user']}\t{item.get('exchange', '')}\t{field}\t{item[field]}\n"
+            for items in shipped.values() for item in items if "user" in item
+            for field in ("configure", "write", "read") if field in item}
+
+
 def files() -> output.Files:
     sections = definitions()
     check_pattern_lengths(sections)
-    shipped = {**sections, **publishers.templates(), "reserved_names": publishers.RESERVED_NAMES}
-    return {FILE: text(sections), SHIPPED_FILE: text(shipped),
+    shipped = {**sections, **publishers.templates()}
+    patterns = {*PERMISSIONS_FILE.read_text(encoding="utf-8").splitlines(keepends=True), *permission_patterns(shipped)}
+    return {FILE: text(sections), SHIPPED_FILE: text({**shipped, "reserved_names": publishers.RESERVED_NAMES}),
+            PERMISSIONS_FILE: "".join(sorted(patterns)),
             POLICIES_FILE: text({name: sections[name] for name in ("vhosts", "policies")})}
 
 

@@ -38,6 +38,9 @@ def templates() -> dict[str, Objects]:
         "publisher_paused": permissions(bindable),
         "publisher_topics": topics(keys),
         "publisher_old_topics": topics(f"{keys}|{OLD_KEYS}"),
+        # It only repeats the queue's limit. With a sufficient priority, it keeps a broker's default policy from the queue.
+        "publisher_policies": [{"vhost": "/", "name": "caramelo-outcomes-@", "pattern": r"^@\.outcomes$", "apply-to": "queues",
+                                "priority": 0, "definition": {"delivery-limit": arguments["x-delivery-limit"]}}],
         "publisher_queues": [{"name": "@.outcomes", "vhost": "/", "durable": True, "auto_delete": False, "arguments": arguments}],
         "publisher_bindings": [{"source": "booking_outcomes", "vhost": "/", "destination": "@.outcomes",
                                 "destination_type": "queue", "routing_key": "@.*", "arguments": {}}],

@@ -15,7 +15,7 @@ struct BrokerCommand: ParsableCommand {
             discussion: """
                 Run this command before an installation and before each upgrade. The command also updates the \
                 publishers' permissions. It deletes nothing, keeps existing passwords, and does not resume paused \
-                publishers.
+                publishers. Permissions that were removed or edited are reset only for users whose variable is set.
 
                 To create a user, set its variable to the AMQP URL with which that user will connect: \
                 \(ShippedDefinitions.users.map { ServiceLogin.variable(for: $0.name) }.joined(separator: ", ")).
@@ -27,7 +27,7 @@ struct BrokerCommand: ParsableCommand {
         var dryRun = false
         @Option(
             help: ArgumentHelp(
-                "The priority of Caramelo's policies. (default: 0 for a new policy; an existing policy keeps its priority)",
+                "The priority of Caramelo's policies. (default: their present priority, or 0)",
                 valueName: "number"))
         var policyPriority: Int?
         @OptionGroup var admin: AdminOptions
@@ -73,6 +73,7 @@ struct BrokerCommand: ParsableCommand {
             let changes = "\(count) \(count == 1 ? "change" : "changes")"
             let result = dryRun ? "needs \(changes). Nothing was changed" : "is up to date after \(changes)"
             Output.standard.line("The virtual host '\(vhost.printable)' \(count == 0 ? "is up to date" : result).")
+            if !plan.warnings.isEmpty { Output.standard.line("Read the warnings above.") }
         }
     }
 }

@@ -14,7 +14,7 @@ struct PublisherAccount {
 
     /// The definitions that the broker lacks. An existing queue keeps its limits, because they can't be changed.
     func changes(to inventory: Inventory) -> [Definition] {
-        definitions.filter { wanted in
+        definitions.map { inventory.adapted($0) }.filter { wanted in
             inventory[wanted].map { wanted.kind != .queue && !wanted.isSatisfied(by: $0) } ?? true
         }
     }

@@ -36,7 +36,7 @@ struct PublisherRegistry {
         }
         let password = try setNewPassword(of: account.name)
         do {
-            try host.apply(account.definitions)
+            try host.apply(account.definitions.map { inventory.adapted($0) })
         } catch {
             // These remains would prevent the next attempt.
             _ = try? host.api.send("DELETE", ["users", account.name])
@@ -77,6 +77,9 @@ struct PublisherRegistry {
                     message: "\(account.queue) has unread outcomes; wait for the publisher, or add --discard-outcomes")
             }
             try host.api.send("DELETE", ["queues", host.name, account.queue])
+        }
+        for policy in account.definitions where policy.kind == .policy && inventory[policy] != nil {
+            try host.api.send("DELETE", ["policies", host.name, policy.fields.name])
         }
         if inventory.usersElsewhere.contains(account.name) {
             if account.definitions.contains(where: { $0.kind == .permission && inventory[$0] != nil }) {

@@ -20,13 +20,20 @@ struct SetupPlan {
     /// - Parameter priority: the priority of the policies; `nil` keeps the priority of an existing policy.
     init(_ inventory: Inventory, logins: [ServiceLogin], priority: Int?) {
         self.inventory = inventory
-        for wanted in ShippedDefinitions.all where wanted.user.isEmpty {
-            require(wanted.kind == .policy ? adapted(wanted, priority: priority) : wanted)
+        let publishers = inventory.publishers
+        let objects = (ShippedDefinitions.all + publishers.flatMap(\.definitions)).filter(\.user.isEmpty)
+            .map { inventory.adapted($0, priority: priority) }
+        // A publisher's queue keeps its limits, because they can't be changed.
+        let outcomeQueues = publishers.map(\.queue)
+        for wanted in objects where inventory[wanted] == nil || !outcomeQueues.contains(wanted.fields.name) {
+            require(wanted)
         }
+        warnings = inventory.displacements(of: objects)
         for role in ShippedDefinitions.users { plan(role, logins: logins) }
-        for publisher in inventory.publishers {
-            // A publisher whose permissions the operator has cleared stays locked out.
-            definitions += publisher.changes(to: inventory).filter { $0.kind != .permission || inventory[$0] != nil }
+        for publisher in publishers {
+            update(
+                publisher.definitions.filter { !$0.user.isEmpty }, role: nil,
+                reset: "run `bookings publisher resume \(publisher.name)`")
         }
     }
 
@@ -43,13 +50,6 @@ struct SetupPlan {
         if !inventory.exists { try host.api.send("PUT", ["vhosts", host.name], json: "{}") }
         for (login, tags) in users { try host.save(user: login.user, password: login.password, tags: tags) }
         try host.apply(definitions)
-    }
-
-    private func adapted(_ shipped: Definition, priority: Int?) -> Definition {
-        let priority = priority ?? inventory[shipped]?.number("priority")
-        let policy = priority.map { shipped.setting("priority", to: $0) } ?? shipped
-        guard inventory.hasDisconnectedTimeout else { return policy }
-        return policy.addingPolicyKey(DisconnectedTimeout.policyKey, DisconnectedTimeout.shippedMilliseconds)
     }
 
     private mutating func require(_ wanted: Definition) {
@@ -70,16 +70,37 @@ struct SetupPlan {
         let permissions = ShippedDefinitions.all.filter { $0.user == role.name }.map { $0.setting("user", to: name) }
         // A name such as `stats` or `operator` does not prove that the user is Caramelo's.
         let isOurs = permissions.contains { wanted in
-            inventory[wanted].map { wanted.kind == .topicPermission || wanted.isSatisfied(by: $0) } ?? false
+            inventory[wanted].map {
+                wanted.kind == .topicPermission || ShippedDefinitions.isUnedited($0, role: role.name)
+            }
+                ?? false
         }
         if let login {
             plan(login, tags: role.texts("tags"), isOurs: isOurs)
-        } else if !isOurs || inventory.users[name]?.isAdministrator == true
+            for permission in permissions { require(permission) }
+        } else if !isOurs || inventory.users[name]?.isAdministrator == true || inventory.publisher(name) != nil
             || logins.contains(where: { $0.user == name })
         {
-            return skippedRoles.append(role.name)
+            skippedRoles.append(role.name)
+        } else {
+            update(permissions, role: role.name, reset: "set \(ServiceLogin.variable(for: role.name))")
         }
-        for permission in permissions { require(permission) }
+    }
+
+    /// Brings the permissions of an earlier version up to date, but never restores access that an operator has removed.
+    /// - Parameter reset: how to replace edited permissions.
+    private mutating func update(_ permissions: [Definition], role: String?, reset: String) {
+        for wanted in permissions {
+            let actual = inventory[wanted]
+            if let actual, wanted.isSatisfied(by: actual) { continue }
+            // A user without a topic permission may use any routing key, so adding that permission grants nothing.
+            if actual.map({ ShippedDefinitions.isUnedited($0, role: role) }) ?? (wanted.kind == .topicPermission) {
+                definitions.append(wanted)
+            } else {
+                let state = actual == nil ? "removed" : "edited"
+                warnings.append("the \(wanted.title) were \(state), and are left unchanged; to reset them, \(reset)")
+            }
+        }
     }
 
     private mutating func plan(_ login: ServiceLogin, tags: [String], isOurs: Bool) {

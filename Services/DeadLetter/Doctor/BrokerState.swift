@@ -35,6 +35,16 @@ struct BrokerState {
         self.policies = .init(policies.map { ($0.name, $0.table("definition") ?? [:]) }) { $1 }
     }
 
+    /// A monitoring user can't list users, so a publisher's queue is recognized by its name and its limits.
+    var outcomeQueues: [(publisher: String, queue: BrokerResource)] {
+        queues.compactMap { queue in
+            guard queue.arguments["x-max-length"] != nil, queue.arguments["x-delivery-limit"] != nil,
+                let name = PublisherQueue.owner(of: queue.name), ShippedDefinitions.isValid(publisher: name)
+            else { return nil }
+            return (name, queue)
+        }
+    }
+
     /// Whether the broker's major and minor version are known, and lower than `other`.
     func isOlder(than other: [Int]) -> Bool { !version.isEmpty && version.lexicographicallyPrecedes(other) }
 

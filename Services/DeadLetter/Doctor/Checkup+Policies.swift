@@ -42,7 +42,8 @@ extension Checkup {
             let settings = missing.map { "\($0) \(wanted[$0] ?? "")" }.joined(separator: ", ")
             if !missing.isEmpty { gaps.append("expired commands can be lost without \(settings)") }
         }
-        if actual["delivery-limit"] == nil, queue.arguments["x-delivery-limit"] == nil {
+        if wanted["delivery-limit"] != nil, actual["delivery-limit"] == nil, queue.arguments["x-delivery-limit"] == nil
+        {
             gaps.append("without delivery-limit, RabbitMQ 4 drops a message after 20 deliveries")
         }
         return gaps
@@ -56,11 +57,7 @@ extension Checkup {
             switch applied {
             case "": ("is not in effect", Self.runSetup)
             case policy.name: ("has been modified", Self.runSetup)
-            default:
-                (
-                    "is displaced by the policy \(applied)",
-                    "exclude these queues from \(applied), or \(Self.runSetup) --policy-priority N with a higher priority"
-                )
+            default: ("is displaced by the policy \(applied)", Self.override(applied))
             }
         add("policy \(policy.name)", "\(cause) on \(place): \(effects)", fix: fix)
     }

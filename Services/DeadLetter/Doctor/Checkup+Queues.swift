@@ -4,29 +4,6 @@ import CarameloManagement
 import CarameloRuntime
 
 extension Checkup {
-    /// The policy keys that lose, refuse or divert messages, and how. Keys that harm only beyond a limit are checked
-    /// separately.
-    private static let harm: KeyValuePairs<String, String> = [
-        "message-ttl": "messages that wait longer are dropped",
-        "expires": "it is deleted when nobody has used it for a while",
-        "max-length": "what exceeds it is dropped or refused",
-        "max-length-bytes": "what exceeds it is dropped or refused",
-        "overflow": "what exceeds its limits is treated otherwise than declared",
-        "dead-letter-exchange": "messages leave it another way than declared",
-        "dead-letter-routing-key": "messages leave it another way than declared",
-        "dead-letter-strategy": "messages may be lost when they leave it",
-        "max-age": "old letters are deleted",
-    ]
-    /// The lowest harmless delivery limit, and RabbitMQ 4's default. A consumer's death counts as a redelivery, and
-    /// services quarantine a message after three.
-    private static let minDeliveryLimit = 20
-    /// While the inbox is full, booking-intake returns commands to their queue every two minutes. This limit allows
-    /// for more than a day.
-    private static let minCommandDeliveryLimit = 1000
-    /// The lowest harmless consumer timeout in milliseconds. Services wait three minutes for a dependency, and five for
-    /// a handler.
-    private static let minConsumerTimeout = 600_000
-
     mutating func checkQueues() {
         for declared in topology.queues {
             guard let queue = state.queues.first(where: { $0.name == declared.name }) else {
@@ -70,68 +47,7 @@ extension Checkup {
                     + control("delete_queue '\(queue.name)'") + ", and \(declareAgain)")
     }
 
-    private func hasLowLimit(_ queue: BrokerResource) -> Bool {
-        let lowest = Self.commandQueues.contains(queue.name) ? Self.minCommandDeliveryLimit : Self.minDeliveryLimit
-        return state.deliveryLimit(of: queue).map { $0 < lowest } ?? false
-    }
-
-    private func quoted(_ value: String) -> String { value.isEmpty ? "''" : value }
-
-    private mutating func checkPolicies(of queue: BrokerResource) {
-        guard let policy = queue.table("effective_policy_definition"), !policy.isEmpty else { return }
-        var effects: [String] = []
-        for (key, effect) in Self.harm where !Self.isHarmless(key, of: policy, on: queue.name) {
-            if let value = policy[key] { effects.append("\(key) \(quoted(value)): \(effect)") }
-        }
-        if let limit = policy["delivery-limit"], hasLowLimit(queue) {
-            effects.append(
-                "delivery-limit \(limit): kills of a consumer count, too, so messages that harmed nobody are dropped")
-        }
-        if let limit = policy["consumer-timeout"], Int(limit) ?? 0 < Self.minConsumerTimeout {
-            effects.append(
-                "consumer-timeout \(limit) ms: messages that are still in work are given to another consumer")
-        }
-        guard !effects.isEmpty else { return }
-        let own = queue.policy
-        let operators = queue.text("operator_policy")
-        let names = [own.map { "policy \($0)" }, operators.isEmpty ? nil : "operator policy \(operators)"].compactMap(
-            \.self)
-        // Only one policy applies to a queue. Without ours, which comes with the definitions, the queue
-        // would lose its protection.
-        let commands = [
-            own.map {
-                $0.hasPrefix("caramelo-")
-                    ? Self.runSetup
-                    : control("clear_policy '\($0)'")
-            }, operators.isEmpty ? nil : control("clear_operator_policy '\(operators)'"),
-        ]
-        add(
-            "queue \(queue.name)", "is under \(names.joined(separator: " and ")): \(effects.joined(separator: "; "))",
-            fix: commands.compactMap(\.self).joined(separator: "; ") + ", or let its pattern not match our queues")
-    }
-
-    private static let lengthKeys: Set<String> = ["max-length", "max-length-bytes", "overflow"]
-
-    /// The queues in which commands from other programs wait without a time limit.
-    private static let commandQueues = Set(
-        RouteTable.all.filter { $0.kind == .command && !$0.senders.isEmpty }
-            .flatMap { $0.queues + [$0.named?.queue].compactMap(\.self) }.filter(Topology.isGuarded))
-
-    /// Whether a policy key is harmless for a queue. Senders retry refused commands, queries and dead letters, and
-    /// expired commands may become dead letters.
-    private static func isHarmless(_ key: String, of policy: [String: String], on queue: String) -> Bool {
-        switch queue {
-        case _ where commandQueues.contains(queue):
-            lengthKeys.contains(key) && policy["overflow"] == "reject-publish"
-                || ["dead-letter-exchange", "dead-letter-strategy"].contains(key)
-                    && policy["dead-letter-exchange"] == Exchange.deadLetters
-        case QueueName.deadLetters:
-            lengthKeys.contains(key) && policy["overflow"] == "reject-publish"
-        case _ where Topology.isForQueries(queue):
-            lengthKeys.contains(key)
-        default: false
-        }
-    }
+    func quoted(_ value: String) -> String { value.isEmpty ? "''" : value }
 
     private mutating func checkMembers(of queue: BrokerResource) {
         let subject = "queue \(queue.name)"
@@ -189,15 +105,13 @@ extension Checkup {
         queue.number("messages").map { "\($0) messages" } ?? "an unknown number of messages"
     }
 
+    /// On a shared broker, such a queue may belong to another application.
     private mutating func checkLeftOver() {
         for queue in state.queues where Topology.looksLikeOurs(queue.name) && !Topology.isStore(queue.name) {
-            guard !topology.queues.contains(where: { $0.name == queue.name }) else { continue }
-            let hint = queue.name.hasPrefix("retry.") ? " (with FAST_RETRY=1, or without, others are)" : ""
-            add(
-                "queue \(queue.name)",
-                "looks like ours, but nobody declares it\(hint); \(Self.backlog(of: queue)) stand in it",
-                fix: "move what stands in it (shovel), and when nothing is left: "
-                    + control("delete_queue '\(queue.name)'"))
+            guard !topology.declares(queue.name) else { continue }
+            warnings.append(
+                "The queue \(queue.name), with \(Self.backlog(of: queue)), is named like Caramelo's queues, but is not "
+                    + "used. It belongs to another application, another release, or another value of FAST_RETRY.")
         }
     }
 }
@@ -212,6 +126,8 @@ extension Topology {
         /// Somebody, when there is a reason.
         case visitor
     }
+
+    func declares(_ queue: String) -> Bool { queues.contains { $0.name == queue } }
 
     func use(of name: String) -> Use {
         let arguments = queues.first { $0.name == name }?.arguments ?? [:]

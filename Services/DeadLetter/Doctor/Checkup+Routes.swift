@@ -19,14 +19,9 @@ extension Checkup {
         }
     }
 
-    /// A monitoring user can't list users, so a publisher's queue is recognized by its name and its limits.
     mutating func checkPublisherBindings() {
         let bound = Set(state.bindings.map { Definition(.binding, $0.json).title })
-        for queue in state.queues
-        where queue.arguments["x-max-length"] != nil && queue.arguments["x-delivery-limit"] != nil {
-            guard let name = PublisherQueue.owner(of: queue.name), ShippedDefinitions.isValid(publisher: name) else {
-                continue
-            }
+        for (name, queue) in state.outcomeQueues {
             let definitions = ShippedDefinitions.publisher(name, isPaused: false, hasOldKeys: false)
             for binding in definitions where binding.kind == .binding && !bound.contains(binding.title) {
                 add(
@@ -51,7 +46,7 @@ extension Checkup {
 
     /// How a binding that nobody declares harms us; `nil` if it only concerns another system.
     private func harm(of binding: BrokerResource) -> String? {
-        let isOurs = topology.queues.contains { $0.name == binding.destination }
+        let isOurs = topology.declares(binding.destination)
         if !binding.isToExchange, isOurs { return "its queue gets what is not meant for it, or gets it twice" }
         if binding.isToExchange, topology.exchanges.contains(where: { $0.name == binding.destination }) {
             return "what others publish passes for ours, and what is ours may come twice"
@@ -62,9 +57,9 @@ extension Checkup {
         return nil
     }
 
-    /// Finds queues that lose messages, or keep them unseen, because they dead-letter to nowhere.
+    /// Finds Caramelo's queues that lose messages, or keep them unseen, because they dead-letter to nowhere.
     mutating func checkDeadLettering() {
-        for queue in state.queues {
+        for queue in state.queues where topology.declares(queue.name) {
             let policy = queue.table("effective_policy_definition") ?? [:]
             let target = queue.arguments["x-dead-letter-exchange"] ?? policy["dead-letter-exchange"]
             let key = queue.arguments["x-dead-letter-routing-key"] ?? policy["dead-letter-routing-key"]

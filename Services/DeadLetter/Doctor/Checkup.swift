@@ -26,7 +26,7 @@ struct Checkup {
     /// The address at which the API deletes a binding.
     let address: (BrokerResource) -> String
     private(set) var findings: [Finding] = []
-    /// Risks that are not faults, and do not change the exit status.
+    /// What does not affect Caramelo yet, or may be beyond the operator's control. It does not change the exit status.
     var warnings: [String] = []
 
     init(
@@ -39,10 +39,12 @@ struct Checkup {
         self.address = address
         checkVersion()
         checkNodes()
+        checkTicktime()
         checkFailover(within: failoverTime)
         checkExchanges()
         checkQueues()
         checkShippedPolicies()
+        checkOutcomeQueues()
         checkBindings()
         checkPublisherBindings()
         checkDeadLettering()
@@ -90,11 +92,18 @@ struct Checkup {
                 + "Use 3.13 or later in production.")
     }
 
+    /// Managed brokers do not offer this setting. ``checkFailover(within:)`` finds the values that are unsafe.
+    private mutating func checkTicktime() {
+        let ticktime = state.nodes.compactMap { $0.number("net_ticktime") }.max() ?? 0
+        guard state.nodes.count > 1, ticktime > Self.maxTicktime else { return }
+        warnings.append(
+            "The broker takes \(ticktime) s or more to detect a lost node, and work can pause meanwhile. "
+                + "If possible, set net_ticktime = 15 in rabbitmq.conf on all nodes.")
+    }
+
     private mutating func checkNodes() {
         let blocked = "nobody can publish, on any node, so the services wait"
         for node in state.nodes {
-            let ticktime = node.number("net_ticktime") ?? 0
-            let isSlow = state.nodes.count > 1 && ticktime > Self.maxTicktime
             let checks = [
                 (
                     !node.isTrue("running"), "is not running",
@@ -112,11 +121,6 @@ struct Checkup {
                     !node.texts("partitions").isEmpty,
                     "is cut off from \(node.texts("partitions").joined(separator: ", ")), and both sides go on",
                     "restart the nodes of the smaller side; set cluster_partition_handling = pause_minority"
-                ),
-                (
-                    isSlow,
-                    "takes \(ticktime) s and more to give up a node that is cut off; work stands still meanwhile",
-                    "set net_ticktime = 15 in rabbitmq.conf, the same on all nodes"
                 ),
             ]
             for (isWrong, problem, fix) in checks where isWrong { add("node \(node.name)", problem, fix: fix) }
@@ -148,7 +152,7 @@ struct Checkup {
                 add(
                     subject,
                     "has the alternate exchange \(alternate) by the policy \(policy): what no queue is bound for is not returned",
-                    fix: control("clear_policy '\(policy)'"))
+                    fix: "exclude this exchange from the policy \(policy)")
             }
         }
     }

@@ -116,7 +116,7 @@ struct Doctor: AsyncParsableCommand {
         if !json, let checkup {
             let well = "All well: \(checkup.summary)."
             Output.standard.line(findings.isEmpty ? well : "\(findings.count) wrong.")
-            for warning in checkup.warnings { Output.standard.line("Warning: \(warning)") }
+            for warning in checkup.warnings { Output.standard.line("Warning: \(warning.printable)") }
             if checkup.state.consumed == nil {
                 let unknown =
                     "Consumers are not checked, nor are stuck retry queues, because the broker's statistics are off; to see the consumers: "

@@ -3,7 +3,7 @@ import CarameloContract
 /// What this release needs in a broker. `./dev generate` writes `shipped.json` from the same source as the chart's
 /// `definitions.json` and `helm/publishers`.
 package enum ShippedDefinitions {
-    /// The users of the services, and `upstream`, `operator` and `monitor`, under their default names.
+    /// The users of the services, and `upstream`, `operator`, `monitor` and `chaos`, under their default names.
     package static let users = objects(in: "users").map(BrokerResource.init)
     /// The exchanges, queues, bindings and policies, and the permissions of ``users``.
     package static let all = Definition.Kind.allCases.flatMap { kind in
@@ -19,11 +19,22 @@ package enum ShippedDefinitions {
         name.wholeMatch(of: /[A-Za-z0-9_\-]{1,64}/.matchingSemantics(.unicodeScalar)) != nil
     }
 
-    /// A publisher's queue, binding and permissions.
+    /// Whether some version has shipped every pattern of a permission. Otherwise an operator has edited the permission.
+    /// - Parameter role: one of ``users``; `nil` if the permission belongs to a publisher.
+    package static func isUnedited(_ permission: BrokerResource, role: String?) -> Bool {
+        let name = role == nil ? permission.text("user") : "@"
+        let lines = Set(Embedded.permissions_tsv.split(separator: "\n").map { $0.replacing("@", with: name) })
+        return ["configure", "write", "read"].allSatisfy { field in
+            guard let pattern = permission.json[field]?.string else { return true }
+            return lines.contains("\(role ?? name)\t\(permission.text("exchange"))\t\(field)\t\(pattern)")
+        }
+    }
+
+    /// A publisher's policy, queue, binding and permissions.
     /// - Parameter name: a valid publisher name, which needs no escaping in JSON or in a regular expression.
     package static func publisher(_ name: String, isPaused: Bool, hasOldKeys: Bool) -> [Definition] {
         let sections: [(Definition.Kind, String)] = [
-            (.queue, "publisher_queues"), (.binding, "publisher_bindings"),
+            (.policy, "publisher_policies"), (.queue, "publisher_queues"), (.binding, "publisher_bindings"),
             (.topicPermission, hasOldKeys ? "publisher_old_topics" : "publisher_topics"),
             (.permission, isPaused ? "publisher_paused" : "publisher_permissions"),
         ]

@@ -74,3 +74,25 @@ def test_is_silent_on_a_busy_broker_and_finds_faults_that_setup_repairs(broker, 
 
     broker.publish("retry.5s", "missing")
     wait_for_findings(broker, {"queue retry.5s": "can't leave"})
+
+
+def test_shared_broker_fails_only_for_what_the_operator_can_repair(broker, traffic):
+    broker.bookings("publisher", "add", "shop-8")
+    for name in "dead-letter.store", "dead-letter.store.d803f1b1":
+        broker.api("PUT", "queues", VHOST, name, durable=True, arguments={"x-queue-type": "stream"})
+    broker.api("PUT", "queues", VHOST, "dead-letter.store.journal", durable=True,
+               arguments={"x-queue-type": "quorum", "x-single-active-consumer": True, "x-delivery-limit": 1_000_000})
+    for name in "retry.invoices", "pricing.competitors", "invoices.outcomes":
+        broker.api("PUT", "queues", VHOST, name, durable=True, arguments={"x-dead-letter-exchange": "nowhere"})
+    broker.api("PUT", "policies", VHOST, "provider", pattern=".*", priority=1, definition={"max-length-bytes": 1000})
+    eventually(lambda: "queue shop-8.outcomes is under policy provider" in doctor(broker).stdout, "the outcomes' limit is found")
+
+    broker.bookings(*SETUP, "--policy-priority", "2")
+    broker.bookings("publisher", "add", "shop-9")
+    broker.api("PUT", "operator-policies", VHOST, "plan", pattern=".*", definition={"max-length": 500_000})
+    eventually(lambda: "Warning: The queue pricing.accepted is under" in doctor(broker).stdout, "the provider's limit is named")
+    wait_for_findings(broker, {})
+    eventually(lambda: {queue["name"] for queue in broker.api("GET", "queues", VHOST) if not str(queue.get("policy")).startswith("caramelo-")}
+               <= {"theirs", "retry.invoices", "pricing.competitors", "invoices.outcomes"},
+               "Caramelo's policies apply to all its queues")
+    assert broker.api("GET", "queues", VHOST, "invoices.outcomes")["policy"] == "provider"

@@ -58,12 +58,22 @@ def test_life_cycle(broker):
 
 def test_setup_updates_permissions_and_keeps_states(broker, earlier_publishers):
     before = broker.snapshot()
-    broker.api("PUT", "topic-permissions", VHOST, "old", exchange="bookings", write=r"^(booking\.(request|cancel))$", read="^$")
-    broker.api("PUT", "topic-permissions", VHOST, "paused", exchange="bookings", write=r"^booking\.request$", read="^$")
-    broker.api("PUT", "permissions", VHOST, "paused", configure="", write="", read="")
+    keys_of_0_2 = r"^(booking\.(request|cancel|group|group_cancel)|query\.(booking|quote|destinations?|flights?)|query\.(bookings|report)\.old)$"
+    broker.api("PUT", "topic-permissions", VHOST, "old", exchange="bookings", write=keys_of_0_2, read="^$")
+    broker.api("PUT", "permissions", VHOST, "paused", configure=r"^amq\.gen-.*$", write=r"^(amq\.gen-.*)$",
+               read=r"^(booking_outcomes|paused\.outcomes|amq\.gen-.*)$")
     broker.bookings(*SETUP)
     assert broker.snapshot() == before
     assert listed(broker) == [("locked", "paused", "current"), ("old", "active", "old"), ("paused", "paused", "current")]
+
+
+def test_setup_keeps_narrowed_permissions(broker):
+    password = broker.bookings("publisher", "add", "shop-7")[0]["password"]
+    broker.api("PUT", "topic-permissions", VHOST, "shop-7", exchange="bookings", write=r"^query\.flights$", read="^$")
+    assert "bookings publisher resume shop-7" in broker.run("bookings", *SETUP).stderr
+    assert not may_publish(broker, password)
+    broker.bookings("publisher", "resume", "shop-7")
+    assert may_publish(broker, password)
 
 
 def test_removal_spares_other_virtual_hosts(broker, earlier_publishers):

@@ -1,6 +1,14 @@
 """`bookings broker setup`"""
 
+import json
+
+import pytest
+
+from harness import ROOT, output_of
+
 from .broker import SETUP, SHIPPED, USERS, VHOST
+
+RELEASES = dict(line.split() for line in (ROOT / "Tests/Checks/Releases/releases.txt").read_text().splitlines())
 
 
 def test_creates_the_shipped_definitions(rabbitmq):
@@ -23,7 +31,7 @@ def test_repairs_its_objects_and_keeps_other_objects_and_passwords(broker):
     broker.api("DELETE", "queues", VHOST, "assistant.questions")
     broker.api("DELETE", "exchanges", VHOST, "booking_outcomes")
     broker.api("PUT", "policies", VHOST, "caramelo-letters", pattern="^old$", definition={"max-length": 5})
-    broker.api("PUT", "permissions", VHOST, "pricing", configure="", write="", read="")
+    broker.api("PUT", "permissions", VHOST, "notifier", configure="", write="", read="")
     # This administrator has no permissions in the virtual host.
     done = broker.run("bookings", *SETUP, AMQP_URL_NOTIFIER=broker.url("notifier", "another"),
                       BROKER_ADMIN_URL=broker.admin_url("admin:secret"))
@@ -36,3 +44,40 @@ def test_sets_the_password_of_a_user_imported_without_one(broker):
     broker.api("POST", "definitions", users=[user for user in SHIPPED["users"] if user["name"] == "pricing"])
     broker.bookings(*SETUP, **broker.logins)
     assert broker.logs_in("pricing")
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_updates_the_permissions_of_a_release_without_logins(broker, release):
+    before = broker.snapshot()
+    released = json.loads(output_of("git", "-C", ROOT, "show", f"{RELEASES[release]}:helm/caramelo/files/definitions.json"))
+    for section in ("permissions", "topic_permissions"):
+        broker.api("POST", "definitions", **{section: [item | {"vhost": VHOST} for item in released[section] if item["user"] != "stats"]})
+    broker.bookings(*SETUP)
+    assert broker.snapshot() >= before
+
+
+@pytest.mark.parametrize("user", ["upstream", "operator", "pricing", "chaos"])
+@pytest.mark.parametrize("method, section, fields", [
+    ("DELETE", "permissions", {}),
+    ("PUT", "permissions", {"configure": "^$", "write": "^$", "read": "^$"}),
+    ("PUT", "topic-permissions", {"exchange": "bookings", "write": r"^query\.flights$", "read": "^$"})], ids=["cleared", "emptied", "narrowed"])
+def test_restores_removed_access_only_with_the_login(broker, user, method, section, fields):
+    before = broker.snapshot()
+    broker.api(method, section, VHOST, user, **fields)
+    restricted = broker.snapshot()
+    assert f"set AMQP_URL_{user.upper()}" in broker.run("bookings", *SETUP).stderr
+    assert broker.snapshot() == restricted
+    broker.bookings(*SETUP, **broker.logins)
+    assert broker.snapshot() == before
+
+
+@pytest.mark.parametrize("pattern, priority, kind, is_named", [
+    (".*", 0, "all", True), (r"\.outcomes$", 1, "queues", True), ("store", 7, "queues", True),
+    (".*", -1, "all", False), (".*", 1, "exchanges", False), ("^invoices", 1, "all", False)])
+def test_names_a_policy_that_displaces_its_own(broker, pattern, priority, kind, is_named):
+    broker.bookings("publisher", "add", "shop-7")
+    broker.api("PUT", "policies", VHOST, "provider", pattern=pattern, priority=priority, definition={"max-length": 8}, **{"apply-to": kind})
+    for options in ["--dry-run"], []:
+        warnings = broker.run("bookings", *SETUP, *options).stderr
+        assert ("provider" in warnings and f"--policy-priority {priority + 1}" in warnings) == is_named, warnings
+    assert broker.run("bookings", *SETUP, "--policy-priority", str(priority + 1)).stderr == ""

@@ -86,10 +86,10 @@ struct DoctorTests {
                     ("exchange bookings", "alternate exchange amq.fanout"),
                     ("binding booking_notifications → pricing.accepted", "none of ours"),
                     ("binding booking_notifications → bookings", "none of ours"),
-                    ("queue stats.old", "looks like ours"), ("queue theirs", "nowhere, which does not exist"),
                     ("queue retry.1min", "has a consumer"),
                 ], system)
-            #expect(try await !findings(system).contains { $0.subject.hasSuffix("→ theirs") })
+            #expect(try await !findings(system).contains { $0.subject.contains(/theirs|stats\.old/) })
+            #expect(try await doctor(system).output.contains("Warning: The queue stats.old"))
 
             for address in try await findings(system).map(\.mend) where address.hasPrefix("curl") {
                 // As it is told, but with the user.

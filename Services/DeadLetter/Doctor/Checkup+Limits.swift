@@ -1,0 +1,114 @@
+import CarameloContract
+import CarameloManagement
+import CarameloRuntime
+
+/// Finds policies that impose harmful limits on single queues.
+extension Checkup {
+    /// The policy keys that lose, refuse or divert messages, and how. Keys that harm only beyond a limit are checked
+    /// separately.
+    private static let harm: KeyValuePairs<String, String> = [
+        "message-ttl": "messages that wait longer are dropped",
+        "expires": "it is deleted when nobody has used it for a while",
+        "max-length": "what exceeds it is dropped or refused",
+        "max-length-bytes": "what exceeds it is dropped or refused",
+        "overflow": "what exceeds its limits is treated otherwise than declared",
+        "dead-letter-exchange": "messages leave it another way than declared",
+        "dead-letter-routing-key": "messages leave it another way than declared",
+        "dead-letter-strategy": "messages may be lost when they leave it",
+        "max-age": "old letters are deleted",
+    ]
+    /// The lowest harmless delivery limit, and RabbitMQ 4's default. A consumer's death counts as a redelivery, and
+    /// services quarantine a message after three.
+    private static let minDeliveryLimit = 20
+    /// While the inbox is full, booking-intake returns commands to their queue every two minutes. This limit allows
+    /// for more than a day.
+    private static let minCommandDeliveryLimit = 1000
+    /// The lowest harmless consumer timeout in milliseconds. Services wait three minutes for a dependency, and five for
+    /// a handler.
+    private static let minConsumerTimeout = 600_000
+
+    func hasLowLimit(_ queue: BrokerResource) -> Bool {
+        let lowest = Self.commandQueues.contains(queue.name) ? Self.minCommandDeliveryLimit : Self.minDeliveryLimit
+        return state.deliveryLimit(of: queue).map { $0 < lowest } ?? false
+    }
+
+    mutating func checkPolicies(of queue: BrokerResource) {
+        guard let policy = queue.table("effective_policy_definition") else { return }
+        var effects = Self.harm.filter { !Self.isHarmless($0.key, of: policy, on: queue.name) }
+        if hasLowLimit(queue) {
+            effects.append(
+                ("delivery-limit", "kills of a consumer count, too, so messages that harmed nobody are dropped"))
+        }
+        if Int(policy["consumer-timeout"] ?? "") ?? 0 < Self.minConsumerTimeout {
+            effects.append(("consumer-timeout", "messages that are still in work are given to another consumer"))
+        }
+        report(effects, of: policy, on: queue)
+    }
+
+    /// Finds policies that drop a publisher's outcomes earlier than the queue's own limits do.
+    mutating func checkOutcomeQueues() {
+        for (_, queue) in state.outcomeQueues {
+            guard let policy = queue.table("effective_policy_definition") else { continue }
+            let effects = Self.harm.filter { key, _ in
+                guard let limit = policy[key].flatMap({ Int($0) }) else { return false }
+                return limit < queue.arguments["x-" + key].flatMap { Int($0) } ?? .max
+            }
+            report(effects, of: policy, on: queue)
+        }
+    }
+
+    /// Reports the effects whose keys the policy has.
+    private mutating func report(
+        _ effects: [(key: String, value: String)], of policy: [String: String], on queue: BrokerResource
+    ) {
+        let effects = effects.filter { policy[$0.key] != nil }
+        guard !effects.isEmpty else { return }
+        var causes: [(name: String, fix: String)] = []
+        if let own = queue.policy {
+            causes.append(("policy \(own)", own.hasPrefix("caramelo-") ? Self.runSetup : Self.override(own)))
+        }
+        let imposed = queue.text("operator_policy")
+        if !imposed.isEmpty {
+            causes.append(("operator policy \(imposed)", "exclude this queue from the operator policy \(imposed)"))
+        }
+        let problem =
+            "is under \(causes.map(\.name).joined(separator: " and ")): "
+            + effects.map { "\($0.key) \(quoted(policy[$0.key] ?? "")): \($0.value)" }.joined(separator: "; ")
+        // Only the provider of a managed broker can lift such a limit, and only a long backlog reaches the limit.
+        if !imposed.isEmpty, queue.policy?.hasPrefix("caramelo-") != false,
+            effects.allSatisfy({ Self.lengthKeys.contains($0.key) })
+        {
+            warnings.append("The queue \(queue.name) \(problem).")
+        } else {
+            add("queue \(queue.name)", problem, fix: causes.map(\.fix).joined(separator: "; "))
+        }
+    }
+
+    /// The repair for a foreign policy, which other applications may need.
+    static func override(_ policy: String) -> String {
+        "\(runSetup) --policy-priority N with a higher priority than \(policy) has, or exclude Caramelo's queues from \(policy)"
+    }
+
+    private static let lengthKeys: Set<String> = ["max-length", "max-length-bytes", "overflow"]
+
+    /// The queues in which commands from other programs wait without a time limit.
+    private static let commandQueues = Set(
+        RouteTable.all.filter { $0.kind == .command && !$0.senders.isEmpty }
+            .flatMap { $0.queues + [$0.named?.queue].compactMap(\.self) }.filter(Topology.isGuarded))
+
+    /// Whether a policy key is harmless for a queue. Senders retry refused commands, queries and dead letters, and
+    /// expired commands may become dead letters.
+    private static func isHarmless(_ key: String, of policy: [String: String], on queue: String) -> Bool {
+        switch queue {
+        case _ where commandQueues.contains(queue):
+            lengthKeys.contains(key) && policy["overflow"] == "reject-publish"
+                || ["dead-letter-exchange", "dead-letter-strategy"].contains(key)
+                    && policy["dead-letter-exchange"] == Exchange.deadLetters
+        case QueueName.deadLetters:
+            lengthKeys.contains(key) && policy["overflow"] == "reject-publish"
+        case _ where Topology.isForQueries(queue):
+            lengthKeys.contains(key)
+        default: false
+        }
+    }
+}
