@@ -25,8 +25,8 @@ def _text(dumper, value):
 _Dumper.add_representer(str, _text)
 
 
-def render(*files: pathlib.Path, values: dict | None = None, folder: pathlib.Path = CHART) -> list:
-    """Renders the objects of a release `caramelo`. Later values files override earlier ones.
+def render(*files: pathlib.Path, values: dict | None = None, folder: pathlib.Path = CHART, release: str = "caramelo") -> list:
+    """Renders the objects of a release. Later values files override earlier ones.
 
     Raises HelmError if Helm refuses the values.
     """
@@ -36,7 +36,7 @@ def render(*files: pathlib.Path, values: dict | None = None, folder: pathlib.Pat
     _merge(merged, values or {})
     with tools.helm().Chart.load(str(folder)) as chart:
         chart.validate_schema(merged)
-        templates = chart.render(merged, name="caramelo", namespace=NAMESPACE)
+        templates = chart.render(merged, name=release, namespace=NAMESPACE)
     objects = []
     for name in sorted(templates):
         if name.endswith(".yaml"):

@@ -3,7 +3,7 @@
 # Unknown names are refused, so that a typo can't silently leave a default in place.
 
 # Don't set this. It tells a later chart which defaults `helm upgrade --reuse-values` has kept.
-defaultsRevision: 5
+defaultsRevision: 6
 
 # The airline's currency and time zone, for all services and Jobs (docs/operating/currency.md). Choose both before the
 # first start: the database keeps its first currency.
@@ -50,8 +50,8 @@ defaults:
     max: 8
     # keda: the target number of messages per replica. A bundle of up to 32 events counts as one.
     messagesPerReplica: 2000
-    # keda: also scale booking-intake by its inbox. Each booking, group, flight or destination with a command ready
-    # counts as one message. KEDA reads that number from booking-intake's metrics; see networkPolicy.kedaFrom.
+    # keda: also scale booking-intake by the commands in its inbox, and by the searches that wait in its replicas. KEDA
+    # reads both numbers from booking-intake's metrics; see networkPolicy.kedaFrom.
     inbox: true
     # hpa: per cent of the requested CPU.
     cpu: 70
@@ -85,8 +85,10 @@ services:
   candy-accounting: {}
   stats: {}
   assistant: {}
-  # The mail provider limits the rate of mails, so autoscaling rarely helps. values-production.yaml fixes the replicas.
-  notifier: {}
+  notifier:
+    # A message can be a bundle of 32 mails, and a replica sends about 80 mails a second. More replicas help only up to
+    # the mail provider's rate limit, so values-production.yaml fixes their number.
+    autoscaling: {messagesPerReplica: 50}
   dead-letter:
     replicas: 1
     autoscaling: {max: 2}
@@ -95,9 +97,9 @@ rabbitmq:
   # true: a single node in the cluster, to try it. false: your own broker.
   bundled: true
   # For your own broker: the Secret with its AMQP URLs. Each service has its own user (files/definitions.json), so the
-  # Secret has a URL under each service's name. It also has one under `upstream` for `helm test`, and one under
-  # `management` for KEDA, such as http://user:password@host:15672/vhost. Separate the AMQP URLs of a cluster's nodes
-  # by commas.
+  # Secret has a URL under each service's name. It also has one under `upstream` or `operator` for `helm test`, one
+  # under `chaos` for the chaos Job, and one under `management` for KEDA, such as
+  # http://user:password@host:15672/vhost. Separate the AMQP URLs of a cluster's nodes by commas.
   urlSecret: ""
   # declare: each service declares exchanges and queues. check: the services' users need no permission for that, and the
   # services wait until the broker has been set up (see brokerSetup).
@@ -113,12 +115,13 @@ rabbitmq:
 
 # Runs `bookings broker setup` on your own broker before each installation and upgrade. The command creates or updates
 # the topology, the policies and the users. A missing user gets the password of its URL in rabbitmq.urlSecret.
+# Every user in that Secret gets its permissions back, so remove a user's key before you lock that user out.
 brokerSetup:
   # The Secret whose key `url` is the management API with an administrator's login, such as
   # https://admin:password@host:15671. Only the setup Job reads this Secret. Empty: you set up the broker yourself.
   adminSecret: ""
-  # The priority of Caramelo's policies, for a broker with default policies that would displace them. Unset: existing
-  # policies keep their priority, and new policies get 0.
+  # The priority of Caramelo's policies, for a broker with default policies that would displace them. Unset: their
+  # present priority, or 0.
   # policyPriority: 10
 
 # Runs `dead-letter doctor` on a schedule, to find missing bindings, displaced policies and stuck retry queues. With your

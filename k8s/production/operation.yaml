@@ -16,10 +16,6 @@ spec:
     name: caramelo-booking-intake
   minReplicaCount: 2
   maxReplicaCount: 8
-  fallback:
-    failureThreshold: 4
-    replicas: 2
-    behavior: currentReplicasIfHigher
   advanced:
     horizontalPodAutoscalerConfig:
       behavior:
@@ -90,11 +86,27 @@ spec:
         queueName: booking-intake.mails
         mode: QueueLength
         value: '2000'
+    - type: rabbitmq
+      authenticationRef:
+        name: caramelo-management
+      metadata:
+        protocol: http
+        excludeUnacknowledged: 'false'
+        queueName: booking-intake.lists
+        mode: QueueLength
+        value: '2000'
     - type: metrics-api
       metadata:
         url: http://caramelo-booking-intake.caramelo.svc:8080/metrics
         format: prometheus
         valueLocation: caramelo_inbox_ready_subjects
+        targetValue: '2000'
+    - type: metrics-api
+      metricType: Value
+      metadata:
+        url: http://caramelo-booking-intake.caramelo.svc:8080/metrics
+        format: prometheus
+        valueLocation: caramelo_read_ahead_queries
         targetValue: '2000'
 ---
 apiVersion: v1
@@ -134,10 +146,6 @@ spec:
     name: caramelo-candy-accounting
   minReplicaCount: 2
   maxReplicaCount: 8
-  fallback:
-    failureThreshold: 4
-    replicas: 2
-    behavior: currentReplicasIfHigher
   advanced:
     horizontalPodAutoscalerConfig:
       behavior:
@@ -180,10 +188,6 @@ spec:
     name: caramelo-notifier
   minReplicaCount: 2
   maxReplicaCount: 2
-  fallback:
-    failureThreshold: 4
-    replicas: 2
-    behavior: currentReplicasIfHigher
   advanced:
     horizontalPodAutoscalerConfig:
       behavior:
@@ -208,7 +212,7 @@ spec:
         excludeUnacknowledged: 'false'
         queueName: notifier.settled
         mode: QueueLength
-        value: '2000'
+        value: '50'
     - type: rabbitmq
       authenticationRef:
         name: caramelo-management
@@ -217,7 +221,7 @@ spec:
         excludeUnacknowledged: 'false'
         queueName: notifier.changed
         mode: QueueLength
-        value: '2000'
+        value: '50'
     - type: rabbitmq
       authenticationRef:
         name: caramelo-management
@@ -226,7 +230,7 @@ spec:
         excludeUnacknowledged: 'false'
         queueName: notifier.resends
         mode: QueueLength
-        value: '2000'
+        value: '50'
     - type: rabbitmq
       authenticationRef:
         name: caramelo-management
@@ -235,7 +239,7 @@ spec:
         excludeUnacknowledged: 'false'
         queueName: notifier.welcomes
         mode: QueueLength
-        value: '2000'
+        value: '50'
 ---
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
@@ -253,10 +257,6 @@ spec:
     name: caramelo-pricing
   minReplicaCount: 2
   maxReplicaCount: 8
-  fallback:
-    failureThreshold: 4
-    replicas: 2
-    behavior: currentReplicasIfHigher
   advanced:
     horizontalPodAutoscalerConfig:
       behavior:
@@ -299,10 +299,6 @@ spec:
     name: caramelo-stats
   minReplicaCount: 2
   maxReplicaCount: 8
-  fallback:
-    failureThreshold: 4
-    replicas: 2
-    behavior: currentReplicasIfHigher
   advanced:
     horizontalPodAutoscalerConfig:
       behavior:

@@ -140,6 +140,8 @@ final class DeliveryBuffer: Sendable {
     var hasFinished: Bool { state.withLock { !$0.finished.isEmpty } }
     /// The messages that wait for a worker.
     var all: [Delivery] { state.withLock { $0.deliveries.all } }
+    /// How many messages wait for a worker.
+    var count: Int { state.withLock { $0.deliveries.count } }
     /// The message that is handled next.
     var first: Delivery? { state.withLock { $0.deliveries.first } }
     /// How many messages were ready in the queue at the last check; `nil` before the first.

@@ -27,9 +27,14 @@ def test_access_is_given_only_where_needed(objects, text, expected):
     assert {key for key, found in objects.items() if text in json.dumps(found)} == expected
 
 
-def test_page_names_every_user():
+def test_page_names_every_user_that_an_installation_needs():
     users = {user["name"] for user in json.loads(read(definitions.FILE))["users"]}
-    assert set(re.search(r"for user in (.*);", read(PRODUCTION_PAGE))[1].split()) == users - {"monitor"}
+    assert set(re.search(r"for user in (.*);", read(PRODUCTION_PAGE))[1].split()) == users - {"monitor", "upstream"}
+
+
+def test_setup_hook_suits_flux_and_keeps_its_log(objects):
+    assert "hook-output-log-policy" not in json.dumps(list(objects.values()))
+    assert objects["Job", SETUP]["metadata"]["annotations"]["helm.sh/hook-delete-policy"] == "before-hook-creation"
 
 
 @pytest.mark.parametrize("statuses, status, attempts", [("0", 0, 1), ("1", 1, 1), ("440", 0, 3), ("41", 1, 2), ("4444440", 4, 6)])

@@ -63,9 +63,16 @@ def test_keda_ignores_queues_with_a_single_consumer():
     assert not single & {trigger["queueName"] for _, trigger in _triggers(_production({}), "rabbitmq")}
 
 
-def test_keda_can_read_the_backlog_of_the_inbox():
+def test_keda_accepts_the_longest_names():
+    objects = chart.render(kustomize.PRODUCTION_FILE, release="caramelo-" + "x" * 40)
+    for found in (found for found in objects if found["kind"] == "ScaledObject"):
+        assert len(found["spec"]["advanced"]["horizontalPodAutoscalerConfig"].get("name", "keda-hpa-" + found["metadata"]["name"])) <= 63
+
+
+@pytest.mark.parametrize("metric", ["caramelo_inbox_ready_subjects", "caramelo_read_ahead_queries"])
+def test_keda_can_read_the_backlogs_inside_booking_intake(metric):
     objects = _production({})
-    ((scaled, trigger),) = _triggers(objects, "metrics-api")
+    ((scaled, trigger),) = [found for found in _triggers(objects, "metrics-api") if found[1]["valueLocation"] == metric]
     service, pod = objects["Service", INTAKE]["spec"], objects["Deployment", INTAKE]["spec"]["template"]
     (port,) = service["ports"]
     assert (scaled, trigger["url"]) == (INTAKE, f"http://{INTAKE}.{chart.NAMESPACE}.svc:{port['port']}/metrics")

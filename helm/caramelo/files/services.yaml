@@ -9,7 +9,7 @@
 #   checks     the topic exchanges that its messages reach only through a binding; it may check that they exist
 booking-intake:
   queues: [booking-intake.requests, booking-intake.priced, booking-intake.records, booking-intake.groups,
-           booking-intake.holds, booking-intake.mails]
+           booking-intake.holds, booking-intake.mails, booking-intake.lists]
   servers: [postgresql]
   publishes: [booking.accepted, booking.recorded, booking.replayed, customer.forgotten, figures.replay, figures.settled,
               loyalty.awarded, mail.requested, quote.fared,

@@ -17,14 +17,12 @@ spec:
   scaleTargetRef: {name: {{ $full }}}
   minReplicaCount: {{ $service.autoscaling.min }}
   maxReplicaCount: {{ include "caramelo.maxReplicas" $service }}
-  # While a trigger can't be read: as many as there are, and `min` at least. This needs KEDA 2.17.1: `behavior` is
-  # new in 2.17.0, whose webhook refuses a fallback for triggers without a metricType.
-  fallback:
-    failureThreshold: 4
-    replicas: {{ $service.autoscaling.min }}
-    behavior: currentReplicasIfHigher
   advanced:
     horizontalPodAutoscalerConfig:
+      {{- /* KEDA refuses an object if its default name for the autoscaler, keda-hpa-NAME, exceeds 63 characters. */}}
+      {{- if gt (len $full) 54 }}
+      name: {{ $full }}
+      {{- end }}
       behavior: {{- include "caramelo.scaling" $ | nindent 8 }}
   triggers:
     {{- range $facts.queues }}
@@ -46,6 +44,14 @@ spec:
         url: http://{{ $full }}.{{ $.Release.Namespace }}.svc:8080/metrics
         format: prometheus
         valueLocation: caramelo_inbox_ready_subjects
+        targetValue: {{ $service.autoscaling.messagesPerReplica | quote }}
+    # Searches wait inside the replicas. These share them equally, so any replica's number is the number per replica.
+    - type: metrics-api
+      metricType: Value
+      metadata:
+        url: http://{{ $full }}.{{ $.Release.Namespace }}.svc:8080/metrics
+        format: prometheus
+        valueLocation: caramelo_read_ahead_queries
         targetValue: {{ $service.autoscaling.messagesPerReplica | quote }}
 ---
 apiVersion: v1

@@ -33,11 +33,11 @@ metadata:
   labels: {{- include "caramelo.labels" $label | nindent 4 }}
   annotations:
     helm.sh/hook: pre-install,pre-upgrade
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
-    helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
+    # The Job stays, so that its log can be read. Helm's hook-output-log-policy would crash Flux's Helm controller.
+    helm.sh/hook-delete-policy: before-hook-creation
 spec:
   backoffLimit: 0
-  # `helm uninstall` does not delete a hook that has failed or could not start.
+  # `helm uninstall` does not delete a hook.
   activeDeadlineSeconds: 900
   ttlSecondsAfterFinished: 86400
   template:

@@ -28,6 +28,11 @@ fi
 retry bookings request --id "$id" --name "Helm test" --age 30 --email "$EMAIL" --destination="$destination" --timeout 10
 bookings cancel "$id" --timeout 60` }}
 {{- end }}
+{{- $login := dict "user" "upstream" }}
+{{- with .Values.rabbitmq.urlSecret }}
+{{- $login = dict "secretEnv" (include "caramelo.testLogins" .) }}
+{{- $script = print `export AMQP_URL="${UPSTREAM_URL:-${OPERATOR_URL:?the Secret needs the key upstream or operator}}"` "\n" $script }}
+{{- end }}
 apiVersion: v1
 kind: Pod
 metadata:
@@ -42,4 +47,10 @@ metadata:
     checkov.io/skip1: CKV_K8S_8=it runs once and ends
     checkov.io/skip2: CKV_K8S_9=likewise
 spec:
-  {{- include "caramelo.clientPod" (dict "root" . "name" "booking" "user" "upstream" "script" $script "env" (dict "EMAIL" .Values.testEmail) "memory" "128Mi") | nindent 2 }}
+  {{- include "caramelo.clientPod" (dict "root" . "name" "booking" "user" $login.user "secretEnv" $login.secretEnv "script" $script "env" (dict "EMAIL" .Values.testEmail) "memory" "128Mi") | nindent 2 }}
+
+{{/* The logins of which the test needs one. The argument is the Secret's name. */}}
+{{- define "caramelo.testLogins" -}}
+- {name: UPSTREAM_URL, valueFrom: {secretKeyRef: {name: {{ . }}, key: upstream, optional: true}}}
+- {name: OPERATOR_URL, valueFrom: {secretKeyRef: {name: {{ . }}, key: operator, optional: true}}}
+{{- end }}
