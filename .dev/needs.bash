@@ -13,7 +13,7 @@ declare -rA PACKAGES_OF=(
     [alerts]="$PYTEST $MAIL prometheus python3-pika"
     [browser]='chromium python3-websocket'
     [chart]="$PYTEST prometheus python3-pika python3-venv"
-    [kubernetes]="$MAIL iproute2 iptables prometheus python3-venv python3-yaml"
+    [kubernetes]='iproute2 iptables openssl python3-pika'
     [packaging]='debootstrap patchelf'
     [examples]="$PYTEST amqp-tools openssl python3-pika python3-aio-pika python3-psycopg2
         golang-go golang-github-rabbitmq-amqp091-go-dev golang-github-lib-pq-dev

@@ -12,7 +12,7 @@ python_tests() { /usr/bin/python3 -m pytest --verbose -m "${marker:-not long}" "
 long_python_tests() { marker=long python_tests "$@"; }
 
 # Never in a cluster that somebody's shell happens to name.
-test_kubernetes() { KUBECONFIG='' Tests/Checks/Kubernetes/check "$@"; }
+test_kubernetes() { KUBECONFIG=$kubeconfig Tests/Checks/Kubernetes/check "$@"; }
 
 # --- Chaos -----------------------------------------------------------------------------------------------------------
 

@@ -3,7 +3,7 @@
 readonly TIERS=(edit ci release)
 
 test_command() {
-    local folder=$local/test names=() filters=() all='' list='' no_skips='' verbose='' debug='' resume=''
+    local folder=$local/test names=() filters=() all='' list='' no_skips='' verbose='' debug='' resume='' kubeconfig=''
     read_test_options "$@"
     if [[ -n $list ]]; then for_each_part print_part && return; fi
     if [[ -n $all ]]; then export CARAMELO_TEST_ALL=1; else export CARAMELO_SMALL_BROKER=1; fi
@@ -24,12 +24,16 @@ read_test_options() {
     while (($#)); do
         case $1 in
             --no-skips) no_skips=1 ;;
-            --filter | --servers)
+            --filter | --servers | --kubeconfig)
                 (($# > 1)) || wrong_usage "$1 needs a value"
                 set -- "$1=$2" "${@:3}"
                 continue
                 ;;
             --filter=*) filters+=("${1#*=}") ;;
+            --kubeconfig=*)
+                kubeconfig=${1#*=}
+                [[ -n ${CARAMELO_IMAGE:-} ]] || wrong_usage "--kubeconfig needs CARAMELO_IMAGE, an image that the nodes can get"
+                ;;
             --servers=*)
                 [[ ${1#*=} =~ ^[a-z]+$ ]] || wrong_usage "--servers needs the name of a Debian release, such as trixie"
                 ((EUID == 0)) || die "--servers needs root: the servers run below another root folder"
@@ -77,6 +81,7 @@ part() {
     if [[ -n $has_tier ]] && ! is_named "$part_tier"; then return; fi
     if [[ -n $has_group ]] && ! is_named "$part_group"; then return; fi
     if [[ -n $debug && $part_programs == release ]]; then part_programs=debug; fi
+    if [[ -n ${kubeconfig:-} ]] && part_has kubernetes; then part_programs=none; fi
     "$visit" "${@:6}"
 }
 

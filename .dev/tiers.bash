@@ -84,6 +84,7 @@ declare_parts() {
     part release kubernetes-ipv6 release kubernetes "An IPv6-only cluster" test_kubernetes --ipv6
     part release kubernetes-ipv6 release kubernetes "A dual-stack cluster" test_kubernetes --dual-stack
     part release kubernetes-prod release kubernetes "The manual's steps to production" test_kubernetes --production
+    part release kubernetes-keda none kubernetes "Scaling by KEDA" test_kubernetes --keda
     part release package none root,packaging "The Debian package in an empty Debian" test_package
     for debian in bookworm forky; do
         part release shipped release root,tests,packaging "The release build with the C libraries of $debian" \

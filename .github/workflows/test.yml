@@ -1,5 +1,5 @@
 # Each push runs the first two tiers of `./dev test` in one job, which builds once. The release tier runs at night or on
-# request, with one job for each group. The groups `kubernetes*` need cgroups v1, which GitHub's runners lack.
+# request, with one job for each group. The Kubernetes checks run in kind, because their own cluster needs cgroups v1.
 name: Test
 
 on:
@@ -70,3 +70,31 @@ jobs:
           name: logs-${{ matrix.group }}
           path: .local/*-logs
           include-hidden-files: true
+
+  kubernetes:
+    name: kubernetes ${{ matrix.option }}
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        option: [--all, --production, --keda]
+    env:
+      CARAMELO_IMAGE: caramelo:check
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The upgrades begin with the charts of earlier releases.
+          fetch-depth: 0
+      - run: sudo apt-get update && sudo apt-get install -y python3-pika
+      - run: docker build -f Services/Dockerfile -t "$CARAMELO_IMAGE" .
+      - uses: azure/setup-helm@v4
+      - uses: helm/kind-action@v1
+        with:
+          cluster_name: kind
+      - run: kind load docker-image "$CARAMELO_IMAGE"
+      - run: helm install keda keda --repo https://kedacore.github.io/charts -n keda --create-namespace --wait
+      - env:
+          OPTION: ${{ matrix.option }}
+        run: KUBECONFIG=$HOME/.kube/config Tests/Checks/Kubernetes/check "$OPTION"

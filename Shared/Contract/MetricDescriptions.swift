@@ -25,6 +25,8 @@ package enum MetricDescriptions {
             "Failures after the usual delays of messages that are tried for days, such as mails to full mailboxes.",
         "caramelo.quarantine.ended_processes": "Processes that a message in quarantine ended.",
         "caramelo.quarantined.messages": "Messages put apart because they may have killed their consumer.",
+        "caramelo.read_ahead_queries":
+            "Queries that wait in this replica, and no longer count in their queue's length.",
         "caramelo.ready": "Whether this replica is ready, as /readyz reports it.",
         "caramelo.reconnects": "Connections to the broker that had to be made anew.",
         "caramelo.retried.messages": "Messages that failed and are tried again, by how often they have failed.",

@@ -13,12 +13,13 @@ start_load() {
 
 has_logged() { [[ $(in_cluster logs job/chaos) == *"$1"* ]]; }
 
-job_is() { [[ $(in_cluster get job chaos -o 'jsonpath={.status.conditions[?(@.status=="True")].type}') =~ $1 ]]; }
+# job_is JOB CONDITION
+job_is() { [[ $(in_cluster get job "$1" -o 'jsonpath={.status.conditions[?(@.status=="True")].type}') =~ $2 ]]; }
 
 judge_load() {
     in_cluster logs -f job/chaos
-    eventually job_is 'Complete|Failed'
-    job_is Complete
+    eventually job_is chaos 'Complete|Failed'
+    job_is chaos Complete
     in_cluster logs job/chaos --tail 1 | jq -e '.findings == [] and .counts.confirmed > 0'
 }
 

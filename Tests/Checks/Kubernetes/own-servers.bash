@@ -1,25 +1,20 @@
 # The chart with an operator's own servers, and the loss of one of three nodes of RabbitMQ.
 
-control() { in_cluster exec broker-1 -- rabbitmqctl --timeout "$hang" -q "$@"; }
+control() { kubectl -n "$own_namespace" exec broker-1 -- rabbitmqctl --timeout "$hang" -q "$@"; }
 
 # start_own_servers NODES_OF_RABBITMQ
 start_own_servers() {
-    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=servers -keyout "$scratch/tls.key" -out "$scratch/ca.crt" \
-        -addext "subjectAltName=DNS:servers,DNS:*.example.com,$(seq -s , -f DNS:broker-%g "$1")"
     jq '.users[] |= {name, tags, password: "secret"}' helm/caramelo/files/definitions.json >"$scratch/definitions.json"
     in_cluster create secret generic servers --from-file="$scratch"/{tls.key,ca.crt,definitions.json}
     sed "s/NODE/${own:+kube-1}/" "$here/servers.yaml" | in_cluster apply -f -
     start_brokers "$1"
 }
 
-# with_own_servers NODES_OF_RABBITMQ: with definitions.json instead of the setup hook, and the user of docs/operating/chaos.md.
+# with_own_servers NODES_OF_RABBITMQ: with definitions.json instead of the setup hook.
 with_own_servers() {
     local user
     start_own_servers "$1"
     control import_definitions /files/definitions.json
-    control add_user chaos secret
-    control set_permissions chaos '^caramelo-chaos-.*$' '^(bookings|caramelo-chaos-.*)$' \
-        '^(bookings|booking_notifications|booking_outcomes|customer_events|caramelo-chaos-.*)$'
     for user in "${services[@]}" upstream chaos; do echo "$user=$(broker_urls "$user" "$1")"; done |
         in_cluster create secret generic caramelo-rabbitmq --from-env-file=/dev/stdin
     in_cluster create secret generic caramelo-postgresql --from-literal=url=postgres://bookings:secret@servers/bookings

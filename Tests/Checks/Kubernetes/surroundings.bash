@@ -9,22 +9,6 @@ keeps_replicas() {
     helm rollback caramelo -n "$namespace"
 }
 
-scales_by_keda() {
-    local keda
-    keda=$(kubectl get crd scaledobjects.keda.sh --ignore-not-found -o name)
-    [[ -n $keda ]] || unsupported "this cluster has no KEDA"
-    upgrade --set services.booking-intake.autoscaling.type=keda,services.booking-intake.autoscaling.messagesPerReplica=100
-    under_load 120 make_backlog
-}
-
-make_backlog() {
-    in_cluster scale statefulset/caramelo-postgresql --replicas 0
-    eventually has_more_replicas
-    in_cluster scale statefulset/caramelo-postgresql --replicas 1
-}
-
-has_more_replicas() { (($(replicas_of booking-intake) > 2)); }
-
 # Redis may connect to nobody. If it can, although its policy says so, no policy has an effect here.
 keeps_strangers_out() {
     local in_redis=(in_cluster exec caramelo-redis-0 -- bash -c) broker answer
@@ -40,44 +24,50 @@ keeps_strangers_out() {
 
 shows_pages() {
     local page
-    "$here/cluster" ingress "$own"
+    if [[ -n $own ]]; then
+        "$here/cluster" ingress "$own"
+    elif ! kubectl get ingressclass -o json | grep is-default-class; then
+        unsupported "this cluster has no default ingress controller"
+    fi
     openssl rand -hex 16 | in_cluster create secret generic pages --from-file=token=/dev/stdin
     for page in figures deadLetter; do
         upgrade --set "${page}Page.tokenSecret=pages,${page}Ingress.enabled=true,${page}Ingress.host=${page,,}.example.com"
     done
     are_ready
     for page in figures deadletter; do
-        eventually answers "$page" login 200
-        answers "$page" metrics '40[34]'
+        eventually fetch_page "$page" login
+        grep 'HTTP Error 40[34]' <(fetch_page "$page" metrics 2>&1)
     done
 }
 
-# answers PAGE PATH STATUS
-answers() {
-    [[ $(nsenter --net=/run/netns/kube-1 curl -s -o /dev/null -w '%{http_code}' -m "$hang" --noproxy '*' \
-        -H "Host: $1.example.com" "http://127.0.0.1/$2") =~ $3 ]]
+# fetch_page PAGE PATH
+fetch_page() {
+    local address
+    address=$(in_cluster get ingress -o json | jq -er '.items[0].status.loadBalancer.ingress[0] | .ip // .hostname') &&
+        fetch "http://$address/$2" "$1.example.com"
+}
+
+# addresses_of COMPONENT FIELD: prints a field of its pods' status as the hosts of URLs.
+addresses_of() {
+    in_cluster get pods -l "app.kubernetes.io/component=$1" -o json |
+        jq -r ".items[].status | $2"' // empty | if contains(":") then "[\(.)]" else . end'
 }
 
 # The kubelet probes a pod's first address only, and nothing probes these ports of the broker.
 answers_at_all_addresses() {
-    local service
-    for service in "${services[@]}"; do answers_at "$service" 8080/metrics; done
-    answers_at rabbitmq 15692/metrics
-    answers_at rabbitmq 15672/
+    local service address addresses
+    for service in "${services[@]}"; do
+        for address in $(addresses_of "$service" '.podIPs[].ip'); do fetch "http://$address:8080/metrics"; done
+    done
+    mapfile -t addresses < <(addresses_of rabbitmq '.podIPs[].ip')
+    [[ -z $own ]] || ((${#addresses[@]} == $(wc -w <<<"${families//,/ }")))
+    for address in "${addresses[@]}"; do
+        fetch "http://$address:15692/metrics"
+        # The network policy keeps other pods from the management API.
+        in_cluster exec caramelo-rabbitmq-0 -- bash -c ": </dev/tcp/${address//[\[\]]/}/15672"
+    done
     # Where pods have no IPv6 the kernel may lack it, so a service must not ask for it. 1F90 is port 8080.
-    if [[ $families == IPv4 ]]; then
+    if [[ ${addresses[*]} != *:* ]]; then
         in_cluster exec deployment/caramelo-pricing -- cat /proc/net/tcp | grep ' 00000000:1F90 '
     fi
-}
-
-# answers_at COMPONENT PORT/PATH
-answers_at() {
-    local addresses address
-    read -ra addresses < <(in_cluster get pods -l "app.kubernetes.io/component=$1" \
-        -o 'jsonpath={.items[0].status.podIPs[*].ip}{"\n"}')
-    ((${#addresses[@]} == $(wc -w <<<"${families//,/ }")))
-    for address in "${addresses[@]}"; do
-        if [[ $address == *:* ]]; then address=[$address]; fi
-        nsenter --net=/run/netns/kube-1 curl -fsS -o /dev/null -m "$hang" --noproxy '*' "http://$address:$2"
-    done
 }
