@@ -4,7 +4,7 @@ kind: Service
 metadata: {name: mail}
 spec:
   selector: {app: tools}
-  ports: [{port: 587, targetPort: 2587}]
+  ports: [{port: 587}]
 ---
 apiVersion: v1
 kind: Pod
@@ -12,13 +12,14 @@ metadata: {name: tools, labels: {app: tools, caramelo/upstream: "true"}}
 spec:
   nodeName: "NODE"
   terminationGracePeriodSeconds: 0
-  securityContext: {runAsNonRoot: true, runAsUser: 999, runAsGroup: 999, fsGroup: 999, seccompProfile: {type: RuntimeDefault}}
+  securityContext: {runAsNonRoot: true, runAsUser: 999, runAsGroup: 999, fsGroup: 999, seccompProfile: {type: RuntimeDefault},
+                    sysctls: [{name: net.ipv4.ip_unprivileged_port_start, value: "587"}]}
   containers:
     - name: python
       image: python:3-slim
       command: [python3, -u, /files/mail-server, /files/ca.crt, /files/tls.key]
       env: [{name: PYTHONPATH, value: /files/pika.zip}]
-      readinessProbe: {tcpSocket: {port: 2587}, periodSeconds: 5}
+      readinessProbe: {tcpSocket: {port: 587}, periodSeconds: 5}
       securityContext: &restricted {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
       volumeMounts: &mounts [{name: files, mountPath: /files}, {name: work, mountPath: /tmp}]
     - name: caramelo
