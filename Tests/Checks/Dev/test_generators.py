@@ -21,7 +21,7 @@ SERVICE = "luggage:\n  queues: [luggage.checked]\n  servers: []\n  publishes: []
 @pytest.fixture
 def sources(checkout):
     output_of("cp", "-r", "--parents", "k8s", "docker-compose.yml", "Services/Dockerfile", "Services/Package", "Shared/AsyncAPI",
-              "Shared/Drivers/Management/shipped.json", checkout, cwd=ROOT)
+              "Shared/Drivers/Management", checkout, cwd=ROOT)
     return checkout
 
 
