@@ -53,7 +53,7 @@ def test_new_query_and_service(sources):
     assert "schemas/query.secrets.answer.json" in (contract / "answers.yaml").read_text()
     definitions = json.loads((chart / "definitions.json").read_bytes())
     assert [permission["user"] for permission in definitions["topic_permissions"]
-            if permission["exchange"] == "bookings" and re.search(permission["write"], "query.secrets")] == ["operator"]
+            if permission["exchange"] == "bookings" and re.search(permission["write"], "query.secrets")] == ["operator", "chaos"]
     assert ("stats.queries", "query.secrets") in [(row["destination"], row["routing_key"]) for row in definitions["bindings"]]
     assert "luggage.checked.quarantine" in [queue["name"] for queue in definitions["queues"]]
     assert r"luggage\\.checked" in (chart / "alerts.yaml").read_text()
