@@ -1,9 +1,9 @@
 # Runs the commands of docs/operating/production.md and chaos.md, with the names of the check's servers and namespace.
 
-# code_in PAGE HEADING: the code blocks of the sections whose headings match a regular expression.
+# code_in PAGE HEADING: the code blocks with a language in the sections whose headings match a regular expression.
 code_in() {
-    awk -v heading="^#+ $2" '/^```/ { code = !code; next } !code && /^#/ { wanted = $0 ~ heading } wanted && code' \
-        "docs/operating/$1.md"
+    awk -v heading="^#+ $2" '/^```/ { code = !code; language = substr($0, 4); next }
+        !code && /^#/ { wanted = $0 ~ heading } wanted && code && language' "docs/operating/$1.md"
 }
 
 # follow PAGE HEADING: in a folder that stands for the operator's checkout.
