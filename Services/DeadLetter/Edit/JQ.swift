@@ -19,8 +19,8 @@ enum JQ {
     private static let maxCPUSeconds = 5
     private static let maxMemoryKiB = 98_304
     private static let maxOutputBytes = 8 << 20
-    /// How long jq may go without writing a result.
-    private static let idleTimeout = Duration.seconds(10)
+    /// How long jq may go without writing a result. Tests raise this limit, because they starve each other of threads.
+    @TaskLocal static var idleTimeout = Duration.seconds(10)
 
     /// The path of the installed jq, if there is one.
     static var path: String? {

@@ -52,7 +52,7 @@ struct UnpackingTests {
 @Suite("Programs in jq", .enabled(if: JQ.path != nil, "jq is not installed"))
 struct JQTests {
     private func run(_ program: String, _ texts: String...) async throws -> [String] {
-        try await JQ.run(program, on: texts).map { result in
+        try await JQ.$idleTimeout.withValue(.hang) { try await JQ.run(program, on: texts) }.map { result in
             switch result {
             case .success(let bytes): String(decoding: bytes, as: UTF8.self)
             case .failure(let failure): "✘ \(failure)"
