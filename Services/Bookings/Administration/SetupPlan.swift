@@ -70,10 +70,8 @@ struct SetupPlan {
         let permissions = ShippedDefinitions.all.filter { $0.user == role.name }.map { $0.setting("user", to: name) }
         // A name such as `stats` or `operator` does not prove that the user is Caramelo's.
         let isOurs = permissions.contains { wanted in
-            inventory[wanted].map {
-                wanted.kind == .topicPermission || ShippedDefinitions.isUnedited($0, role: role.name)
-            }
-                ?? false
+            guard let actual = inventory[wanted] else { return false }
+            return wanted.kind == .topicPermission || ShippedDefinitions.isUnedited(actual, role: role.name)
         }
         if let login {
             plan(login, tags: role.texts("tags"), isOurs: isOurs)

@@ -86,7 +86,7 @@ extension Checkup {
 
     /// The repair for a foreign policy, which other applications may need.
     static func override(_ policy: String) -> String {
-        "\(runSetup) --policy-priority N with a higher priority than \(policy) has, or exclude Caramelo's queues from \(policy)"
+        "\(runSetup) --policy-priority N with a higher priority, or exclude Caramelo's queues from \(policy)"
     }
 
     private static let lengthKeys: Set<String> = ["max-length", "max-length-bytes", "overflow"]
