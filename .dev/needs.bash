@@ -48,6 +48,8 @@ print_needs() { say "${part_needs//,/$'\n'}"; }
 # The Swift tests themselves are always a debug build.
 print_builds() {
     if part_has modules; then say debug:edit && return; fi
+    # Another cluster runs the image in CARAMELO_IMAGE.
+    if [[ -n $kubeconfig ]] && part_has kubernetes; then return; fi
     if part_has broken; then say debug:all; fi
     if part_has tests; then say debug:usual; fi
     if part_has bench; then say "$part_programs:bench"; fi

@@ -81,7 +81,6 @@ part() {
     if [[ -n $has_tier ]] && ! is_named "$part_tier"; then return; fi
     if [[ -n $has_group ]] && ! is_named "$part_group"; then return; fi
     if [[ -n $debug && $part_programs == release ]]; then part_programs=debug; fi
-    if [[ -n ${kubeconfig:-} ]] && part_has kubernetes; then part_programs=none; fi
     "$visit" "${@:6}"
 }
 

@@ -8,7 +8,8 @@ spec:
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: tools, labels: {app: tools, caramelo/upstream: "true"}}
+# The drains spare pods of the component `test`.
+metadata: {name: tools, labels: {app: tools, app.kubernetes.io/component: test, caramelo/upstream: "true"}}
 spec:
   nodeName: "NODE"
   terminationGracePeriodSeconds: 0
