@@ -24,29 +24,23 @@ struct ChaosVerdictTests {
         var unhealthy: Set<String?> { Set(findings.filter { $0["kind"] == "unhealthy" }.map { $0["subject"] }) }
     }
 
-    /// Runs the command of the chart's Job with the permissions in the manual.
+    /// Runs the command of the chart's Job as the shipped user `chaos`.
     /// - Parameter isRestricted: the login may neither read `booking_outcomes` nor send health queries, exchanges or
     ///   queries of the ledger.
     private func verdict(on system: TestSystem, isValid: Bool, isRestricted: Bool = false) async throws -> Verdict {
-        let user = "chaos-\(system.name)"
-        let manual = try ManualPage("chaos")["Broker login"]
-        let patterns = manual.matches(of: /'(\^.*?\$)'/).map { String($0.1) }
-        try #require(patterns.count == 3)
-        let read = isRestricted ? patterns[2].replacing("booking_outcomes|", with: "") : patterns[2]
-        try await system.broker("PUT", "users/\(user)", #"{"password": "secret", "tags": ""}"#)
-        try await system.broker(
-            "PUT", "permissions/\(system.name)/\(user)",
-            #"{"configure": "\#(patterns[0])", "write": "\#(patterns[1])", "read": "\#(read)"}"#)
         if isRestricted {
+            let user = "chaos-\(system.name)"
+            try await system.broker(
+                "PUT", "permissions/\(system.name)/\(user)",
+                #"{"configure": ".*", "write": ".*", "read": "^(?!booking_outcomes)"}"#)
             try await system.broker(
                 "PUT", "topic-permissions/\(system.name)/\(user)",
                 #"{"exchange": "bookings", "write": "^(?!query.health|query.sales|trip.exchange)", "read": ".*"}"#)
         }
-        let url = system.amqpURL.replacing("guest:guest", with: "\(user):secret")
+        let url = system.amqpURL(of: "chaos")
         let options = ["--amqp-url", url, "--yes", "--json", "--seconds", "6", "--rate", "100", "--seed", "1"]
         let done = try await run(
             TestEnvironment.binaries + "/caramelo-chaos", options + (isValid ? [] : ["--patience", "4"]))
-        try await system.broker("DELETE", "users/\(user)")
         try #require(done.status == (isValid ? 0 : 1), "\(done.output)\(done.errors)")
         #expect(done.output.contains("Not checked: mail delivery"))
         let lastLine = try #require(done.output.split(separator: "\n").last)
