@@ -15,6 +15,9 @@ struct TimeTravelTests {
     private func work(_ name: String, _ system: TestSystem) async throws -> Int {
         var other = SampleRequest()
         other.age = 5
+        // Each name leads to other figures. Otherwise the statistics from before a restore would look up to date.
+        other.hasPet = name == "Eva"
+        other.hasPromotion = name == "Ida"
         _ = try await system.book(other)
         let number = try await system.book(resent).bookingNumber
         let change = #"{"request_id": "\#(kept.id)", "passenger_name": "\#(name)"}"#
