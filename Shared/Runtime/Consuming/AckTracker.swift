@@ -41,6 +41,9 @@ struct AckTracker {
         return done.last?.tag
     }
 
+    /// Whether no message would be left if these places were done.
+    func isEmpty(after places: [Int]) -> Bool { low + ahead.union(places).count(where: { $0 > low }) == high }
+
     /// Records all places as done, including those that are still being handled.
     /// - Returns: as ``finish(_:)``.
     mutating func finishAll() -> UInt64? {

@@ -1,21 +1,23 @@
 /// The prefetch of a consumer. It is normally small, so that a frozen replica holds few messages. It grows under a
-/// backlog, where large batches are cheaper, and shrinks when the backlog is gone.
+/// backlog, where large batches are cheaper. When the backlog is gone, the consumer starts again with the minimum.
 struct AdaptivePrefetch {
     /// The default prefetch without a backlog.
     static let defaultMinimum: UInt16 = 32
     /// The factor from one size to the next.
     private static let step = 4
-    /// How long the prefetch must have been too large before it shrinks.
+    /// How long the prefetch must have been too large, and how long growth waits for a slow batch.
     private static let period = Duration.seconds(1)
 
     private let minimum: UInt16
     /// The prefetch of the broker's consumer.
     private(set) var size: UInt16
-    /// How often the size has changed.
-    private(set) var resizes = 0
+    /// Since when growth has been waiting for the held messages, and the low mark of the acknowledgements at that time.
+    private var wait: (since: ContinuousClock.Instant, low: Int)?
     /// The most unacknowledged messages in the current period.
     private var peak = 0
     private var periodStart: ContinuousClock.Instant
+    /// Whether a smaller size would have held twice the messages of the last period.
+    private(set) var isOversized = false
 
     init(minimum: UInt16, now: ContinuousClock.Instant) {
         self.minimum = minimum
@@ -25,30 +27,25 @@ struct AdaptivePrefetch {
 
     var isGrown: Bool { size > minimum }
 
-    /// Grows by a step. Call this only if the prefetch is used up and the consumer makes progress.
+    /// Whether growth waits for the held messages; `false` if it has given up, and `nil` if no growth is due.
+    func isWaiting(at now: ContinuousClock.Instant) -> Bool? { wait.map { now - $0.since < Self.period } }
+
+    mutating func record(_ acks: AckTracker, now: ContinuousClock.Instant) {
+        if isWaiting(at: now) == false, wait?.low != acks.low { wait = nil }
+        peak = max(peak, acks.count)
+        if now - periodStart >= Self.period { (isOversized, peak, periodStart) = (fitsSmallerSize, acks.count, now) }
+        isOversized = isOversized && fitsSmallerSize
+    }
+
+    private var fitsSmallerSize: Bool { isGrown && 2 * peak <= max(Int(minimum), Int(size) / Self.step) }
+
+    /// Grows by a step, or waits for the held messages. Call this only if the prefetch is used up.
     /// - Returns: whether the size has changed.
-    mutating func grow(upTo limit: Int, now: ContinuousClock.Instant) -> Bool {
+    mutating func grow(upTo limit: Int, low: Int, areAllHandled: Bool, now: ContinuousClock.Instant) -> Bool {
         let larger = min(Int(size) * Self.step, limit)
-        return larger > size && resize(to: larger, now: now)
-    }
-
-    /// Shrinks to twice what the consumer has held at most in the last period, rounded up to a step.
-    /// - Parameter held: how many messages are unacknowledged now.
-    /// - Returns: whether the size has changed.
-    mutating func shrink(held: Int, now: ContinuousClock.Instant) -> Bool {
-        peak = max(peak, held)
-        guard now - periodStart >= Self.period else { return false }
-        var fitting = Int(minimum)
-        while fitting < 2 * peak { fitting *= Self.step }
-        peak = held
-        periodStart = now
-        return fitting < size && resize(to: fitting, now: now)
-    }
-
-    private mutating func resize(to size: Int, now: ContinuousClock.Instant) -> Bool {
-        self.size = UInt16(size)
-        resizes += 1
-        periodStart = now
-        return true
+        guard larger > size else { return false }
+        wait = areAllHandled ? nil : wait ?? (now, low)
+        if areAllHandled { (size, periodStart) = (UInt16(larger), now) }
+        return areAllHandled
     }
 }

@@ -97,10 +97,10 @@ struct ConsumeRole: ConnectionRole {
     }
 
     /// Starts a stopped consumer, unless its queue is missing, or the replica has withdrawn or needs a lease.
-    mutating func start(on connection: inout AMQPConnection) throws(AMQPError) {
+    mutating func start(on connection: inout AMQPConnection, slowly: Bool = true) throws(AMQPError) {
         guard machine.state == .stopped, topology.missing.queue(queue) == nil else { return }
         // The broker refuses `basic.get` (405) if the queue has a single active consumer.
-        let slowly = !subscription.isQuery && lastError?.code != .server(405)
+        let slowly = slowly && !subscription.isQuery && lastError?.code != .server(405)
         try perform(machine.start(isWithdrawn: workload.isWithdrawn, slowly: slowly, at: .now), on: &connection)
     }
 
@@ -118,10 +118,11 @@ struct ConsumeRole: ConnectionRole {
 
     /// Adapts the prefetch to the backlog, and then acknowledges the handled messages.
     mutating func advance(on connection: inout AMQPConnection) throws(AMQPError) {
-        let actions = machine.adaptPrefetch(hasHandled: buffer.hasFinished, isShuttingDown: buffer.isClosed, at: .now)
+        let actions = machine.adaptPrefetch(finished: buffer.finished, isShuttingDown: buffer.isClosed, at: .now)
         try perform(actions, on: &connection)
+        if actions == [.closeChannel] { try start(on: &connection, slowly: false) }
         try readAhead(on: &connection)
-        try acknowledge(on: &connection)
+        if !machine.withholdsAcks(at: .now) { try acknowledge(on: &connection) }
     }
 
     private mutating func readAhead(on connection: inout AMQPConnection) throws(AMQPError) {
@@ -132,7 +133,7 @@ struct ConsumeRole: ConnectionRole {
     private mutating func acknowledge(on connection: inout AMQPConnection) throws(AMQPError) {
         lastAcknowledged = .now
         let finished = buffer.takeFinished()
-        let actions = machine.handled(finished)
+        let actions = machine.handled(finished, at: lastAcknowledged)
         if actions.isEmpty { return }
         try perform(actions, on: &connection)
         CrashPoints.pass(.acked, queue, finished, generation: machine.generation)
@@ -161,13 +162,14 @@ struct ConsumeRole: ConnectionRole {
                 try withLeader { () throws(AMQPError) in try connection.sync(channel: channel, while: "fetching") }
             case .subscribe(let prefetch, let priority):
                 let arguments: AMQPTable = priority.map { ["x-priority": .int($0)] } ?? [:]
-                let next = try withLeader { () throws(AMQPError) in
+                tag = try withLeader { () throws(AMQPError) in
                     try connection.consume(queue, prefetch: prefetch, channel: channel, arguments: arguments)
                 }
-                try cancel(on: &connection)
-                tag = next
                 machine.subscribed(at: .now)
                 buffer.open(prefetch: Int(prefetch), consumerID: id)
+            case .cancel:
+                try cancel(on: &connection)
+                try acknowledge(on: &connection)
             case .acknowledge(let tag, let multiple):
                 try connection.acknowledge(tag, multiple: multiple, channel: channel)
             case .closeChannel:

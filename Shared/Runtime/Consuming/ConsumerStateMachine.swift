@@ -26,9 +26,10 @@ struct ConsumerStateMachine {
         case openChannel
         /// Fetch one message with `basic.get`.
         case fetch
-        /// Start a consumer at the broker, cancel the channel's previous consumer, and report ``subscribed(at:)``.
-        /// A quorum queue fixes the prefetch when a consumer starts. Earlier messages can still be acknowledged.
+        /// Start a consumer at the broker, and report ``subscribed(at:)``. A quorum queue fixes the prefetch then.
         case subscribe(prefetch: UInt16, priority: Int64?)
+        /// Cancel the consumer, and then acknowledge the handled messages.
+        case cancel
         case acknowledge(tag: UInt64, multiple: Bool)
         /// Acknowledge the handled messages, close the channel to requeue the others, then report ``channelClosed()``.
         case closeChannel
@@ -104,11 +105,8 @@ struct ConsumerStateMachine {
 
     private mutating func endSlowStart() -> Action {
         state = .consuming
-        return .subscribe(prefetch: prefetch.size, priority: priority)
+        return .subscribe(prefetch: prefetch.size, priority: options.priority)
     }
-
-    /// A consumer outranks its predecessor, because the broker requeues messages in flight to a cancelled consumer.
-    private var priority: Int64? { options.priority.map { $0 + Int64(prefetch.resizes) } }
 
     // MARK: Messages
 
@@ -140,16 +138,18 @@ struct ConsumerStateMachine {
     }
 
     /// Workers have handled these deliveries. Deliveries of a closed channel are ignored.
-    mutating func handled(_ finished: [Delivery]) -> [Action] {
+    mutating func handled(_ finished: [Delivery], at now: Instant) -> [Action] {
         var actions: [Action] = []
-        let places = finished.filter { $0.epoch == generation }.map(\.place)
-        if let tag = acks.finish(places) { actions.append(.acknowledge(tag: tag, multiple: true)) }
-        if options.acknowledgesOutOfOrder {
+        if let tag = acks.finish(places(of: finished)) { actions.append(.acknowledge(tag: tag, multiple: true)) }
+        // A stuck batch keeps the prefetch from growing, and must not stop the other workers.
+        if options.acknowledgesOutOfOrder || prefetch.isWaiting(at: now) == false {
             for tag in acks.takeOvertakers() { actions.append(.acknowledge(tag: tag, multiple: false)) }
         }
         if case .handlingSuspect(let suspects) = state, acks.isEmpty { actions.append(fetch(suspects: suspects)) }
         return actions
     }
+
+    private func places(of finished: [Delivery]) -> [Int] { finished.filter { $0.epoch == generation }.map(\.place) }
 
     // MARK: Prefetch
 
@@ -160,18 +160,24 @@ struct ConsumerStateMachine {
         return [.acknowledge(tag: tag, multiple: true)]
     }
 
-    /// Grows the prefetch if it is used up although workers make progress, and shrinks it if it is hardly used.
-    /// - Parameter hasHandled: whether handled messages await their acknowledgement.
-    mutating func adaptPrefetch(hasHandled: Bool, isShuttingDown: Bool, at now: Instant) -> [Action] {
+    /// Grows the prefetch if it is used up although workers make progress, and resets it if it is hardly used.
+    ///
+    /// Both happen only when all held messages are handled. If a node is lost, RabbitMQ before 4.3 never requeues the
+    /// messages of its cancelled consumers, and every version keeps counting these consumers.
+    /// - Parameter finished: the handled deliveries that await their acknowledgement.
+    mutating func adaptPrefetch(finished: [Delivery], isShuttingDown: Bool, at now: Instant) -> [Action] {
         guard state == .consuming, !isShuttingDown else { return [] }
-        let hasChanged =
-            if acks.count >= prefetch.size, hasHandled {
-                prefetch.grow(upTo: min(Int(prefetchLimit), Self.maxBytes / max(1, acks.largest)), now: now)
-            } else {
-                prefetch.shrink(held: acks.count, now: now)
-            }
-        return hasChanged ? [.subscribe(prefetch: prefetch.size, priority: priority)] : []
+        prefetch.record(acks, now: now)
+        if prefetch.isOversized { return acks.isEmpty(after: places(of: finished)) ? [.closeChannel] : [] }
+        guard acks.count >= prefetch.size, !finished.isEmpty, prefetch.size < prefetchLimit else { return [] }
+        let limit = min(Int(prefetchLimit), Self.maxBytes / max(1, acks.largest))
+        let areAllHandled = acks.isEmpty(after: places(of: finished))
+        guard prefetch.grow(upTo: limit, low: acks.low, areAllHandled: areAllHandled, now: now) else { return [] }
+        return [.cancel, .subscribe(prefetch: prefetch.size, priority: options.priority)]
     }
+
+    /// Whether acknowledgements must wait, so that no message arrives before the prefetch grows.
+    func withholdsAcks(at now: Instant) -> Bool { prefetch.isWaiting(at: now) == true }
 
     /// Reduces the limit if the unacknowledged messages are too large together.
     /// - Returns: whether the limit has changed. Otherwise a new connection would receive the same messages again.

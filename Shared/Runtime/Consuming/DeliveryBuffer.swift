@@ -136,8 +136,8 @@ final class DeliveryBuffer: Sendable {
     var isOpen: Bool { state.withLock { $0.prefetch != nil } }
     /// Identifies the current consumer of the queue among those of all replicas.
     var consumerID: String? { state.withLock { $0.consumerID } }
-    /// Whether handled messages wait for their acknowledgement.
-    var hasFinished: Bool { state.withLock { !$0.finished.isEmpty } }
+    /// The handled messages that wait for their acknowledgement.
+    var finished: [Delivery] { state.withLock { $0.finished } }
     /// The messages that wait for a worker.
     var all: [Delivery] { state.withLock { $0.deliveries.all } }
     /// How many messages wait for a worker.

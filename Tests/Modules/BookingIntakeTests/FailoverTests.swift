@@ -54,6 +54,19 @@ struct FailoverTests {
         }
     }
 
+    @Test("a lost consumer is still known after the broker's count was too low for a moment")
+    func lowCount() async throws {
+        try await Intake.with { intake in
+            let survivor = InboxBroker(consumers: 2)
+            try await intake.report([survivor, InboxBroker(consumers: 2)])
+            for _ in 1...3 {
+                try await intake.report([survivor], rounds: 3)
+                try await intake.report([InboxBroker(id: survivor.id, consumers: 1)])
+            }
+            #expect(try await intake.drains(survivor))
+        }
+    }
+
     @Test("silence does not count while the queue has no leader")
     func noLeader() async throws {
         try await Intake.with { intake in

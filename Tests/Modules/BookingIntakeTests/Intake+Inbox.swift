@@ -13,7 +13,7 @@ import Testing
 final class InboxBroker: StoreBroker {
     typealias Conclusion = (correlationID: String?, verdict: Verdict)
 
-    private let id = MessageID.random()
+    let id: String
     private let isPublishing: Bool
     private let consumers: Int?
     private let pause: @Sendable (Int) async -> Void
@@ -29,7 +29,11 @@ final class InboxBroker: StoreBroker {
     ///   - isPublishing: false if the service stops before the broker has the events of its first batch.
     ///   - consumers: of each queue; nil for a backlog.
     ///   - pause: runs before each transaction, and gets its number from 1.
-    init(isPublishing: Bool = true, consumers: Int? = 1, pause: @escaping @Sendable (Int) async -> Void = { _ in }) {
+    init(
+        id: String = MessageID.random(), isPublishing: Bool = true, consumers: Int? = 1,
+        pause: @escaping @Sendable (Int) async -> Void = { _ in }
+    ) {
+        self.id = id
         self.pause = pause
         self.isPublishing = isPublishing
         self.consumers = consumers

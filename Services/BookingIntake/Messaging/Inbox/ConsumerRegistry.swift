@@ -24,7 +24,7 @@ actor ConsumerRegistry {
             """
             INSERT INTO consumers (id, queue)
             SELECT * FROM unnest(\(ids.map { $0 ?? "" })::text[], \(QueueDrain.requestQueues)::text[]) c (id) WHERE id <> ''
-            ON CONFLICT (id) DO UPDATE SET checked_at = now(), silent_seconds = 0
+            ON CONFLICT (id) DO UPDATE SET checked_at = now(), silent_seconds = 0, misses = 0
             """)
         for row in try await store.run("SELECT DISTINCT queue FROM consumers WHERE \(Self.isOverdue)") {
             let queue = try row.string("queue")
@@ -33,18 +33,18 @@ actor ConsumerRegistry {
         reported = (ids, .now)
     }
 
-    /// The count does not tell which consumers are gone, so the rows with the shortest silence are kept.
+    /// The count does not tell which consumers are gone, so the rows with the shortest silence are kept. One low count
+    /// proves nothing: a consumer whose prefetch grows is not counted for a moment.
     private func recordSilence(in queue: String, count: Int) async throws {
+        let surplus: PostgresStatement =
+            "SELECT id FROM consumers WHERE queue = \(queue) ORDER BY silent_seconds, checked_at DESC OFFSET \(count)"
         try await store.run(
             """
-            UPDATE consumers SET checked_at = now(), silent_seconds = silent_seconds + \(Self.seconds)
+            UPDATE consumers SET checked_at = now(), silent_seconds = silent_seconds + \(Self.seconds),
+                misses = CASE WHEN id IN (\(surplus)) THEN misses + 1 ELSE 0 END
             WHERE queue = \(queue) AND \(Self.isOverdue)
             """)
-        try await store.run(
-            """
-            DELETE FROM consumers WHERE silent_seconds > 0
-                AND id IN (SELECT id FROM consumers WHERE queue = \(queue) ORDER BY silent_seconds OFFSET \(count))
-            """)
+        try await store.run("DELETE FROM consumers WHERE misses > 2")
     }
 
     /// How many of the consumers that the broker counts may hold messages. That includes any that has never reported.

@@ -44,7 +44,7 @@ private final class ChannelSimulation {
         case 3..<15:
             if random(below: 2) == 0 { isWithdrawn = false }
             perform(consumer.start(slowly: true, isWithdrawn: isWithdrawn))
-        case 15..<30: perform(consumer.adaptPrefetch())
+        case 15..<30: adaptPrefetch()
         case 30..<55: for _ in 0...random(below: 20) { deliver() }
         case 55..<60: drain()
         default: handleOne()
@@ -52,6 +52,14 @@ private final class ChannelSimulation {
     }
 
     func drain() { while !consumer.unhandled.isEmpty { handleOne() } }
+
+    private func adaptPrefetch() {
+        let finished = random(below: 2) == 0 ? consumer.unhandled.count : random(below: 20)
+        let held = consumer.unhandled.count { $0.epoch == consumer.machine.generation }
+        let actions = consumer.adaptPrefetch(finished: finished)
+        #expect(actions.isEmpty || finished >= held)
+        perform(actions)
+    }
 
     private func deliver() {
         let wasFetching = isFetching
@@ -92,9 +100,13 @@ private final class ChannelSimulation {
                 #expect(!isFetching && prefetch == nil && unacknowledged.isEmpty)
                 isFetching = true
             case .subscribe(let size, _):
-                #expect(!isFetching && prefetch != Int(size))
-                #expect(size > 0 && size <= (prefetch == nil ? 32 : 1_024))
+                #expect(!isFetching && prefetch == nil && size > 0 && size <= 1_024)
                 prefetch = Int(size)
+            case .cancel:
+                #expect(unacknowledged.count >= prefetch ?? .max)
+                prefetch = nil
+                drain()
+                #expect(unacknowledged.isEmpty)
             case .acknowledge(let tag, let multiple):
                 #expect(unacknowledged[tag] != nil)
                 for (covered, events) in unacknowledged where covered == tag || (multiple && covered < tag) {

@@ -11,32 +11,56 @@ import Testing
         #expect(Set(consumer.prefetches(after: Array(repeating: 10, count: 100))) == [32])
     }
 
-    @Test("grows under a backlog, and shrinks when the backlog is gone")
+    @Test("grows under a backlog, and starts small again when the backlog is gone")
     func backlog() {
         #expect(consumer.prefetches(after: [32, 128, 512, 1_024]) == [128, 512, 1_024, 1_024])
         #expect(consumer.prefetches(after: [600, 600, 600], taking: .seconds(1)) == [1_024, 1_024, 1_024])
-        #expect(consumer.prefetches(after: [40, 40, 40], taking: .seconds(1)).last == 128)
         #expect(!consumer.machine.isIdle)
-        #expect(consumer.prefetches(after: [0, 0], taking: .seconds(1)).last == 32)
+        #expect(consumer.prefetches(after: [40, 40, 40, 40], taking: .seconds(1)).last == 128)
+        #expect(consumer.prefetches(after: [0, 0, 0], taking: .seconds(1)).last == 32)
         #expect(consumer.machine.isIdle)
     }
 
-    @Test("changes with a higher priority and valid tags, and starts small on a new channel")
-    func resize() {
+    @Test("grows only when all held messages are handled, and admits no message until then")
+    func growth() {
         consumer.start()
         consumer.deliver(32)
-        #expect(consumer.adaptPrefetch() == [.subscribe(prefetch: 128, priority: 11)])
+        #expect(consumer.adaptPrefetch(finished: 31).isEmpty)
+        #expect(consumer.machine.withholdsAcks(at: consumer.now))
+        #expect(consumer.adaptPrefetch() == [.cancel, .subscribe(prefetch: 128, priority: 10)])
+        #expect(!consumer.machine.withholdsAcks(at: consumer.now))
         #expect(consumer.handleAll() == [.acknowledge(tag: 32, multiple: true)])
-        consumer.close()
-        #expect(consumer.start().last == .subscribe(prefetch: 32, priority: 10))
+    }
+
+    @Test("is reset only when all held messages are handled")
+    func reset() {
+        #expect(consumer.prefetches(after: [32, 2], taking: .seconds(1)) == [128, 128])
+        consumer.deliver(2)
+        consumer.now += .seconds(1)
+        #expect(consumer.adaptPrefetch(finished: 1).isEmpty)
+        #expect(consumer.adaptPrefetch() == [.closeChannel])
+    }
+
+    @Test("lets later messages pass a stuck batch, and grows after that batch")
+    func stuckBatch() {
+        consumer.start()
+        consumer.deliver(32)
+        #expect(consumer.adaptPrefetch(finished: 1).isEmpty)
+        consumer.now += .seconds(1)
+        #expect(consumer.adaptPrefetch(finished: 1).isEmpty && !consumer.machine.withholdsAcks(at: consumer.now))
+        #expect(consumer.handle(at: 31) == [.acknowledge(tag: 32, multiple: false)])
+        consumer.handleAll()
+        consumer.deliver(32)
+        #expect(consumer.adaptPrefetch(finished: 1).isEmpty && consumer.machine.withholdsAcks(at: consumer.now))
     }
 
     @Test("does not grow while the handler is stuck, or the service is stopping")
     func stuck() {
         consumer.start()
         consumer.deliver(32)
-        #expect(consumer.adaptPrefetch(hasHandled: false).isEmpty)
+        #expect(consumer.adaptPrefetch(finished: 0).isEmpty)
         #expect(consumer.adaptPrefetch(isShuttingDown: true).isEmpty)
+        #expect(!consumer.machine.withholdsAcks(at: consumer.now))
     }
 
     @Test("grows only as far as the messages fit into memory")
@@ -60,7 +84,10 @@ extension TestConsumer {
         return batches.map { count in
             deliver(count, bytes: bytes)
             now += time
-            _ = adaptPrefetch(hasHandled: count > 0)
+            if adaptPrefetch() == [.closeChannel] {
+                close()
+                start()
+            }
             handleAll()
             return machine.prefetch.size
         }

@@ -49,18 +49,19 @@ final class TestConsumer {
         return actions
     }
 
-    func handle(at index: Int) -> Actions { machine.handled([unhandled.remove(at: index)]) }
+    func handle(at index: Int) -> Actions { machine.handled([unhandled.remove(at: index)], at: now) }
 
     @discardableResult
     func handleAll() -> Actions {
         defer { unhandled = [] }
-        return machine.handled(unhandled)
+        return machine.handled(unhandled, at: now)
     }
 
     func fetchNothing(channel: UInt16? = nil) -> Actions { machine.fetchedNothing(channel: channel ?? machine.channel) }
 
-    func adaptPrefetch(hasHandled: Bool = true, isShuttingDown: Bool = false) -> Actions {
-        machine.adaptPrefetch(hasHandled: hasHandled, isShuttingDown: isShuttingDown, at: now)
+    /// - Parameter finished: how many of the last deliveries await their acknowledgement; by default all.
+    func adaptPrefetch(finished: Int = .max, isShuttingDown: Bool = false) -> Actions {
+        machine.adaptPrefetch(finished: unhandled.suffix(finished), isShuttingDown: isShuttingDown, at: now)
     }
 
     func stopIfStale(after seconds: Int, distrustsSilence: Bool = true) -> Actions {

@@ -103,6 +103,13 @@ struct SickReplicaTests {
                 try shop.look(at: QueueName.requests)?.messages ?? 0 >= 200 - 32
             }
             intake.signal(SIGCONT)
+            // The prefetch grows now. A second consumer would be a cancelled consumer that still holds requests.
+            var counts = (messages: Int.max, consumers: 0)
+            let deadline = ContinuousClock.now + .hang
+            while counts.messages > 0, counts.consumers < 2, .now < deadline {
+                counts = try #require(try shop.look(at: QueueName.requests))
+            }
+            #expect(counts.consumers < 2)
             try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 700 }
         }
     }
