@@ -6,6 +6,9 @@ public struct HoldAnswer: Codable, Sendable, Equatable {
         public let flightID: String
         /// The number of held seats.
         public let seats: Int
+        /// The flight's destination, which a request for these seats must name; nil if release 0.6 or earlier has
+        /// granted the hold.
+        public let destination: String?
         /// The departure at the time of the hold; nil if release 0.5 has granted the hold.
         public let departsAt: Timestamp?
         /// The held fare.
@@ -21,9 +24,10 @@ public struct HoldAnswer: Codable, Sendable, Equatable {
         /// The IANA name of the destination's time zone, if one is set.
         public var destinationTimeZone: String?
 
-        package init(flightID: String, seats: Int, departsAt: Timestamp, fare: FareAmounts) {
+        package init(flightID: String, seats: Int, destination: String, departsAt: Timestamp, fare: FareAmounts) {
             self.flightID = flightID
             self.seats = seats
+            self.destination = destination
             self.departsAt = departsAt
             baseFare = fare.baseFare
             tax = fare.tax
@@ -39,6 +43,7 @@ public struct HoldAnswer: Codable, Sendable, Equatable {
         private enum CodingKeys: String, CodingKey {
             case flightID = "flight_id"
             case seats
+            case destination
             case departsAt = "departs_at"
             case baseFare = "base_fare"
             case tax

@@ -64,6 +64,7 @@ struct CheckoutTests {
             try await intake.offer("F", #""base_fare": 105"#)
             let held = try await intake.hold("cart", ["F": 3]).answer(as: HoldAnswer.self).flights[0]
             #expect(held.departsAt == Timestamp("2100-01-10T10:00:00Z") && held.promotionDiscount == 11)
+            #expect(held.destination == SampleRequest().destination)
             #expect(try await intake.book(SampleRequest(flight: "F", cart)).heldDepartsAt == nil)
             let pending = try await intake.handle(SampleRequest(flight: "F", cart).message)
             try await intake.offer("F", day: 11)

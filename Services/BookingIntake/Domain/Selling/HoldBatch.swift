@@ -39,7 +39,8 @@ struct HoldBatch {
             }
             if let flight {
                 var held = HoldAnswer.Leg(
-                    flightID: leg.flightID, seats: leg.seats, departsAt: flight.departsAt, fare: flight.fare)
+                    flightID: leg.flightID, seats: leg.seats, destination: flight.stored.destination,
+                    departsAt: flight.departsAt, fare: flight.fare)
                 held.originTimeZone = flight.stored.originTimeZone
                 held.destinationTimeZone = flight.stored.destinationTimeZone
                 granted.append(held)
