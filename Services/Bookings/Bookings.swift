@@ -13,8 +13,8 @@ struct Bookings: AsyncParsableCommand {
             the services.
 
             Examples:
-              bookings request --name "Juan Pérez" --age 9 --email juan@example.com \\
-                  --destination "San Andrés" --pet
+              bookings request --name "Juan Pérez" --age 39 --email juan@example.com \\
+                  --flight AV10-2040-12-30 --flight AV11-2041-01-06
               bookings find marta ruiz
               bookings trip show 1042
               bookings quote --destination Leticia --promotion
@@ -30,7 +30,7 @@ struct Bookings: AsyncParsableCommand {
             set. With --json, times are in UTC.
 
             Exit status: 0 done (request and status: confirmed), 1 refused (rejected, cancelled), 2 timeout or \
-            unknown, 64 wrong usage, 69 the broker or the services can't be reached, 78 invalid environment variable.
+            unknown, 64 usage error, 69 the broker or the services can't be reached, 78 invalid environment variable.
             """,
         version: Contract.version,
         subcommands: [

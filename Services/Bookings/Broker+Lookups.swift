@@ -33,7 +33,12 @@ extension Broker {
         QueryClient(client, deadline: .now + lookupLimit, scope: scope)
     }
 
-    /// Connects, and runs such queries.
+    /// A client for queries that a command depends on. Together they get the whole timeout, which lets a service restart.
+    func queries(on client: BookingClient) -> QueryClient {
+        QueryClient(client, deadline: .now + timeout, scope: scope)
+    }
+
+    /// Connects, and runs queries that only add details.
     func lookUp<Value>(_ work: (QueryClient) async -> Value) async throws -> Value {
         try await value { client throws(ClientError) in await work(lookups(on: client)) }
     }
@@ -46,9 +51,9 @@ extension QueryFailure {
         case .rejected(let reply): reply.detail ?? reply.reason
         case .outOfScope: "it can't be limited to one publisher"
         case .notRunning: "its service is not running"
-        case .unanswered(.refused): "this login may not ask for it"
-        case .unanswered(.noAnswer): "no answer came in time"
-        case .unanswered(.nobodyServes): "the services are of an earlier version"
+        case .unanswered(.refused): "this login may not query it"
+        case .unanswered(.noAnswer): "the query timed out"
+        case .unanswered(.nobodyServes): "the services are too old for this query"
         case .unanswered(let error): error.description
         }
     }

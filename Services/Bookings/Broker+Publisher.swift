@@ -13,7 +13,7 @@ extension Broker {
         switch scope?.reach(of: key) {
         case .everybody:
             Output.error.line(
-                "bookings: \(key) is about all publishers, and can't be limited to one. Leave out --publisher.")
+                "bookings: \(key) covers all publishers, and can't be limited to one. Omit --publisher.")
             throw .validationFailure
         case .catalog where RouteTable.find(key)?.route.senders.contains(.publisher) == false:
             Output.error.line("bookings: --publisher has no effect here: all publishers share fares and flights.")

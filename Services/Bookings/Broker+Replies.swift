@@ -6,7 +6,7 @@ import CarameloContract
 /// Sends queries and commands, and prints their replies.
 extension Broker {
     private static let stillWaiting =
-        "The command may still take effect. One about a booking waits until that booking is decided."
+        "The command may still take effect. A command for a pending booking waits for the booking's outcome."
 
     /// Sends a query, and prints the reply with `show`, or unchanged with `--json`.
     func ask<Query: Answerable>(_ query: Query, to destination: String? = nil, show: (Query.Reply) -> Void) async throws
@@ -96,7 +96,7 @@ extension Broker {
             guard case .answered(let reply) = answer else { return ExitCode(1) }
             if json { return .success }
             if reply.superseded == true {
-                Output.standard.line("Nothing has changed: what is stored has this revision or a newer one.")
+                Output.standard.line("Nothing has changed: the stored revision is the same or newer.")
             } else {
                 await report(lookups(on: client))
                 BrokenTripList([reply]).write()

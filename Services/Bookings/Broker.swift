@@ -31,7 +31,7 @@ struct Broker: ParsableArguments {
         try await options.connected(as: "bookings", publisher: publisher, hint: "Are the services running?") {
             client throws(ClientError) in
             guard try await otherLogin(of: client) == nil else {
-                Output.error.line("Nothing was sent: leave out --publisher, or use that publisher's login.")
+                Output.error.line("Nothing was sent: omit --publisher, or use that publisher's login.")
                 return .validationFailure
             }
             return try await work(client)

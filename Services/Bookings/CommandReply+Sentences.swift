@@ -5,7 +5,7 @@ extension CommandReply {
     /// What a command that succeeded has not done, in sentences.
     var remarks: [String] {
         var remarks: [String] = []
-        if repeated == true { remarks.append("The command had taken effect before, and was not carried out again.") }
+        if repeated == true { remarks.append("The command had already taken effect, and was not executed again.") }
         if let ignored, !ignored.isEmpty {
             remarks.append("These fields had no effect: \(ignored.joined(separator: ", ").printable).")
         }
@@ -15,7 +15,7 @@ extension CommandReply {
     /// Why something was refused.
     var reason: String {
         if rawCode == CommandReply.erased.rawCode {
-            return "The passenger's data was erased, so the booking takes no name, address or comment"
+            return "The passenger's data was erased, so the booking can't be given a name, address or comment"
         }
         if let replacedBy { return "The booking was exchanged, and its replacement has the id \(replacedBy.printable)" }
         switch rawCode.flatMap(SaleRefusal.init) {
@@ -25,20 +25,20 @@ extension CommandReply {
         default: break
         }
         return switch code {
-        case .invalidRequest: "It was refused as invalid"
-        case .notFound: "There is none by that name or id"
+        case .invalidRequest: "The input is invalid"
+        case .notFound: "Nothing was found with that name or id"
         case .notConfirmed: "The booking is not confirmed"
         case .unknownFlight: "There is no such flight"
         case .flightCancelled: "The flight was cancelled"
-        case .wrongDestination: "The flight goes elsewhere"
-        case .flightDeparted: "The flight is gone"
+        case .wrongDestination: "The flight has a different destination"
+        case .flightDeparted: "The flight has departed"
         case .flightFull: "The flight is full"
         case .unknownDestination: "There is no such destination"
-        case .seatsBelowTaken: "More seats are taken or held than that"
+        case .seatsBelowTaken: "The flight can't have fewer seats than are taken or held"
         case .seatsTaken: "The flight has passengers or held seats, so its route can't change"
         case .requestIDReused: "Another request has this id: nothing was booked"
         case .wrongState, .unavailable, .notUnderstood, nil:
-            "It was refused: \((detail ?? rawCode ?? "no reason was given").printable)"
+            "The command was refused: \((detail ?? rawCode ?? "no reason was given").printable)"
         }
     }
 }

@@ -19,11 +19,9 @@ extension QueryClient {
 
 extension Consent {
     /// Warns if the id for a command is another booking's number, and asks.
-    /// - Returns: the booking with that id, if it was looked up.
-    @discardableResult
-    func check(id: String, before action: String, _ broker: Broker) async throws -> BookingSummary? {
+    func check(id: String, before action: String, _ broker: Broker) async throws {
         // Scripts pay for the queries only where a number is possible.
-        guard !broker.json || Int(id) != nil else { return nil }
+        guard !broker.json || Int(id) != nil else { return }
         let (own, other) = try await broker.lookUp {
             queries -> (Result<BookingSummary, QueryFailure>, BookingSummary?) in
             async let other = queries.booking(mistakenFor: id)
@@ -36,21 +34,20 @@ extension Consent {
         if case .failure(let problem) = own { isUnknown = problem.code == .notFound }
         guard let other else {
             if isUnknown, !broker.json { Output.error.line(Self.waitNote(id)) }
-            return try? own.get()
+            return
         }
         let pointer = "\(other.title) has the id \(other.id)."
         if case .success(let own) = own {
-            let warning = "\(id) is taken as an id, and means booking \(own.numberAndName). \(pointer)"
+            let warning = "\(id) is read as a request id, and means booking \(own.numberAndName). \(pointer)"
             try require("\(action) booking \(own.numberAndName)?", despite: [warning], broker)
         } else {
-            let warning = "\(id) is taken as an id\(isUnknown ? ", and no booking has it" : ""). \(pointer)"
-            try require("Send it with the id \(id) all the same?", despite: [warning], broker)
+            let warning = "\(id) is read as a request id\(isUnknown ? ", and no booking has it" : ""). \(pointer)"
+            try require("Send the command for the id \(id)?", despite: [warning], broker)
         }
-        return try? own.get()
     }
 
     private static func waitNote(_ id: String) -> String {
-        "No booking has the id \(id.printable) so far; the services may wait for its request. An id must be whole: "
-            + "`bookings find` shows it."
+        "No booking has the id \(id.printable) yet, so the command waits for that request. "
+            + "`bookings find` shows a booking's number and id."
     }
 }

@@ -24,12 +24,21 @@ struct AdviceCommand: AsyncParsableCommand {
         }
         let changes = fares.filter { $0.advice != .keep }
         if broker.json { return }
-        if changes.isEmpty { return Output.standard.line("No fare needs a change.") }
+        if changes.isEmpty { return explain(keeping: fares) }
         try await broker.ask(DestinationsQuery()) { list in
             let present = Dictionary(list.destinations.map { ($0.destination, $0) }) { $1 }
             for fare in changes { show(fare, present[fare.destination]) }
             Output.standard.line()
             Output.standard.line(Destinations.Set.ownFareNote)
+        }
+    }
+
+    /// The reason tells usual demand from a history that is too short for any advice.
+    private func explain(keeping fares: [Advice.Fare]) {
+        Output.standard.line("No fare change is recommended.")
+        for reason in fares.map(\.why).distinct {
+            let names = fares.filter { $0.why == reason }.map(\.destination).joined(separator: ", ")
+            Output.standard.line("  \(names): \(reason)".printable)
         }
     }
 

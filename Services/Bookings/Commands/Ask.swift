@@ -37,7 +37,7 @@ struct Ask: AsyncParsableCommand {
         }
         var before: [String] = []
         var suggestions: [String] = []
-        if Output.standard.isTerminal { Output.standard.line("Ask something, or end with Ctrl-D.") }
+        if Output.standard.isTerminal { Output.standard.line("Type a question, or press Ctrl-D to quit.") }
         while let line = readLine() {
             if line.allSatisfy(\.isWhitespace) { continue }
             var question = line

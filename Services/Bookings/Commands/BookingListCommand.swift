@@ -16,7 +16,9 @@ struct BookingListCommand: AsyncParsableCommand {
               bookings list --status pending --json
             """)
 
-    @Option(help: "Only with this status: pending, confirmed, rejected or cancelled.")
+    @Option(
+        help: "Only with this status: pending, confirmed, rejected or cancelled.",
+        transform: singleValue(of: BookingLine.Status.self))
     var status: BookingLine.Status?
     @Option(help: ArgumentHelp("Only requests from this day on; requires --to.", valueName: "yyyy-mm-dd"))
     var from: String?

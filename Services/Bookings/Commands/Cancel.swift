@@ -10,19 +10,24 @@ struct Cancel: AsyncParsableCommand {
         abstract: "Cancel a booking. A pending booking is cancelled as soon as it is confirmed.",
         discussion: "To cancel a leg, or only the part of a trip that has not been flown, use `bookings trip cancel`.")
 
-    @Argument(help: "The request's id, which `bookings find` shows; with --group, the group's id.")
-    var id: String
+    @Argument(help: "The booking's number or request id; with --group, the group's id.")
+    var booking: String
+    @OptionGroup var naming: BookingName
     @Flag(help: "Cancel all bookings of a group.")
     var group = false
     @OptionGroup var consent: Consent
     @OptionGroup var broker: Broker
 
+    func validate() throws {
+        if group, naming.by != nil { throw ValidationError("Give either --group or --by.") }
+    }
+
     func run() async throws {
-        if group { return try await cancelGroup() }
-        try await consent.check(id: id, before: "Cancel", broker)
-        try await consent.check(TripQuery(requestID: id), "Cancel this booking all the same?", broker) {
-            $0.warnings(aboutCancelling: id)
-        }
+        if group { return try await cancelGroup(booking) }
+        let target = try await naming.resolve(booking, before: "Cancel", consent, broker)
+        let id = target.id
+        let warnings = try await broker.warnings(about: TripQuery(requestID: id)) { $0.warnings(aboutCancelling: id) }
+        try consent.confirm("Cancel", target, despite: warnings, broker)
         try await broker.carryOut(BookingCancel(requestID: id)) { queries in
             let booking = await queries.summary(ofID: id)
             let proviso = booking?.outcome?.status == .cancelled ? "" : ", or will be as soon as it is confirmed"
@@ -31,10 +36,11 @@ struct Cancel: AsyncParsableCommand {
         }
     }
 
-    private func cancelGroup() async throws {
-        try await consent.check(TripQuery(groupID: id), "Cancel the whole group all the same?", broker) {
+    private func cancelGroup(_ id: String) async throws {
+        let warnings = try await broker.warnings(about: TripQuery(groupID: id)) {
             $0.warnings(aboutRefunding: $0.confirmed)
         }
+        try consent.confirm("Cancel the whole group?", despite: warnings, broker)
         try await broker.carryOut(GroupCancel(groupID: id)) { queries in
             Output.standard.line("The group is cancelled, or will be as soon as it is confirmed.")
             guard case .success(let members) = await queries.members(ofGroup: id), !members.isEmpty else { return }

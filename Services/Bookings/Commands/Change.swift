@@ -10,21 +10,21 @@ struct Change: AsyncParsableCommand {
         abstract: "Correct a confirmed booking; its number, price and loyalty points don't change.",
         discussion: """
             Example:
-              bookings change 3f0c1c5e-8d2b-4a7e-9c41-5b6f0e2d7a13 \\
-                  --name "Ana Gómez" --flight AV9302-2040-12-01
+              bookings change 1042 --name "Ana Gómez" --flight AV9302-2040-12-01
 
             The command changes one booking. `bookings trip` changes the bookings of a trip together, and can charge \
             a different price. The new flight must have the same route.
             A change to a pending booking waits for the booking's outcome.
             """)
-    @Argument(help: "The request's id; `bookings find` shows it.")
-    var id: String
+    @Argument(help: BookingName.help)
+    var booking: String
+    @OptionGroup var naming: BookingName
     @Option(help: "The corrected name of the passenger.")
     var name: String?
     @Option(help: "The corrected e-mail address.")
     var email: String?
     @OptionGroup var contact: Contact
-    @Option(help: ArgumentHelp("The id of the new flight.", valueName: "id"))
+    @Option(help: ArgumentHelp("The new flight.", valueName: "flight-id"), transform: singleValue())
     var flight: String?
     @Option(help: "Set each field only if this revision is greater than the field's stored revision.")
     var revision: Int?
@@ -32,14 +32,16 @@ struct Change: AsyncParsableCommand {
     @OptionGroup var broker: Broker
 
     func run() async throws {
+        if let email { try consent.check(address: email, broker) }
+        let target = try await naming.resolve(booking, before: "Change", consent, broker)
+        let id = target.id
+        try await checkTrip(of: target)
+        let before = broker.json ? nil : try await broker.lookUp { await $0.summary(ofID: id) }
         let change = Typed<BookingChange>([
             "request_id": .text(id), "passenger_name": name.map(FieldValue.text), "email": email.map(FieldValue.text),
             "flight_id": flight.map(FieldValue.text), "revision": revision.map(FieldValue.number),
             "phone": contact.phone.map(FieldValue.text), "language": contact.language.map(FieldValue.text),
         ])
-        if let email { try consent.check(address: email, broker) }
-        let before = try await consent.check(id: id, before: "Change", broker)
-        try await checkTrip()
         try await broker.carryOut(change) { queries in
             let booking = await queries.summary(ofID: id)
             Output.standard.line("\(booking?.title ?? "The booking") is changed.")
@@ -50,11 +52,11 @@ struct Change: AsyncParsableCommand {
         }
     }
 
-    private func checkTrip() async throws {
+    private func checkTrip(of target: BookingName.Target) async throws {
+        let id = target.id
         var change = BookingChange(requestID: id, passengerName: name, email: email, flightID: flight)
         change.phone = contact.phone
-        try await consent.check(TripQuery(requestID: id), "Change this booking alone?", broker) {
-            $0.warnings(about: change)
-        }
+        let warnings = try await broker.warnings(about: TripQuery(requestID: id)) { $0.warnings(about: change) }
+        try consent.confirm("Change only", target, despite: warnings, broker)
     }
 }

@@ -9,9 +9,10 @@ import CarameloTime
 struct Changes: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Show the audit log of a destination's fare or of a flight: who changed what.")
-    @Option(help: "The destination.")
+    @Option(help: "The destination.", transform: singleValue())
     var destination: String?
-    @Option(help: ArgumentHelp("The flight, instead of a destination.", valueName: "id"))
+    @Option(
+        help: ArgumentHelp("The flight, instead of a destination.", valueName: "flight-id"), transform: singleValue())
     var flight: String?
     @OptionGroup var broker: Broker
 
@@ -29,7 +30,7 @@ struct Changes: AsyncParsableCommand {
         }
         if broker.json { return }
         let zones = PlaceZones(try await broker.lookUp { await $0.destinations() } ?? [])
-        var table = Table([.text("AT"), .text("BY"), .text("BEFORE"), .text("AFTER")])
+        var table = Table([.text("TIME"), .text("BY"), .text("BEFORE"), .text("AFTER")])
         for change in changes {
             table.add([
                 .init(change.at.local.toTheSecond), .init(change.by), .init(change.before?.sentence(zones) ?? "new"),
@@ -46,10 +47,10 @@ extension SaleTerms {
         let places = zones.places(of: self)
         let parts: [String?] = [
             baseFare.map { "fare \(Installation.amount($0))" }, tax.map { "tax \(Installation.amount($0))" },
-            petTax.map { "tax on a pet \(Installation.amount($0))" }, destination == nil ? nil : route,
+            petTax.map { "pet fee \(Installation.amount($0))" }, destination == nil ? nil : route,
             departsAt.map { "departs at \(places.origin.labeled($0))" },
             arrivesAt.map { "arrives at \(places.destination.labeled($0))" },
-            seats.map { "\(NumberFormat.count($0)) seats" },
+            seats?.counted("seat"),
             saleEndsAt.map { "sale ends at \(places.origin.labeled($0))" },
             timeZone.map { "time zone \($0)" }, cancelled == true ? "cancelled" : nil,
         ]

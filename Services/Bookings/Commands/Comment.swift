@@ -9,8 +9,7 @@ struct Comment: AsyncParsableCommand {
         abstract: "Store a passenger's comment on a confirmed booking, replacing any earlier comment.",
         discussion: """
             Examples:
-              bookings comment 3f0c1c5e-8d2b-4a7e-9c41-5b6f0e2d7a13 \\
-                  "El vuelo salió a tiempo." --rating 5
+              bookings comment 1042 "El vuelo salió a tiempo." --rating 5
               bookings comment --file comentarios.xlsx
 
             A file is read as by `bookings import`, with the same options: CSV, a workbook or JSON. Its columns are \
@@ -18,13 +17,14 @@ struct Comment: AsyncParsableCommand {
             comment counts on the day on which it is sent. A written_at column only decides which of two comments on \
             the same booking is kept.
             """)
-    @Argument(help: "The request's id.")
-    var id: String?
-    @Argument(help: "The text.")
+    @Argument(help: BookingName.help)
+    var booking: String?
+    @Argument(help: "The comment.")
     var text: String?
+    @OptionGroup var naming: BookingName
     @Option(help: "The rating, from 1 to 5.")
     var rating: Int?
-    @Option(help: "A file with many comments; - for standard input.")
+    @Option(help: "A file with many comments; - for standard input.", transform: singleValue())
     var file: String?
     @Option(help: ArgumentHelp("The top of the file's rating scale, such as 10.", valueName: "number"))
     var outOf: Int?
@@ -32,8 +32,10 @@ struct Comment: AsyncParsableCommand {
     @OptionGroup var broker: Broker
 
     func validate() throws {
-        if file == nil ? text == nil || list.isUsed || outOf != nil : id != nil || rating != nil {
-            throw ValidationError("Give the request's id and the text, or a --file.")
+        if file == nil
+            ? text == nil || list.isUsed || outOf != nil : booking != nil || rating != nil || naming.by != nil
+        {
+            throw ValidationError("Give a booking and the text, or --file.")
         }
         _ = try rules()
     }
@@ -46,10 +48,12 @@ struct Comment: AsyncParsableCommand {
 
     func run() async throws {
         if let file { return try await CommentFile(path: file, rules: rules(), broker: broker).run() }
-        guard let id, let text else { return }
+        guard let booking, let text else { return }
+        let target = try await naming.resolve(booking, broker)
         let comment = Typed<BookingComment>([
-            "request_id": .text(id), "text": .text(text), "rating": rating.map(FieldValue.number),
+            "request_id": .text(target.id), "text": .text(text), "rating": rating.map(FieldValue.number),
         ])
-        try await broker.command(comment) { Output.standard.line("The comment is kept.") }
+        let subject = target.byNumber.map { " on booking \($0.numberAndName)" } ?? ""
+        try await broker.command(comment) { Output.standard.line("The comment\(subject) is stored.") }
     }
 }

@@ -9,14 +9,15 @@ struct Comments: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Show passengers' comments, newest first.",
         discussion:
-            "One comment in four is misclassified. The totals of `bookings report` are more reliable.")
-    @Option(help: "Only about journeys to this destination.")
+            "The sentiment of about one comment in four is misclassified. The totals of `bookings report` are more reliable."
+    )
+    @Option(help: "Only comments on flights to this destination.", transform: singleValue())
     var destination: String?
     @Option(help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"))
     var from: String?
     @Option(help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"))
     var to: String?
-    @Option(help: "Only positive, neutral or negative comments.")
+    @Option(help: "Only positive, neutral or negative comments.", transform: singleValue())
     var sentiment: String?
     @OptionGroup var broker: Broker
 

@@ -38,7 +38,7 @@ struct Destinations: AsyncParsableCommand {
         let currency = destinations.first.map { Currency(known: $0.currency) } ?? Installation.currency
         let hasZones = destinations.contains { $0.timeZone != nil }
         var table = Table(
-            [.text("DESTINATION"), .number("FARE (\(currency))"), .number("TAX"), .number("TAX ON A PET")]
+            [.text("DESTINATION"), .number("FARE (\(currency))"), .number("TAX"), .number("PET FEE")]
                 + (hasZones ? [.text("TIME ZONE")] : []))
         for destination in destinations {
             let amounts = [destination.baseFare, destination.tax, destination.petTax].map { currency.write($0) }

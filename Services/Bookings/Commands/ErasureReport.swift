@@ -20,10 +20,11 @@ struct ErasureReport: Decodable, Sendable {
         let output = Output.standard
         let count = reply.bookings ?? 0
         let verb = isPreview ? "would be" : count == 1 ? "was" : "were"
-        output.line("\(NumberFormat.count(count)) \(count == 1 ? "booking" : "bookings") \(verb) emptied.")
+        output.line("\(NumberFormat.count(count)) \(count == 1 ? "booking" : "bookings") \(verb) erased.")
         if isPreview { await writeUpcoming(asking: client) }
         if let pending = reply.pending, !pending.isEmpty {
-            output.line("Not decided yet, so they keep the address. Erase again when they are:")
+            output.line(
+                "These bookings are pending, and keep the address. Repeat the command when they have an outcome:")
             for id in pending { output.line("  bookings status \(id.printable)") }
             noteCut(of: "pending")
         }
@@ -31,7 +32,7 @@ struct ErasureReport: Decodable, Sendable {
             output.line("Dead letters about these bookings, or with the address:")
             for id in letters { output.line("  dead-letter show \(id.printable)") }
             noteCut(of: "letters")
-            output.line("To delete one: dead-letter discard ID --purge --why erasure")
+            output.line("To delete a dead letter: dead-letter discard ID --purge --why erasure")
         }
         for remark in reply.remarks { Output.error.line(remark) }
     }
@@ -42,12 +43,13 @@ struct ErasureReport: Decodable, Sendable {
         let ids = upcoming.joined(separator: ", ").printable + (cut.contains("upcoming") ? ", and more" : "")
         Output.error.line(
             Output.error.styled("Warning: ", .yellow)
-                + "Erased before the flight, so without a name at the gate and without mails: \(ids)")
+                + "These bookings were erased before the flight, so they have no name at the gate and get no mails: \(ids)"
+        )
     }
 
     private func writeUpcoming(asking client: BookingClient) async {
         guard let upcoming = reply.upcoming, !upcoming.isEmpty else { return }
-        Output.standard.line("Their flight is still to come:")
+        Output.standard.line("Bookings with an upcoming flight:")
         var table = Table([.text("REQUEST"), .text("PASSENGER"), .text("FLIGHT"), .text("DEPARTS")])
         await QueryClient(client, deadline: .now + .seconds(10), scope: nil).learnInstallation()
         var isAnswering = true

@@ -6,10 +6,10 @@ import CarameloContract
 /// `bookings find`
 struct Find: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Find bookings by number, id, e-mail address or words of a name; the latest first.",
+        abstract: "Find bookings by number, id, e-mail address or words of a name; newest first.",
         discussion: """
-            Order, case and accents of a name's words don't matter, and a line from a mail may be pasted as it is. The \
-            beginning of a word is enough. Names are searched backwards from the latest booking, for 10 s; the command \
+            The search ignores word order, case and accents, and accepts a line that is pasted from a mail. The \
+            beginning of a word is enough. Names are searched backwards from the newest booking, for 10 s; the command \
             then reports how far it has searched.
 
             Examples:
@@ -64,8 +64,8 @@ struct Find: AsyncParsableCommand {
     /// Says how far the search has come, and offers more.
     private func goesOn(after next: String?) -> Bool {
         guard let next = next?.printable else { return false }
-        Output.error.line("Searched back to booking \(next). To look further, add --after \(next) or --all.")
-        return broker.canAsk && Consent.isAffirmed("Look further now?")
+        Output.error.line("Searched back to booking \(next). To continue, add --after \(next) or --all.")
+        return broker.canAsk && Consent.isAffirmed("Continue the search?")
     }
 }
 

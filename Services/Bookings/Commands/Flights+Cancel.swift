@@ -49,7 +49,7 @@ extension Flights {
             if flight?.status == .cancelled { return await showWhomToPhone() }
             try await showPassengers()
             if let flight, cancelled > 0 { suggestMoreFlights(like: flight, cancelled: cancelled) }
-            Output.standard.line("Nothing has happened yet: add --yes.")
+            Output.standard.line("Nothing was changed. To cancel the flight, add --yes.")
         }
 
         /// The flight is cancelled by now, so a failure here is printed but does not fail the command.
@@ -68,12 +68,12 @@ extension Flights {
             try await broker.ask(command) { reply in
                 count = reply.cancelled ?? 0
                 let moved = NumberFormat.passengers(reply.moved ?? 0)
-                let cancelled = NumberFormat.count(count)
+                let cancelled = count.counted("booking")
                 let does = yes ? "moved" : "would move"
-                let are = yes ? "were" : "would be"
+                let are = yes ? (count == 1 ? "was" : "were") : "would be"
                 let target = targets.isEmpty ? "" : " to " + targets.joined(separator: ", ").printable
                 Output.standard.line(
-                    "\(moved) \(does)\(target), and \(cancelled) bookings \(are) cancelled.")
+                    "\(moved) \(does)\(target), and \(cancelled) \(are) cancelled.")
                 if !yes { showHeldSeats(of: reply) }
                 BrokenTripList([reply]).write(isPreview: !yes)
             }
@@ -84,7 +84,7 @@ extension Flights {
             let output = Output.standard
             let origin = flight.origin.map { " --origin \($0.shellWord)" } ?? ""
             output.line(
-                output.styled("\(cancelled.counted("booking")) would be cancelled for good. ", .yellow)
+                output.styled("\(cancelled.counted("booking")) would be cancelled permanently. ", .yellow)
                     + "Before you add --yes, look for more flights, and add each with --move-to:")
             output.line("  bookings flight list\(origin) --destination \(flight.destination.shellWord) --seats 1")
         }
@@ -108,7 +108,7 @@ extension Flights {
                     await broker.lookups(on: client).learnInstallation()
                     let departure = flight.places.origin.labeled(flight.departsAt)
                     Output.error.line(
-                        "It departed at \(departure). To cancel it all the same, add --force.")
+                        "The flight departed at \(departure). To cancel it anyway, add --force.")
                 }
                 return .success
             }

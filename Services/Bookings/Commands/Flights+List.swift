@@ -19,13 +19,16 @@ extension Flights {
                       --from 2040-12-01 --to 2040-12-07 --seats 4
                   bookings flight list --output timetable.xlsx
                 """)
-        @Option(help: "Only from this origin.")
+        @Option(help: "Only from this origin.", transform: singleValue())
         var origin: String?
-        @Option(help: "Only to this destination.")
+        @Option(help: "Only to this destination.", transform: singleValue())
         var destination: String?
-        @Option(help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"))
+        @Option(
+            help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"),
+            transform: singleValue())
         var from: String?
-        @Option(help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"))
+        @Option(
+            help: ArgumentHelp("Only up to and including this day.", valueName: "yyyy-mm-dd"), transform: singleValue())
         var to: String?
         @Option(help: "Only flights that are on sale and have at least this many free seats.")
         var seats: Int?

@@ -15,7 +15,7 @@ extension Flights {
                 """)
         @Argument(help: "The flight's id.")
         var id: String
-        @Option(help: ArgumentHelp("Write the list into this file: .csv or .xlsx.", valueName: "file"))
+        @Option(help: ArgumentHelp("Write the list to this file: .csv or .xlsx.", valueName: "file"))
         var output: String?
         @Flag(help: "List the passengers who lost their seats on a cancelled flight; needed only with --json.")
         var lostSeat = false
@@ -83,7 +83,7 @@ extension Flights {
             let output = Output.standard
             let count = NumberFormat.passengers(passengers.count)
             if hasLostSeats, passengers.isEmpty { return output.line("Nobody has lost a seat.") }
-            if hasLostSeats { output.line("Whom to phone: \(count) without a seat") }
+            if hasLostSeats { output.line("Passengers to call: \(count) without a seat") }
             let sheet = sheet
             let headings = sheet.headings.map { $0.uppercased() }
             var table = Table(headings.map { $0 == "BOOKING" || $0 == "AGE" ? .number($0) : .text($0) })

@@ -96,7 +96,7 @@ extension Flights {
                 if isAsked { command.force = true }
                 warnings.append(Self.warning(ofMoving: before) + (isAsked ? "" : " That needs --force."))
             }
-            try consent.require("Set it all the same?", despite: warnings, broker)
+            try consent.require("Save the flight anyway?", despite: warnings, broker)
             try await broker.carryOut(command, to: destination) { queries in
                 await report(command, before, places, queries)
             }

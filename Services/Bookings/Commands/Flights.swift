@@ -23,7 +23,8 @@ struct Flights: AsyncParsableCommand {
                 output.line(flight.headline(on: output))
                 // A cancelled flight has no seats.
                 if flight.status == .cancelled {
-                    return output.line("Whom to phone: bookings flight passengers \(flight.flightID.printable)")
+                    return output.line(
+                        "To list the passengers to call: bookings flight passengers \(flight.flightID.printable)")
                 }
                 var facts = Table([.text(""), .text("")])
                 flight.terms.addDetails(at: flight.places, to: &facts)

@@ -18,7 +18,7 @@ struct ForecastCommand: AsyncParsableCommand {
 
     @Option(help: "The number of days, 1 to 60.")
     var days = 28
-    @Option(help: "Only for this destination.")
+    @Option(help: "Only for this destination.", transform: singleValue())
     var destination: String?
     @OptionGroup var broker: Broker
 
@@ -42,7 +42,7 @@ struct ForecastCommand: AsyncParsableCommand {
         let place = destination.map { " to \($0)" } ?? ""
         output.line(output.styled("Expected bookings\(place) from \(forecast.from) on".printable, .bold))
         output.noteRebuilding(forecast.rebuilding)
-        if forecast.historyDays == 0 { return output.line("There are no bookings to learn from yet.") }
+        if forecast.historyDays == 0 { return output.line("There are no bookings on which to base a forecast.") }
         var totals = Table([.text("\(forecast.days) DAYS"), .number("EXPECTED"), .number("FROM"), .number("TO")])
         for (name, range, write) in [
             ("Bookings", forecast.bookings, NumberFormat.count), ("Revenue", forecast.collected, Installation.amount),
@@ -64,7 +64,7 @@ struct ForecastCommand: AsyncParsableCommand {
             ])
         }
         table.write(to: output, indent: 2)
-        output.line("  (based on \(NumberFormat.count(forecast.historyDays)) days of history)")
+        output.line("  (based on \(forecast.historyDays.counted("day")) of history)")
     }
 
     private func show(_ lines: [Forecast.Line]) {

@@ -6,9 +6,9 @@ import CarameloContract
 /// `bookings forget`
 struct Forget: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Erase names, addresses and comments from a person's decided bookings (GDPR); statistics are kept.",
+        abstract: "Erase names, addresses and comments from a person's bookings (GDPR); statistics are kept.",
         discussion: """
-            Erasure can't be undone. On a terminal, the command shows a preview first, and asks for confirmation if \
+            Erasure can't be undone, and skips pending bookings. On a terminal, the command shows a preview first, and asks for confirmation if \
             the person has an upcoming flight.
 
             The command scans all bookings, which takes minutes for many millions, so --timeout is 900 by default.
@@ -30,7 +30,7 @@ struct Forget: AsyncParsableCommand {
         if preview || asks {
             let report = try await send(isPreview: true, by: broker)
             if preview {
-                if !broker.json { Output.standard.line("Nothing has happened yet: leave out --preview.") }
+                if !broker.json { Output.standard.line("Nothing was erased. To erase, omit --preview.") }
                 return
             }
             if report?.reply.upcoming?.isEmpty != true {

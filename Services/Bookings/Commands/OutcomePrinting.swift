@@ -22,7 +22,7 @@ extension BookingSummary {
     /// Prints the booking in full.
     func show() {
         if let outcome { return outcome.show(self) }
-        Output.standard.line("\(title) is not decided yet.")
+        Output.standard.line("\(title) is pending.")
         writeFacts()
     }
 }
@@ -85,7 +85,7 @@ extension Price {
         table.add(["Fare", .init(currency.write(fare))])
         if discount > 0 { table.add(["Promotion", .init(currency.write(-discount))]) }
         table.add(["Tax", .init(currency.write(tax))])
-        if petTax > 0 { table.add(["Tax on the pet", .init(currency.write(petTax))]) }
+        if petTax > 0 { table.add(["Pet fee", .init(currency.write(petTax))]) }
         table.add([.init("Total in \(currency)"), .init(currency.write(total), .bold)])
         return table
     }

@@ -22,7 +22,7 @@ struct ReportCommand: AsyncParsableCommand {
               bookings report --by day --from 2026-11-01 --to 2026-11-30 --output november.xlsx
             """)
 
-    @Option(help: "Only this destination.")
+    @Option(help: "Only this destination.", transform: singleValue())
     var destination: String?
     @Option(help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"))
     var from: String?
@@ -33,7 +33,7 @@ struct ReportCommand: AsyncParsableCommand {
     var by: ReportUnit?
     @Option(
         help: ArgumentHelp(
-            "Write a table for spreadsheets into this file: .csv or .xlsx. - prints it as CSV.", valueName: "file"))
+            "Write a spreadsheet to this file: .csv, .xlsx, or - for CSV on standard output.", valueName: "file"))
     var output: String?
     @OptionGroup var broker: Broker
 

@@ -7,20 +7,21 @@ import CarameloContract
 struct Resend: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Send a booking's current details to its current e-mail address.",
-        discussion: "`bookings status ID` shows whether the mail server has accepted the mail.")
+        discussion: "`bookings status` shows whether the mail server has accepted the mail.")
 
-    @Argument(help: "The request's id; `bookings find` shows it.")
-    var id: String
+    @Argument(help: BookingName.help)
+    var booking: String
+    @OptionGroup var naming: BookingName
     @OptionGroup var consent: Consent
     @OptionGroup var broker: Broker
 
     func run() async throws {
         try broker.checkScope(of: BookingResend.routingKey)
-        try await consent.check(id: id, before: "Mail", broker)
+        let id = try await naming.resolve(booking, before: "Resend", consent, broker).id
         try await broker.carryOut(BookingResend(requestID: id)) { queries in
-            let booking = await queries.summary(ofID: id)
-            Output.standard.line("\(booking?.title ?? "The booking") will be mailed again.")
-            booking?.writeFacts()
+            let summary = await queries.summary(ofID: id)
+            Output.standard.line("\(summary?.title ?? "The booking") will be mailed again.")
+            summary?.writeFacts()
         }
     }
 }

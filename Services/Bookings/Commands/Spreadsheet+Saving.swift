@@ -21,7 +21,7 @@ extension Spreadsheet {
         if let file = fopen(path, "we") {
             let isWritten = fwrite(bytes, 1, bytes.count, file) == bytes.count
             if fclose(file) == 0, isWritten {
-                return Output.standard.line("\(NumberFormat.count(rows.count)) rows written to \(path.printable)")
+                return Output.standard.line("\(rows.count.counted("row")) written to \(path.printable)")
             }
         }
         Output.error.line("bookings: --output \(path.printable): \(String(cString: strerror(errno)))")

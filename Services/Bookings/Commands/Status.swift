@@ -12,28 +12,33 @@ struct Status: AsyncParsableCommand {
             If this login may not query a part of the output, or no service replies within a tenth of --timeout, the \
             command omits that part and says so.
 
-            Exit status: 0 confirmed, 1 rejected or cancelled, 2 not decided yet or unknown.
+            Exit status: 0 confirmed, 1 rejected or cancelled, 2 pending or unknown.
             """)
 
-    @Argument(help: "The request's id; `bookings find` shows it.")
-    var id: String
+    @Argument(help: BookingName.help)
+    var booking: String
+    @OptionGroup var naming: BookingName
     @Flag(help: "With --json: include the history, group and dead letters in one object.")
     var story = false
     @OptionGroup var broker: Broker
 
     func run() async throws {
+        let target = try await naming.resolve(booking, broker)
+        let id = target.id
         try await broker.connected { client throws(ClientError) in
             let query = JSON.encode(BookingQuery(requestID: id))
             let body = try await broker.send(BookingQuery.routingKey, query, by: client, timeout: broker.timeout)
             let answer = try Answer<BookingStatus>(body)
             let queries = broker.lookups(on: client)
             switch answer {
-            case .answered(let booking) where !broker.json: await show(booking, queries)
+            case .answered(let booking) where !broker.json:
+                await show(booking, queries)
+                if naming.by == nil, target.byNumber == nil { await warnOfNumber(id, broker.lookups(on: client)) }
             case .answered(let booking) where story:
                 Output.standard.line(JSON.encode(HistoryDocument(story: await fetchHistory(of: booking, queries))))
             case .failed(let reply) where !broker.json:
                 broker.explain(reply)
-                Output.error.line(await hint(queries))
+                Output.error.line(await hint(for: id, queries))
             case .answered, .failed: Output.standard.line(body)
             }
             return broker.conclude(answer)
@@ -52,7 +57,12 @@ struct Status: AsyncParsableCommand {
         story.write(of: summary, relatives: await queries.summaries(of: story.otherMembers))
     }
 
-    private func hint(_ queries: QueryClient) async -> String {
+    private func warnOfNumber(_ id: String, _ queries: QueryClient) async {
+        guard BookingName.number(in: id) != nil, let other = await queries.booking(mistakenFor: id) else { return }
+        Consent.warn(["\(id) is read as a request id. To see booking \(other.numberAndName), add --by number."])
+    }
+
+    private func hint(for id: String, _ queries: QueryClient) async -> String {
         guard let meant = await queries.booking(mistakenFor: id) else {
             return "`bookings find` searches by number, address or name."
         }

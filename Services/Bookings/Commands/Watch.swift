@@ -29,7 +29,7 @@ struct Watch: AsyncParsableCommand {
             }
             if !json {
                 await QueryClient(client, deadline: .now + .seconds(3), scope: nil).learnInstallation()
-                Output.error.line(Output.error.styled("Waiting for outcomes; Ctrl-C ends it.", .dim))
+                Output.error.line(Output.error.styled("Waiting for outcomes; press Ctrl-C to quit.", .dim))
             }
             await withTaskGroup { group in
                 group.addTask { for await event in events { show(event) } }

@@ -67,7 +67,7 @@ extension BookingWithHistory {
     }
 
     private var letterTable: Table {
-        var table = Table(["ID", "AT", "STATUS", "QUEUE", "WHY"].map(Table.Column.text))
+        var table = Table(["ID", "TIME", "STATUS", "QUEUE", "REASON"].map(Table.Column.text))
         for letter in letters.found {
             let why = "\(letter.reason): \(letter.detail)".cut(to: 70)
             let cells = [letter.id, letter.at.local.toTheSecond, letter.status.rawValue, letter.queue, why]
@@ -85,6 +85,6 @@ extension BookingWithHistory.MissingPart {
             case .family: "The other bookings of the group are"
             case .deadLetters: "Dead letters are"
             }
-        return "\(what) left out: \(why)."
+        return "\(what) omitted: \(why)."
     }
 }

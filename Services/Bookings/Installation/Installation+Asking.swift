@@ -32,11 +32,10 @@ extension QueryClient {
 }
 
 extension Broker {
-    /// Like ``QueryClient/destinations()``, for a value that can't be sent without the answer. It waits for the whole
-    /// timeout, but only if booking-intake is running.
+    /// Like ``QueryClient/destinations()``, for a value that can't be sent without the answer. It waits as long as
+    /// for a command's reply.
     func requiredDestinations(by client: BookingClient) async throws(ClientError) -> [Destination]? {
-        guard try await client.isConsumed(QueueName.intakeQueries, within: lookupLimit) else { return nil }
-        return await QueryClient(client, deadline: .now + timeout, scope: scope).destinations()
+        await QueryClient(client, deadline: .now + options.commandLimit, scope: scope).destinations()
     }
 
     /// Connects, and asks for the destinations.

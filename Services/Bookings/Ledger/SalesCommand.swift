@@ -26,7 +26,7 @@ struct SalesCommand: AsyncParsableCommand {
               bookings sales --publisher shop-7 --by flight --json
             """)
 
-    @Option(help: "Only this destination.")
+    @Option(help: "Only this destination.", transform: singleValue())
     var destination: String?
     @Option(help: ArgumentHelp("Only from this day on; requires --to.", valueName: "yyyy-mm-dd"))
     var from: String?
@@ -36,7 +36,7 @@ struct SalesCommand: AsyncParsableCommand {
     var by: LedgerSummary.Grouping?
     @Option(
         help: ArgumentHelp(
-            "Write a table for spreadsheets into this file: .csv or .xlsx. - prints it as CSV.", valueName: "file"))
+            "Write a spreadsheet to this file: .csv, .xlsx, or - for CSV on standard output.", valueName: "file"))
     var output: String?
     @OptionGroup var broker: Broker
 

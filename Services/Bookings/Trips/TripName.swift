@@ -43,7 +43,7 @@ struct TripName: ParsableArguments {
     }
 
     private func query(by kind: Kind) -> TripQuery? {
-        let id = text.utf8.allSatisfy(Contract.isOfID) ? text : PastedText.essence(of: text)
+        let id = PastedText.name(in: text)
         return switch kind {
         case .number: Int(id).map { TripQuery(bookingNumber: $0) }
         case .request: TripQuery(requestID: id)

@@ -6,12 +6,16 @@ import CarameloContract
 /// The options of the commands that alter a trip, and the steps that these commands share.
 struct TripOptions: ParsableArguments {
     @OptionGroup var name: TripName
-    @Option(help: ArgumentHelp("Only the bookings that are now on this flight.", valueName: "flight-id"))
-    var leg: String?
+    @Option(
+        name: .customLong("leg"),
+        help: ArgumentHelp(
+            "Only the bookings on this flight; can be repeated, except with --to.", valueName: "flight-id"))
+    var legs: [String] = []
     @Option(
         name: .customLong("passenger"),
         help: ArgumentHelp(
-            "Only this passenger, by words of the name or by a booking number; can be repeated.", valueName: "who"))
+            "Only this passenger, by words of the name or by a booking number; can be repeated.", valueName: "passenger"
+        ))
     var passengers: [String] = []
     @Flag(help: "Only show the affected bookings.")
     var dryRun = false
@@ -24,14 +28,14 @@ struct TripOptions: ParsableArguments {
         try await broker.reportingProblems {
             let found = try await name.find(broker)
             let trip = try await broker.lookUp { await $0.complete(found) }
-            try await work(trip, TripSelection(of: trip, leg: leg, passengers: passengers))
+            try await work(trip, TripSelection(of: trip, legs: legs, passengers: passengers))
         }
     }
 
     /// The flight that `--to` names.
     func flight(_ id: String) async throws -> Flight {
         if let flight = try await broker.stored(FlightQuery(flightID: id)) { return flight }
-        throw TripProblem(code: .unknownFlight, message: "There is no flight \(id.shown): see `bookings flight list`.")
+        throw TripProblem.unknownFlight(id)
     }
 
     /// Shows the plan, and asks on a terminal.
@@ -54,7 +58,7 @@ struct TripOptions: ParsableArguments {
             if !broker.json { Output.standard.line("Nothing was sent, because this is a dry run.") }
             return false
         }
-        if !yes { try Consent.ask("Continue?", broker) }
+        if !yes { try Consent.ask("Continue?", if: broker.isInteractive) }
         return true
     }
 

@@ -2,7 +2,7 @@ import ArgumentParser
 import CarameloCommandLine
 import CarameloContract
 
-/// Why a trip command sends nothing.
+/// Why a command about a trip sends nothing.
 struct TripProblem: Error, Equatable {
     /// The problem in the form of a refusal. Its `detail` consists of whole sentences.
     let reply: CommandReply
@@ -12,6 +12,10 @@ struct TripProblem: Error, Equatable {
     init(code: CommandReply.Code, message: String) { reply = .failed(code, message) }
 
     static func notFound(_ message: String) -> TripProblem { TripProblem(code: .notFound, message: message) }
+
+    static func unknownFlight(_ id: String) -> TripProblem {
+        TripProblem(code: .unknownFlight, message: "There is no flight \(id.shown): see `bookings flight list`.")
+    }
 
     /// The options leave open which bookings are meant.
     static func ambiguous(_ message: String) -> TripProblem { TripProblem(code: .invalidRequest, message: message) }
@@ -31,12 +35,17 @@ extension Broker {
         do {
             try await work()
         } catch let problem as TripProblem {
-            if json {
-                Output.standard.line(JSON.encode(problem.reply))
-            } else {
-                Output.error.line(Output.error.styled("✘ ", .red) + (problem.reply.detail ?? "").printable)
-            }
-            throw problem.status
+            throw report(problem)
         }
+    }
+
+    /// Prints a problem, and returns its exit status.
+    func report(_ problem: TripProblem) -> ExitCode {
+        if json {
+            Output.standard.line(JSON.encode(problem.reply))
+        } else {
+            Output.error.line(Output.error.styled("✘ ", .red) + (problem.reply.detail ?? "").printable)
+        }
+        return problem.status
     }
 }

@@ -6,14 +6,14 @@ import CarameloContract
 /// is nothing to do, as when a command is repeated after a timeout.
 struct TripSelection {
     private let trip: BookedTrip
-    private let leg: String?
+    private let legs: [String]
     /// The bookings of each passenger that `--passenger` names; empty without the option.
     private let passengers: [[BookingSummary]]
 
     /// - Parameters:
-    ///   - leg: the id of a flight of the trip.
+    ///   - legs: ids of flights of the trip; empty for all flights.
     ///   - passengers: booking numbers, or words of names.
-    init(of trip: BookedTrip, leg: String? = nil, passengers: [String] = []) throws(TripProblem) {
+    init(of trip: BookedTrip, legs: [String] = [], passengers: [String] = []) throws(TripProblem) {
         let pending = trip.bookings.filter { $0.outcome == nil }
         guard pending.isEmpty else {
             throw TripProblem(
@@ -21,26 +21,26 @@ struct TripSelection {
                 message: "The trip has pending bookings: \(pending.namesAndNumbers). Try again when they are decided.")
         }
         self.trip = trip
-        self.leg = leg
+        self.legs = legs.distinct
         self.passengers = try passengers.map { text throws(TripProblem) in try trip.passenger(named: text) }
     }
 
     /// The bookings for a correction of the contact details or the name, including flown bookings.
     func toChange(isName: Bool) throws(TripProblem) -> [BookingSummary] {
-        let bookings = try require(onLeg(trip.confirmed))
+        let bookings = try onLegs(trip.confirmed)
         let people = trip.passengers(of: bookings)
         guard isName, people.count > 1 else { return bookings }
         throw .ambiguous("A name belongs to one passenger. Choose with --passenger: \(people.namesAndNumbers).")
     }
 
-    /// The bookings of the leg, or all bookings that have not been flown.
+    /// The bookings of the legs, or all bookings that have not been flown.
     func toCancel() throws(TripProblem) -> [BookingSummary] {
-        let bookings = try require(onLeg(trip.bookings.filter { $0.isConfirmed || $0.isGivenUp }))
+        let bookings = try onLegs(trip.bookings.filter { $0.isConfirmed || $0.isGivenUp })
         let unflown = bookings.filter { $0.isConfirmed && !trip.hasDeparted($0) }
         let flown = bookings.filter { $0.isConfirmed && trip.hasDeparted($0) }
-        let isRepeated = leg == nil && bookings.contains(where: \.isGivenUp)
-        guard unflown.isEmpty, !flown.isEmpty, !isRepeated else { return unflown }
-        throw departed(flown, "To refund a flown booking all the same, use `bookings cancel`.")
+        let isAnythingLeft = !unflown.isEmpty || bookings.contains(where: \.isGivenUp)
+        if flown.isEmpty || legs.isEmpty && isAnythingLeft { return unflown }
+        throw departed(flown, "To refund a flown booking, use `bookings cancel`.")
     }
 
     /// The bookings that move to `target`. A departed flight is included only if it is named as the leg.
@@ -66,12 +66,14 @@ struct TripSelection {
         if let target {
             bookings = try leaving(for: target, isDone: isDone)
         } else {
-            bookings = try require(onLeg(trip.confirmed))
+            bookings = try onLegs(trip.confirmed)
             let unflown = bookings.filter { !trip.hasDeparted($0) }
-            bookings = unflown.isEmpty ? bookings : unflown.filter { !isDone($0) }
+            // A departed flight that is named as a leg is refused below, not skipped.
+            let skipsFlown = legs.isEmpty && !unflown.isEmpty
+            bookings = (skipsFlown ? unflown : bookings).filter { trip.hasDeparted($0) || !isDone($0) }
         }
         if bookings.contains(where: trip.hasDeparted) {
-            throw departed(bookings, "To rebook a missed flight, use `bookings trip move`.")
+            throw departed(bookings.filter(trip.hasDeparted), "To rebook a missed flight, use `bookings trip move`.")
         }
         // One pet must not be charged to the whole family.
         let people = trip.passengers(of: trip.confirmed)
@@ -80,11 +82,14 @@ struct TripSelection {
     }
 
     private func leaving(for target: Flight, isDone: (BookingSummary) -> Bool) throws(TripProblem) -> [BookingSummary] {
-        let own = ofPassengers(trip.confirmed)
+        guard legs.count < 2 else { throw .ambiguous("--to replaces one leg. Run the command once for each --leg.") }
+        let (leg, own) = (legs.first, ofPassengers(trip.confirmed))
         let source = if let leg { Optional(leg) } else { try onlyLeg(among: own, like: target) }
         let onSource = own.filter { $0.details.flightID == source && (leg != nil || $0.hasRoute(of: target)) }
         // A leg without bookings is a mistake, unless the passengers have already left it for the target.
-        if onSource.isEmpty, own.contains(where: { $0.hasRoute(of: target) && !isDone($0) }) { throw noBookings }
+        if onSource.isEmpty, own.contains(where: { $0.hasRoute(of: target) && !isDone($0) }) {
+            throw noBookings(on: legs.first)
+        }
         let bookings = try require(onSource + own.filter(isDone)).filter { !isDone($0) }
         let onTarget = trip.confirmed.filter { $0.details.flightID == target.flightID }.map(\.number)
         let doubled = bookings.filter { booking in
@@ -99,7 +104,7 @@ struct TripSelection {
     /// The flight that `target` replaces: the only other flight on the same route. Nil stands for bookings without a
     /// flight.
     private func onlyLeg(among bookings: [BookingSummary], like target: Flight) throws(TripProblem) -> String? {
-        if bookings.isEmpty { throw noBookings }
+        if bookings.isEmpty { throw noBookings(on: legs.first) }
         let onRoute = bookings.filter { $0.hasRoute(of: target) }
         guard !onRoute.isEmpty else {
             throw .notFound("No confirmed booking has the route of \(target.flightID), \(target.terms.route).")
@@ -119,13 +124,16 @@ struct TripSelection {
         return passengers.isEmpty ? bookings : bookings.filter { numbers.contains($0.number) }
     }
 
-    private func onLeg(_ bookings: [BookingSummary]) -> [BookingSummary] {
-        ofPassengers(bookings).filter { leg == nil || $0.details.flightID == leg }
+    /// The bookings of the selected passengers on the selected legs. Every leg and every passenger must have a booking.
+    private func onLegs(_ bookings: [BookingSummary]) throws(TripProblem) -> [BookingSummary] {
+        let own = ofPassengers(bookings)
+        if let empty = legs.first(where: { !own.flightIDs.contains($0) }) { throw noBookings(on: empty) }
+        return try require(own.filter { legs.isEmpty || $0.details.flightID.map(legs.contains) == true })
     }
 
     /// Returns the bookings, unless there is none at all, or none for a named passenger.
     private func require(_ bookings: [BookingSummary]) throws(TripProblem) -> [BookingSummary] {
-        if bookings.isEmpty { throw noBookings }
+        if bookings.isEmpty { throw noBookings(on: legs.first) }
         let numbers = Set(bookings.map(\.number))
         for own in passengers where !own.contains(where: { numbers.contains($0.number) }) {
             throw .notFound("\(own[0].name ?? own[0].title) has no confirmed booking on the selected flights.")
@@ -133,7 +141,7 @@ struct TripSelection {
         return bookings
     }
 
-    private var noBookings: TripProblem {
+    private func noBookings(on leg: String?) -> TripProblem {
         let own = ofPassengers(trip.confirmed)
         guard let leg, !own.isEmpty else {
             let who = passengers.isEmpty ? "The trip has" : "The selected passengers have"

@@ -97,17 +97,17 @@ extension BookingSummary {
     fileprivate var isChild: Bool { outcome?.passengerAge.map(Infant.isInfant) ?? false }
 }
 
-extension Consent {
-    /// Prints the warnings that follow from a trip, and asks. If the trip can't be looked up, as with the services or
-    /// the broker definitions of 0.5, there is no warning.
-    func check(_ query: TripQuery, _ question: String, _ broker: Broker, warnings: (BookedTrip) -> [String])
-        async throws
-    {
-        let trip = try await broker.value { client throws(ClientError) -> BookedTrip? in
-            let answer = try? await client.trip(query, of: broker.publisher, timeout: broker.lookupLimit)
-            guard case .answered(let found) = answer else { return nil }
-            return await broker.lookups(on: client).complete(found)
+extension Broker {
+    /// The warnings that follow from a trip. If the trip can't be looked up, as with the services or the broker
+    /// definitions of 0.5, there is no warning.
+    func warnings(about query: TripQuery, _ warnings: (BookedTrip) -> [String]) async throws -> [String] {
+        // A person waits for a restarting service, because the answer decides whether there is a question.
+        let limit = isInteractive ? timeout : lookupLimit
+        return try await value { client throws(ClientError) -> [String] in
+            guard case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: limit) else {
+                return []
+            }
+            return warnings(await lookups(on: client).complete(trip))
         }
-        if let trip { try require(question, despite: warnings(trip), broker) }
     }
 }

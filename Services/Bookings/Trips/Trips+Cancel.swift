@@ -6,7 +6,7 @@ extension Trips {
     /// `bookings trip cancel`
     struct CancelTrip: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "cancel", abstract: "Cancel a leg, or all of a trip that has not been flown.",
+            commandName: "cancel", abstract: "Cancel legs of a trip, or all its bookings that have not been flown.",
             discussion: """
                 A cancellation can't be undone. Bookings on departed flights are never cancelled.
 

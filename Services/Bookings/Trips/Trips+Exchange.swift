@@ -23,7 +23,7 @@ extension Trips {
                   bookings trip exchange 1042 --passenger marta --pet
                 """)
 
-        @Option(help: ArgumentHelp("The new flight.", valueName: "flight-id"))
+        @Option(help: ArgumentHelp("The new flight.", valueName: "flight-id"), transform: singleValue())
         var to: String?
         @Flag(inversion: .prefixedNo, help: "Add or remove the passenger's pet.")
         var pet: Bool?

@@ -20,7 +20,7 @@ extension Trips {
                       --to AV12-2040-12-31
                 """)
 
-        @Option(help: ArgumentHelp("The new flight.", valueName: "flight-id"))
+        @Option(help: ArgumentHelp("The new flight.", valueName: "flight-id"), transform: singleValue())
         var to: String
         @OptionGroup var options: TripOptions
 

@@ -24,7 +24,8 @@ extension Trips {
 }
 
 extension BookedTrip {
-    fileprivate func write() {
+    /// Prints the contact details, and the bookings by flight.
+    func write() {
         let output = Output.standard
         let paid = Installation.amount(confirmed.compactMap(\.outcome?.totalPrice).reduce(0, +))
         output.line(
@@ -73,8 +74,9 @@ extension BookedTrip {
         if let successor = bookings.first(where: { $0.id == booking.outcome?.replacedBy }) {
             return "replaced by \(successor.number)"
         }
-        return booking.status
-            + (booking.outcome?.rawReason.map { ": " + BookingOutcome.Reason.sentence(for: $0) } ?? "")
+        let reason = booking.outcome?.rawReason.map { ": " + BookingOutcome.Reason.sentence(for: $0) } ?? ""
+        let price = booking.outcome?.currentTotal.map { " (now \(Installation.amount($0)))" } ?? ""
+        return booking.status + reason + price
     }
 
     /// Each address and phone number, with its bookings unless all bookings have it.

@@ -8,7 +8,7 @@ struct SentenceTests {
     @Test("says what was not done")
     func remarks() {
         #expect(CommandReply.done.remarks.isEmpty)
-        #expect(CommandReply.repeated.remarks.first?.contains("had taken effect before") == true)
+        #expect(CommandReply.repeated.remarks.first?.contains("had already taken effect") == true)
         let ignoring = CommandReply.done.ignoring(["has_pet", "destination"])
         #expect(ignoring.remarks == ["These fields had no effect: destination, has_pet."])
         #expect(CommandReply.erased.reason.hasPrefix("The passenger's data was erased"))

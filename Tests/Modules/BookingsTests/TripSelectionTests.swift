@@ -9,7 +9,7 @@ struct TripSelectionTests {
     private let later = SampleTrip.flight("LATER")
 
     private func select(leg: String? = nil, _ passengers: String..., day: Int = 0) throws -> TripSelection {
-        try TripSelection(of: trip.on(day: day), leg: leg, passengers: passengers)
+        try TripSelection(of: trip.on(day: day), legs: leg.map { [$0] } ?? [], passengers: passengers)
     }
 
     /// The numbers of the selected bookings, or the code of the problem.
@@ -59,6 +59,21 @@ struct TripSelectionTests {
         trip.cancel([4, 5, 6])
         #expect(result(try select(day: 2).toCancel()) == "")
         #expect(result(try select(leg: "BACK").toCancel()) == "")
+    }
+
+    @Test("every leg is used, or the command is refused")
+    func severalLegs() throws {
+        func select(_ legs: String..., day: Int = 0) throws -> TripSelection {
+            try TripSelection(of: trip.on(day: day), legs: legs, passengers: ["marta"])
+        }
+        #expect(result(try select("BACK", "OUT").toCancel()) == "1 4")
+        #expect(result(try select("BACK", "OUT").toChange(isName: true)) == "1 4")
+        #expect(result(try select("BACK", "OUT").toExchange(to: nil, hasPet: true)) == "1 4")
+        #expect(result(try select("BAKC", "OUT").toCancel()) == "not_found")
+        #expect(result(try select("OUT", "BACK", day: 2).toCancel()) == "flight_departed")
+        #expect(result(try select("OUT", "BACK", day: 2).toExchange(to: nil, hasPet: true)) == "flight_departed")
+        #expect(result(try select("BACK", "OUT").toMove(to: later)) == "invalid_request")
+        #expect(result(try select("OUT", "OUT").toMove(to: later)) == "1")
     }
 
     @Test("an exchanged leg does not count as cancelled")

@@ -19,13 +19,17 @@ extension TestSystem {
         """
 
     /// Runs `bookings` on a pseudo-terminal, and expects an exit status.
-    /// - Parameter keys: what the person types.
+    /// - Parameters:
+    ///   - keys: what the person types.
+    ///   - isRedirected: whether standard output goes to a file instead of the terminal.
     /// - Returns: what the terminal has shown.
     @discardableResult
     func onTerminal(
-        _ line: String, typing keys: String, status: Int32 = 0, sourceLocation: SourceLocation = #_sourceLocation
+        _ line: String, typing keys: String, isRedirected: Bool = false, status: Int32 = 0,
+        sourceLocation: SourceLocation = #_sourceLocation
     ) async throws -> String {
-        let command = [TestEnvironment.binaries + "/bookings"] + line.split(separator: " ").map(String.init)
+        let shell = isRedirected ? ["/bin/sh", "-c", #"exec "$@" >/dev/null"#, "sh"] : []
+        let command = shell + [TestEnvironment.binaries + "/bookings"] + line.split(separator: " ").map(String.init)
         let done = try await run(
             "/usr/bin/python3", ["-c", Self.terminal, keys] + command,
             environment: environment.merging(["NO_COLOR": "1"]) { $1 })

@@ -185,7 +185,7 @@ struct AftersalesTests {
                 TestEnvironment.binaries + "/bookings",
                 ["comment", "--columns", "Reserva=request_id", "--file", file.path], environment: system.environment)
             #expect(sent.status == 1 && sent.output.contains("Comments kept: 1, refused: 1"))
-            #expect(sent.errors.contains("line 4: There is none by that name or id"))
+            #expect(sent.errors.contains("line 4: Nothing was found with that name or id"))
             figures.negative = 1
             figures.positive = 0
             figures.rating = 1

@@ -72,8 +72,10 @@ struct ClerkQuestionTests {
         try await TestSystem.with(["booking-intake", "pricing"]) { system in
             let trip = "--age 30 --email a@example.com --destination Cali"
             try await system.command("request --id pedro --name Pedro \(trip)")
-            #expect(try await system.command("status 1 \(patient)", status: 2).contains("bookings status pedro"))
+            #expect(try await system.command("status 1 \(patient)").contains("Pedro"))
             try await system.command("request --id 1 --name Sara \(trip)")
+            let status = try await system.command("status 1 \(patient)")
+            #expect(status.contains("Sara, 30 years") && status.contains("1 of Pedro, add --by number"), "\(status)")
             let asked = try await system.onTerminal("cancel 1 \(patient)", typing: "n\n", status: 1)
             #expect(asked.contains("Booking 1 of Pedro has the id pedro"), "\(asked)")
             #expect(asked.contains("Cancel booking 2 of Sara? [y/N]"), "\(asked)")

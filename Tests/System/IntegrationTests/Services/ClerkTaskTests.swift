@@ -48,12 +48,12 @@ struct ClerkTaskTests {
             try await eventually("the booking") { try await system.bookings("true") == 1 }
             for (option, why) in [("", "is not running"), ("--publisher shop-7", "can't be limited")] {
                 let story = try await system.command("status night \(option) \(patient)", status: 2)
-                #expect(story.contains("of Marta is not decided") && story.contains("for its price"), "\(story)")
-                #expect(story.contains("Dead letters are left out") && story.contains(why), "\(story)")
+                #expect(story.contains("of Marta is pending") && story.contains("for its price"), "\(story)")
+                #expect(story.contains("Dead letters are omitted") && story.contains(why), "\(story)")
             }
             let upstream = system.amqpURL(of: "upstream")
             let refused = try await system.command("status night \(patient)", as: upstream, status: 2)
-            #expect(refused.contains("Steps of the history are left out: this login may not"), "\(refused)")
+            #expect(refused.contains("Steps of the history are omitted: this login may not"), "\(refused)")
         }
     }
 

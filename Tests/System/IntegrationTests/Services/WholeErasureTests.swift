@@ -47,7 +47,7 @@ struct WholeErasureTests {
             }
             let again = try await system.command("forget \(address)")
             #expect(
-                again.contains("2 bookings were emptied") && again.contains(/before the flight.*pending/), "\(again)")
+                again.contains("2 bookings were erased") && again.contains(/before the flight.*pending/), "\(again)")
             try await purge(letters, system)
             try await expectMails(at: accepting, system)
             try await expectNoTrace(system)

@@ -17,13 +17,13 @@ struct Companion: ExpressibleByArgument {
 }
 
 extension Broker {
-    /// Books several passengers, all or none, and prints the outcomes.
+    /// Books several seats, all or none, and prints the outcomes.
     /// - Parameters:
     ///   - groupID: also the prefix of the requests' ids.
     ///   - requests: the fields of each request, without its id.
-    ///   - trip: what the requests have in common.
+    ///   - destination: as it was typed. If it is unknown, a similar destination is suggested.
     ///   - isWaiting: whether to wait for the outcome.
-    func requestGroup(_ groupID: String, _ requests: [[String: FieldValue]], on trip: Trip, isWaiting: Bool)
+    func requestGroup(_ groupID: String, _ requests: [[String: FieldValue]], to destination: String?, isWaiting: Bool)
         async throws
     {
         let members = requests.enumerated().map { index, fields in
@@ -34,14 +34,23 @@ extension Broker {
             guard isWaiting else {
                 try await client.publish(
                     ClientMessage(RoutingKey.bookingGroup, body, messageID: groupID), timeout: timeout)
-                Output.standard.line("The broker has it.")
+                let hint = "The group is queued. To see its outcome: bookings trip show \(groupID.printable)"
+                if json { Output.standard.line(JSON.encode(["group_id": groupID])) } else { Output.standard.line(hint) }
                 return .success
             }
-            let answer = try await client.requestGroup(body, timeout: timeout)
+            let answer: [UInt8]
+            do throws(ClientError) {
+                answer = try await client.requestGroup(body, timeout: timeout)
+            } catch {
+                Output.error.line(
+                    "The group may still be booked. To avoid a duplicate, repeat the command with --id "
+                        + groupID.shellWord)
+                throw error
+            }
             if json { Output.standard.line(answer) }
             switch try Answer<GroupAnswer>(answer) {
             case .answered(let group):
-                if !json { await show(group, on: trip, by: client) }
+                if !json { await show(group, to: destination, by: client) }
                 return group.bookings.allSatisfy { $0.status == .confirmed } ? .success : ExitCode(1)
             case .failed(let reply):
                 if !json { explain(reply) }
@@ -50,17 +59,16 @@ extension Broker {
         }
     }
 
-    private func show(_ group: GroupAnswer, on trip: Trip, by client: BookingClient) async {
-        await lookups(on: client).learnInstallation()
-        group.show()
-        if group.bookings.contains(where: { $0.rawReason == BookingOutcome.Reason.unknownDestination.rawValue }) {
-            await suggestDestination(for: trip.destination, by: client)
+    private func show(_ group: GroupAnswer, to destination: String?, by client: BookingClient) async {
+        let query = TripQuery(groupID: group.groupID)
+        if case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: lookupLimit) {
+            await lookups(on: client).complete(trip).write()
+        } else {
+            await lookups(on: client).learnInstallation()
+            group.show()
         }
-        // The group may be a duplicate that has moved since, so its flight is that of a booking.
-        guard trip.flight != nil, let first = group.bookings.first else { return }
-        var facts = Table([.text(""), .text("")])
-        await lookups(on: client).summary(ofID: first.requestID)?.addFlight(to: &facts)
-        facts.write(to: .standard, indent: 2)
+        guard let destination, group.bookings.contains(where: { $0.reason == .unknownDestination }) else { return }
+        await suggestDestination(for: destination, by: client)
     }
 }
 
@@ -76,19 +84,20 @@ private struct GroupRequest: Encodable {
 }
 
 extension GroupAnswer {
+    /// Prints the reply itself, for a trip that can't be looked up.
     fileprivate func show() {
         Output.standard.line(Output.standard.styled("Group \(groupID.printable)", .bold))
-        var table = Table([.text("REQUEST"), .text("STATUS"), .number("PRICE"), .text("WHY")])
+        var table = Table([.number("NUMBER"), .text("ID"), .text("STATUS"), .number("PRICE"), .text("REASON")])
         for line in bookings {
             table.add([
-                .init(line.requestID), .init(line.status.rawValue),
+                .init(line.bookingNumber.map(String.init) ?? ""), .init(line.requestID), .init(line.status.rawValue),
                 .init((line.totalPrice ?? line.currentTotal).map(Installation.amount) ?? ""),
                 .init(line.rawReason.map(BookingOutcome.Reason.sentence) ?? ""),
             ])
         }
         if bookings.allSatisfy({ $0.status == .confirmed }) {
             let total = bookings.compactMap(\.totalPrice).reduce(0, +)
-            table.add(["Total", "", .init(Installation.amount(total), .bold), ""])
+            table.add(["", "Total", "", .init(Installation.amount(total), .bold), ""])
         }
         table.write(to: .standard, indent: 2)
     }

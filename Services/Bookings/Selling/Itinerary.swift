@@ -1,0 +1,59 @@
+import CarameloClient
+import CarameloCommandLine
+import CarameloContract
+import CarameloLanguages
+
+/// The flights of a sale. They are checked before anything is sent, because the customer gets a mail about a rejection.
+struct Itinerary {
+    /// In the order in which they were given.
+    let flights: [Flight]
+
+    /// Refuses a `--destination` that none of the flights has. Case and accents are ignored.
+    func check(destinations: [String]) throws(TripProblem) {
+        for name in destinations where !flights.contains(where: { $0.destination.folded == name.folded }) {
+            let routes = flights.map { "\($0.flightID) flies \($0.terms.route)" }.joined(separator: ", and ")
+            throw TripProblem(code: .wrongDestination, message: "\(routes), not to \(name.shown). Nothing was sent.")
+        }
+    }
+
+    /// Refuses a flight that can't sell this many seats now.
+    func check(seats: Int) throws(TripProblem) {
+        guard let flight = flights.first(where: { !$0.canSell(seats: seats) }) else { return }
+        func message(_ state: String) -> String { "\(flight.flightID) \(state). Nothing was sent." }
+        if flight.status == .cancelled { throw TripProblem(code: .flightCancelled, message: message("is cancelled")) }
+        if flight.status == .departed { throw TripProblem(code: .flightDeparted, message: message("has departed")) }
+        if flight.hasSaleEnded { throw TripProblem(reply: .refused(.saleClosed, message("is no longer on sale"))) }
+        throw TripProblem(code: .flightFull, message: message("has \(flight.availableSeats.counted("free seat"))"))
+    }
+
+    /// Warns of each flight that does not continue the flight before it.
+    var warnings: [String] {
+        zip(flights, flights.dropFirst()).compactMap { earlier, later in
+            if later.departsAt <= earlier.arrivesAt ?? earlier.departsAt {
+                return "The flights are out of order: \(later.flightID) departs before \(earlier.flightID) arrives."
+            }
+            let origin = later.origin?.folded ?? earlier.destination.folded
+            guard origin != earlier.destination.folded || later.destination == earlier.destination else { return nil }
+            return "\(earlier.flightID) arrives in \(earlier.destination), "
+                + "but \(later.flightID) flies \(later.terms.route)."
+        }
+    }
+}
+
+extension Broker {
+    /// Looks up flights, and waits for the whole timeout.
+    /// - Returns: nil if a flight can't be looked up.
+    /// - Throws: a ``TripProblem`` if a flight does not exist.
+    func itinerary(of ids: [String]) async throws -> Itinerary? {
+        var flights: [Flight] = []
+        for id in ids {
+            switch try await value({ await queries(on: $0).ask(FlightQuery(flightID: id)) }) {
+            case .success(let flight): flights.append(flight)
+            case .failure(let problem) where problem.code == .notFound || problem.code == .invalidRequest:
+                throw TripProblem.unknownFlight(id)
+            case .failure: return nil
+            }
+        }
+        return Itinerary(flights: flights)
+    }
+}

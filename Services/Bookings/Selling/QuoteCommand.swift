@@ -1,0 +1,49 @@
+import ArgumentParser
+import CarameloClient
+import CarameloCommandLine
+import CarameloContract
+
+/// `bookings quote`
+struct QuoteCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "quote",
+        abstract: "Show the price of a booking, and whether a flight can be booked now.")
+
+    @Option(help: "The destination; needed only without --flight.", transform: singleValue())
+    var destination: String?
+    @Option(help: ArgumentHelp("The flight.", valueName: "flight-id"), transform: singleValue())
+    var flight: String?
+    @OptionGroup var fare: FareOptions
+    @OptionGroup var broker: Broker
+
+    func validate() throws {
+        if flight == nil, destination == nil { throw ValidationError("Give --flight or --destination.") }
+    }
+
+    func run() async throws {
+        if let destination { return try await quote(to: destination) }
+        guard let flight else { return }
+        guard let found = try await broker.stored(FlightQuery(flightID: flight)) else {
+            throw broker.report(.unknownFlight(flight))
+        }
+        try await quote(to: found.destination)
+    }
+
+    private func quote(to destination: String) async throws {
+        let query = QuoteRequest(
+            destination: destination, hasPet: fare.pet, hasPromotion: fare.promotion, flightID: flight)
+        try await broker.ask(query, to: destination) { quote in
+            Output.standard.line(Output.standard.styled(quote.destination.printable, .bold))
+            Price.table(
+                fare: quote.baseFare, discount: quote.discount, tax: quote.tax, petTax: quote.petTax,
+                total: quote.totalPrice, currency: quote.currency
+            ).write(to: .standard, indent: 4)
+            if let flight { Output.standard.line("Flight \(flight.printable) \(Self.answer(quote)).") }
+        }
+    }
+
+    private static func answer(_ quote: Quote) -> String {
+        if let reason = quote.rawReason { return "can't be booked: " + BookingOutcome.Reason.sentence(for: reason) }
+        return "can be booked now"
+    }
+}

@@ -1,0 +1,81 @@
+import ArgumentParser
+import CarameloClient
+import CarameloCommandLine
+import CarameloContract
+
+/// Turns the options of `bookings request` into a request for each passenger on each flight.
+extension Request {
+    struct Leg {
+        let destination: String
+        let flightID: String?
+    }
+
+    var flightIDs: [String] { flights.distinct }
+
+    /// A script's request is sent as it is typed if it needs no lookup, so that the script gets the services' outcome.
+    var isSentAsTyped: Bool {
+        flights.isEmpty || flightIDs.count == 1 && !destinations.isEmpty && (broker.json || noWait)
+    }
+
+    func validate() throws {
+        if flights.isEmpty, destinations.isEmpty { throw ValidationError("Give --flight or --destination.") }
+        if hold != nil, flights.isEmpty { throw ValidationError("--hold requires --flight.") }
+        // Scripts override their own defaults by repeating these two options.
+        if !broker.json, names.distinct.count > 1 {
+            throw ValidationError("--name takes only one passenger. Add each other passenger with --with.")
+        }
+        if !broker.json, flightIDs.count < 2, destinations.distinct.count > 1 {
+            throw ValidationError("--destination takes only one value. For a return trip, repeat --flight.")
+        }
+        if flightIDs.count > 1, flightIDs.count * (companions.count + 1) > BookingGroup.sizes.upperBound {
+            throw ValidationError("A trip has at most \(BookingGroup.sizes.upperBound) seats on all flights together.")
+        }
+        guard expectedTotal != nil else { return }
+        if flightIDs.count > 1 { throw ValidationError("--expected-total can't be used with several flights.") }
+        if fare.pet, !companions.isEmpty {
+            throw ValidationError("--expected-total can't be used with both --pet and --with: the prices differ.")
+        }
+    }
+
+    /// The legs to book, with the destinations of their flights.
+    func legs() async throws -> [Leg] {
+        let typed = destinations.last.map { [Leg(destination: $0, flightID: flights.first)] }
+        if isSentAsTyped, let typed { return typed }
+        guard let itinerary = try await broker.itinerary(of: flightIDs) else {
+            // The broker keeps the request until the services are back.
+            if flightIDs.count == 1, let typed { return typed }
+            Output.error.line("bookings: the flights could not be looked up. Nothing was sent.")
+            throw ExitCode(2)
+        }
+        try itinerary.check(destinations: destinations)
+        // A repeated request and a hold may already have their seats.
+        if id == nil, hold == nil { try itinerary.check(seats: companions.count + 1) }
+        try consent.confirm("Book these flights?", despite: itinerary.warnings, broker)
+        return itinerary.flights.map { Leg(destination: $0.destination, flightID: $0.flightID) }
+    }
+
+    /// The fields of each request, leg by leg.
+    /// - Parameter shared: the fields that all requests have.
+    func requests(on legs: [Leg], sharing shared: [String: FieldValue?]) -> [[String: FieldValue]] {
+        let passengers = [(names.last ?? "", age, fare.pet)] + companions.map { ($0.name, $0.age, false) }
+        return legs.flatMap { leg in
+            passengers.map { name, age, hasPet in
+                let own: [String: FieldValue?] = [
+                    "passenger_name": .text(name), "passenger_age": Int(age).map(FieldValue.number) ?? .text(age),
+                    "has_pet": .flag(hasPet), "destination": .text(leg.destination),
+                    "flight_id": leg.flightID.map(FieldValue.text),
+                ]
+                return shared.merging(own) { $1 }.compactMapValues(\.self)
+            }
+        }
+    }
+
+    /// Refuses requests that the services would reject as invalid.
+    func check(_ requests: [[String: FieldValue]]) throws(ExitCode) {
+        let problems = requests.flatMap { (try? BookingRequest.read(JSON.encode($0)))?.problems ?? [] }
+        if problems.isEmpty { return }
+        let reply = CommandReply.invalid(problems.distinct)
+        if broker.json { Output.standard.line(JSON.encode(reply)) } else { broker.explain(reply) }
+        throw ExitCode(1)
+    }
+}

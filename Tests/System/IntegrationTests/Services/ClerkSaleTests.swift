@@ -1,0 +1,106 @@
+import CarameloContract
+import CarameloSupport
+import Foundation
+import Testing
+
+@Suite("A clerk's sales at the command line", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+struct ClerkSaleTests {
+    /// Side queries get a tenth of it, so a slow machine loses no part of the output.
+    private let patient = "--timeout \(10 * hangSeconds)"
+    private var family: String { "request --name Marta --age 34 --email m@example.com --with Eva,7 \(patient)" }
+
+    /// OUT has five seats, and BACK has three.
+    private func withFlights(_ body: (TestSystem) async throws -> Void) async throws {
+        try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: false) { system in
+            for values in [
+                "OUT --origin Leticia --destination Cali --seats 5 --departs 2099-12-01T10:00",
+                "BACK --origin Cali --destination Leticia --seats 3 --departs 2099-12-05T10:00",
+            ] {
+                try await system.command("flight schedule \(values) --base-fare 100000 --tax 0")
+            }
+            try await body(system)
+        }
+    }
+
+    @Test("one command sells a family's return trip, all of it or nothing")
+    func returnTrip() async throws {
+        try await withFlights { system in
+            let sale = "\(family) --flight OUT --flight BACK --pet"
+            let sold = try await system.command("\(sale) --id f")
+            #expect(sold.contains("4 confirmed bookings") && sold.contains("BACK from Cali to Leticia"), "\(sold)")
+            #expect(sold.matches(of: /Marta, with a pet/).count == 2 && !sold.contains("Eva, with"), "\(sold)")
+            #expect(try await system.command("trip show 3 \(patient)") == sold)
+            #expect(try await system.command("\(sale) --id f") == sold)
+
+            #expect(try await system.command("\(sale) --id g", status: 1).contains("0 confirmed bookings"))
+            #expect(try await system.command("flight show OUT").contains("2 of 5 seats"))
+            #expect(try await system.command("quote --flight BACK").contains("Leticia"))
+
+            try await system.command("trip cancel f --leg OUT --leg BAKC", status: 2)
+            try await system.command("trip move f --leg OUT --leg BACK --to OUT", status: 64)
+            #expect(try await system.command("trip cancel f --leg OUT --leg BACK").contains("Cancelled 4 bookings"))
+        }
+    }
+
+    @Test("a typing mistake is refused before the services can mail a rejection")
+    func mistakes() async throws {
+        try await withFlights { system in
+            for (options, reason) in [
+                ("--flight OUT --destination Leticia", "OUT flies from Leticia to Cali"),
+                ("--flight OUT --flight BAKC", "There is no flight"),
+                ("--flight OUT --flight BACK --with Luis,9 --with Ana,5", "BACK has 3 free seats"),
+                ("--flight OUT --with Luis,nine", "passenger_age"),
+            ] {
+                #expect(try await system.command("\(family) \(options)", status: 1).contains(reason))
+            }
+            let asked = try await system.onTerminal("\(family) --flight BACK --flight OUT", typing: "n\n", status: 1)
+            #expect(asked.contains("out of order") && asked.contains("[y/N]"), "\(asked)")
+            #expect(try await system.bookings("true") == 0)
+            #expect(try await system.command("\(family) --flight OUT --destination cali").contains("2 confirmed"))
+        }
+    }
+
+    @Test("every command takes a booking's number, except from a script with --json")
+    func numbers() async throws {
+        try await withFlights { system in
+            try await system.command("\(family) --flight OUT --id f")
+            for line in ["status 2", "resend #2", "change 2 --phone 555", "comment 2 Good"] {
+                #expect(try await system.command("\(line) \(patient)").contains("Eva"), "\(line)")
+            }
+            try await system.command("status 2 --json", status: 2)
+            #expect(try await system.command("status 2 --json --by number").contains("Eva"))
+            for line in ["status 02", "status 2 --by request", "status 2 --publisher other", "cancel 9 --by number"] {
+                try await system.command(line, status: 2)
+            }
+            let asked = try await system.onTerminal("cancel 2 \(patient)", typing: "n\n", status: 1)
+            #expect(asked.contains("Cancel booking 2 of Eva? [y/N]"), "\(asked)")
+            try await system.command("cancel 2")
+            try await system.command("status f.2", status: 1)
+            try await system.command("status f.1")
+        }
+    }
+
+    @Test("a script whose output is redirected is not asked about its trip")
+    func redirectedOutput() async throws {
+        try await withFlights { system in
+            try await system.command("\(family) --flight OUT --flight BACK --id f")
+            for line in ["change f.1 --email a@example.com", "cancel f.1", "trip cancel f"] {
+                try await system.onTerminal("\(line) \(patient)", typing: "n\n", status: 1)
+                let shown = try await system.onTerminal("\(line) \(patient)", typing: "n\n", isRedirected: true)
+                #expect(!shown.contains("[y/N]"), "\(shown)")
+            }
+            #expect(try await system.command("trip show f").contains("0 confirmed bookings"))
+        }
+    }
+
+    @Test("a local time waits longer than a tenth of the timeout for booking-intake")
+    func restart() async throws {
+        try await TestSystem.with(["pricing"]) { system in
+            async let scheduled = system.command(
+                "flight schedule A --destination Cali --seats 9 --departs 2099-12-01T10:00 --timeout \(hangSeconds)")
+            try await Task.sleep(for: .seconds(hangSeconds) / 10 + .seconds(2))
+            _ = try system.start("booking-intake")
+            #expect(try await scheduled.contains("1 December 2099, 10:00"))
+        }
+    }
+}
