@@ -33,6 +33,12 @@ MAX_EXAMPLE_LINES = 120
 # Fields of public messages that only the services use. The reference omits them.
 INTERNAL_FIELDS = {"with_trip", "trip_at", "trip"}
 SECTIONS = ["Commands", "Queries", "Events", "Dead letters", "Between the services"]
+# A table of fields refers to an earlier table if it would repeat at least this many rows, and this share of both tables.
+MIN_SHARED_ROWS, MIN_SHARED_PART = 10, 0.7
+
+Rows = list[list[str]]
+# The complete tables of fields that a section's pages have printed so far, each with a link to the table.
+Printed = list[tuple[str, Rows]]
 
 
 @functools.cache
@@ -115,9 +121,19 @@ def field_rows(schema: Node, prefix: str = "") -> Iterator[list[str]]:
             yield from field_rows(field.get("items", {}), f"{prefix}{name}[].")
 
 
-def fields(schema: Node) -> str:
+def fields(schema: Node, link: str, printed: Printed) -> str:
+    """The table of a schema's fields, or its differences from a similar table. `link` leads to the result."""
+    headings = ["field", "type", "required", "meaning"]
     rows = list(field_rows(schema))
-    return table(["field", "type", "required", "meaning"], rows) if rows else "The message has no fields."
+    for earlier_link, earlier in printed:
+        own = [row for row in rows if row not in earlier]
+        if len(rows) - len(own) < max(MIN_SHARED_ROWS, MIN_SHARED_PART * max(len(rows), len(earlier))):
+            continue
+        absent = [row[0] for row in earlier if row[0] not in {name for name, *_ in rows}]
+        text = f"The fields are those of {earlier_link}" + (f", without {', '.join(absent)}." if absent else ".")
+        return f"{text} The following fields are added or differ:\n\n{table(headings, own)}" if own else text
+    printed.append((link, rows))
+    return table(headings, rows) if rows else "The message has no fields."
 
 
 def example(name: str, schemas: list[Node]) -> str:
@@ -157,7 +173,7 @@ def key_rows(route: Node) -> list[list[str]]:
     return rows
 
 
-def reply_part(key: str) -> list[str]:
+def reply_part(key: str, printed: Printed) -> list[str]:
     if not (FOLDER / "schemas" / f"{key}.answer.json").exists():
         return []
     forms = [form for form in alternatives(schema_of(f"{key}.answer")) if not is_refusal(form)]
@@ -169,11 +185,11 @@ def reply_part(key: str) -> list[str]:
     for number, form in enumerate(form for form in forms if form not in events):
         if events or number > 0:
             parts.append(f"Alternatively, the reply has the following fields. {form.get('description', '')}".strip())
-        parts.append(fields(form))
+        parts.append(fields(form, f"[the reply to `{key}`]({key}.md#reply)", printed))
     return [*parts, 'A refusal has `"ok": false` and [a code](../messages.md#codes).']
 
 
-def page(route: Node) -> list[str]:
+def page(route: Node, printed: Printed) -> list[str]:
     key = route["key"]
     schema = schema_of(key)
     parts = [f"# {key}", route["summary"]]
@@ -187,7 +203,7 @@ def page(route: Node) -> list[str]:
         parts.append(details)
     if named := route.get("named"):
         parts.append(f"`{key}.NAME` applies only to the data of the publisher NAME. {named['details']}")
-    parts += ["## Fields", fields(schema), *reply_part(key)]
+    parts += ["## Fields", fields(schema, f"[`{key}`]({key}.md#fields)", printed), *reply_part(key, printed)]
     return [*parts, f"[JSON Schema](../../../Shared/AsyncAPI/schemas/{key}.json) · [All messages](../messages.md)"]
 
 
@@ -211,7 +227,8 @@ def main() -> int:
     parser.add_argument("--check", action="store_true", help="write nothing, and fail if a page is stale")
     is_check = parser.parse_args().check
 
-    pages = {INDEX: index()} | {PAGES / f"{route['key']}.md": page(route) for route in ROUTES}
+    printed: dict[str, Printed] = {section: [] for section in SECTIONS}
+    pages = {INDEX: index()} | {PAGES / f"{route['key']}.md": page(route, printed[section_of(route)]) for route in ROUTES}
     wanted = {path: "\n\n".join([NOTICE, *parts]) + "\n" for path, parts in pages.items()}
     present = {path: path.read_text(encoding="utf-8") for path in [INDEX, *PAGES.glob("*.md")] if path.exists()}
     stale = sorted(path for path in wanted.keys() | present.keys() if wanted.get(path) != present.get(path))
