@@ -36,7 +36,10 @@ struct BookingName: ParsableArguments {
             guard let found = try? await Self.target(number: number, client, broker),
                 await Self.isUnknown(id: text, client, broker)
             else { return Target(id: text) }
-            if !broker.isInteractive { try? await Task.sleep(for: Self.requestDelay) }
+            if broker.isInteractive { return found }
+            // Nobody confirms the booking. Where request ids are numbers too, a script means an id.
+            if Int(found.id) != nil { return Target(id: text) }
+            try? await Task.sleep(for: Self.requestDelay)
             return await Self.isUnknown(id: text, client, broker) ? found : Target(id: text)
         }
     }

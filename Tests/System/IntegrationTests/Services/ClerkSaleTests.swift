@@ -80,6 +80,15 @@ struct ClerkSaleTests {
         }
     }
 
+    @Test("a script whose request ids are numbers never reaches another booking by its number")
+    func numericIDs() async throws {
+        try await withFlights { system in
+            try await system.command("request --name Ana --age 30 --email a@example.com --flight OUT --id 7000")
+            try await system.command("cancel 1 --timeout 3", status: 2)
+            try await system.command("status 7000")
+        }
+    }
+
     @Test("a script whose output is redirected is not asked about its trip")
     func redirectedOutput() async throws {
         try await withFlights { system in
