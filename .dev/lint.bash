@@ -3,7 +3,7 @@
 readonly SOURCES=(Package.swift Services Shared Tests)
 # Types are checked outside of Tests only, and not in these files, which are older than that check.
 readonly UNTYPED_PYTHON=(
-    Shared/Examples/python/{robust,simplest}.py .dev/generate/{chart,definitions,kustomize}.py
+    .dev/generate/{chart,definitions,kustomize}.py
 )
 # Findings are ignored in these sourced files, which belong to the system or are older than the check of sourced files.
 readonly UNCHECKED_SHELL='^/etc/|^[^:]*/(demo|running|postgres|rabbitmq|shop)\.bash:'

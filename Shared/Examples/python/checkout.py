@@ -4,9 +4,10 @@
     python3 checkout.py search ORIGIN DESTINATION DATE SEATS
     python3 checkout.py buy ORDER < cart.json
     python3 checkout.py recover
+    python3 checkout.py listen
 
-It needs shop.py, workflow.py and bank.py in the same folder. docs/integrating/checkout.md describes the steps and the cart.
-Environment: AMQP_URL and SHOP_DATABASE as for shop.py, and HOLD_SECONDS, the duration of the hold (900).
+It imports the other files of this folder. docs/integrating/checkout.md describes the steps and the cart.
+Environment: AMQP_URL with the login of a publisher, SHOP_DATABASE (a PostgreSQL URL), and HOLD_SECONDS (900).
 Exit status: 0 done, 1 not booked, 2 unfinished: run `recover`.
 """
 
@@ -16,6 +17,7 @@ import sys
 from collections import Counter
 from datetime import datetime, timedelta, timezone
 
+from listener import listen, open_orders
 from shop import Shop
 from workflow import Object, Workflow, departure, installation_currency, money, run
 
@@ -83,7 +85,8 @@ class Checkout(Workflow):
             return "failed"
         fares = {fare["flight_id"]: fare for fare in reply["flights"]}
         for request in sale["requests"]:
-            request["expected_total"] = price(request, fares[request["flight_id"]])
+            fare = fares[request["flight_id"]]
+            request.update(destination=fare["destination"], expected_total=price(request, fare))
         sale["expires_at"] = reply["expires_at"]
         return "held"
 
@@ -124,6 +127,8 @@ def main(arguments: list[str]) -> int:
             return Checkout().start(order, json.load(sys.stdin))
         case ["recover"]:
             return Checkout().recover()
+        case ["listen"]:
+            return listen(Shop(), open_orders())
     print(__doc__, file=sys.stderr)
     return 64
 

@@ -17,8 +17,8 @@ from checkout import Checkout, messages, settle
 from shop import Shop
 from workflow import Object, Workflow, departure, money, run
 
-# The fields that a new booking takes from the booking that it replaces.
-COPIED = ("passenger_name", "passenger_age", "email", "phone", "language", "destination", "has_pet", "has_promotion")
+# The fields that an exchange must repeat. A new booking inherits the phone number and the language.
+COPIED = ("passenger_name", "passenger_age", "email", "has_pet", "has_promotion")
 
 
 def trip(shop: Shop, number: int) -> list[Object]:

@@ -20,11 +20,11 @@ TABLE = """CREATE TABLE IF NOT EXISTS {} (
 
 
 def installation_currency(shop: Shop) -> str:
-    """Flights and holds don't name their currency. Releases up to 0.5 have only COP, and omit the field."""
+    """Flights and holds don't name their currency."""
     reply = shop.ask("query.destinations", {"after": ""})
     if "code" in reply:
         raise ConnectionError(f"query.destinations: {reply['code']}")
-    return str(reply.get("currency", "COP"))
+    return str(reply["currency"])
 
 
 def money(amount: int, currency: str) -> str:

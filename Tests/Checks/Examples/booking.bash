@@ -1,22 +1,24 @@
 # What the examples that book one passenger do when nothing goes wrong.
 
-# check_booking LANGUAGE PROGRAM
+# check_booking LANGUAGE PROGRAM: for the program in Swift, and `simplest` and `robust` of releases up to 0.6.
 check_booking() {
     expect "confirmed, with its price" 0 "confirmed: booking *395600" "$@"
     expect "unknown destination" 1 unknown_destination "$@" Atlantis
     expect "invalid age" 1 passenger_age "$@" Cali 200
 }
 
-# check_ownership LANGUAGE PROGRAM: a booking that is made with the publisher's login belongs to that publisher.
-check_ownership() {
-    local id
-    AMQP_URL=$publisher_url check_booking "$@"
-    id=$(AMQP_URL=$publisher_url bookings list --status confirmed --json --timeout "$HANG" | jq -r '.bookings[].request_id')
-    if [[ -n $id ]] && AMQP_URL=$publisher_url bookings cancel "$id" --timeout "$HANG" >/dev/null </dev/null; then
-        pass "$1, $2: the publisher can list and cancel the booking"
-    else
-        fail "$1, $2: the publisher cannot list and cancel the booking: ${id:-the list is empty}"
-    fi
+# check_first_booking LANGUAGE: with a shared login, and with the login of a publisher, who then owns the booking.
+check_first_booking() {
+    local flight=F$RANDOM$RANDOM
+    local program=("$1" first_booking "$flight" Cali)
+    operator flight schedule "$flight" --destination Cali --seats 2 --departs 2099-03-15T15:00:00Z >/dev/null
+    expect "confirmed with a shared login" 0 "confirmed: booking [1-9]" "${program[@]}"
+    add_publisher
+    AMQP_URL=$publisher_url expect "confirmed with a publisher's login" 0 "confirmed: booking [1-9]" "${program[@]}"
+    expect_equal "$1, first_booking: the publisher owns the booking" \
+        "$(AMQP_URL=$publisher_url bookings list --json --timeout "$HANG" | jq -r '.bookings[].status')" confirmed
+    AMQP_URL=$publisher_url expect "each booking has taken a seat" 1 flight_full "${program[@]}"
+    remove_publisher
 }
 
 # The program in Swift asks for the price, books, looks the booking up and cancels it, while another copy listens.

@@ -75,7 +75,7 @@ class Stage(contextlib.ExitStack):
             self.rows.execute(f"DELETE FROM {table}")
         self.order = uuid.uuid4().hex[:12]
         self.cart = {"payment_token": token, "passengers": passengers, "flights": [
-            {"flight_id": f"{self.order}-{number}", "destination": "Cali"} for number in range(flights)]}
+            {"flight_id": f"{self.order}-{number}"} for number in range(flights)]}
         self.schedule(FARE)
 
     def key(self):
@@ -84,15 +84,15 @@ class Stage(contextlib.ExitStack):
     def schedule(self, fare):
         for flight in self.cart["flights"]:
             assert self.operator.ask("flight.schedule", {
-                **flight, "origin": self.order, "departs_at": "2099-03-15T15:00:00Z", "base_fare": fare, "tax": TAX,
-                "seats": len(self.cart["passengers"])}) == {"ok": True}
+                **flight, "origin": self.order, "destination": "Cali", "departs_at": "2099-03-15T15:00:00Z",
+                "base_fare": fare, "tax": TAX, "seats": len(self.cart["passengers"])}) == {"ok": True}
 
     def seats(self, field):
         return sum(self.operator.ask("query.flight", {"flight_id": flight["flight_id"]})[field]
                    for flight in self.cart["flights"])
 
     def book_competitor(self):
-        request = {**ANA, **self.cart["flights"][0], "request_id": uuid.uuid4().hex}
+        request = {**ANA, **self.cart["flights"][0], "destination": "Cali", "request_id": uuid.uuid4().hex}
         return self.operator.ask("booking.request", request)["status"]
 
     def run_checkout(self, *arguments, **options):

@@ -6,7 +6,7 @@ work=$(mktemp -d)
 passed=0 failed=0 skipped=0 background='' publisher_url=''
 trap 'stop_background; stop_proxy; rm -rf "$work"' EXIT
 
-# The only limit, in seconds. What takes longer hangs. The robust programs read TIMEOUT.
+# The only limit, in seconds. What takes longer hangs. The robust programs of earlier releases read TIMEOUT.
 readonly HANG=300
 export TIMEOUT=$HANG
 
@@ -59,12 +59,17 @@ expect() {
     fi
 }
 
+# expect_equal TITLE FOUND WANTED
+expect_equal() {
+    if [[ $2 == "$3" ]]; then pass "$1"; else fail "$1: \"$2\" instead of \"$3\""; fi
+}
+
 # --- Programs that don't end by themselves ---------------------------------------------------------------------------
 
-# start_background LANGUAGE PROGRAM ARGUMENT...: one at a time.
+# start_background LANGUAGE PROGRAM ARGUMENT...: one at a time. `input` can name a file for its standard input.
 start_background() {
     : >"$work/heard"
-    run_example "$@" >>"$work/heard" 2>&1 &
+    run_example "$@" <"${input:-/dev/null}" >>"$work/heard" 2>&1 &
     background=$!
 }
 
@@ -85,7 +90,7 @@ expect_lines() {
 stop_background() {
     [[ -n $background ]] || return 0
     # shellcheck disable=SC2046
-    kill $(family_of "$background") 2>/dev/null || true
+    kill -s "${signal:-TERM}" $(family_of "$background") 2>/dev/null || true
     wait "$background" 2>/dev/null || true
     background=''
 }
@@ -101,7 +106,7 @@ family_of() {
 # start_proxy FAULT: leaves the URL of proxy.py in `proxy_url`, with the login of the publisher if there is one.
 start_proxy() {
     rm -f "$work/url" "$work/happened"
-    python3 "$root/Tests/Checks/Examples/proxy.py" "$1" "$work" 2>"$work/proxy.log" &
+    AMQP_URL=${admin_url:-$AMQP_URL} python3 "$root/Tests/Checks/Examples/proxy.py" "$1" "$work" 2>"$work/proxy.log" &
     proxy=$!
     until [[ -s $work/url ]]; do
         kill -0 "$proxy" || { cat "$work/proxy.log" && exit 1; }
@@ -120,7 +125,8 @@ stop_proxy() {
 
 # manage METHOD PATH BODY: asks the broker's management.
 manage() {
-    local login=${AMQP_URL%%,*}
+    local login=${admin_url:-$AMQP_URL}
+    login=${login%%,*}
     login=${login#*://}
     curl -sS --fail -m "$HANG" --noproxy '*' -o /dev/null -u "${login%%@*}" -X "$1" \
         -H 'content-type: application/json' -d "$3" "$ADMIN_URL/api/$2"
@@ -139,4 +145,28 @@ remove_publisher() {
     manage DELETE "users/$publisher" ''
     manage DELETE "queues/$vhost/$publisher.outcomes" ''
     publisher_url=''
+}
+
+# --- A shop ----------------------------------------------------------------------------------------------------------
+
+# as_shop COMMAND...: runs the command with the login and the database of a new publisher. `admin_url` keeps all rights.
+as_shop() {
+    local database admin_url=$AMQP_URL
+    add_publisher
+    database=${publisher//-/_}
+    psql -X -q -d "${DATABASE_URL:?is a PostgreSQL server}" -c "CREATE DATABASE $database" </dev/null
+    # The driver for Go wants TLS unless told otherwise.
+    AMQP_URL=$publisher_url SHOP_DATABASE=${DATABASE_URL%/*}/$database PGSSLMODE=disable "$@"
+    psql -X -q -d "$DATABASE_URL" -c "DROP DATABASE $database WITH (FORCE)" </dev/null
+    remove_publisher
+}
+
+# sql STATEMENT: runs it in the shop's database.
+sql() {
+    psql -X -q -t -A -d "$SHOP_DATABASE" -c "$1" </dev/null
+}
+
+# operator ARGUMENT...: runs `bookings` with all rights.
+operator() {
+    AMQP_URL=${admin_url:-$AMQP_URL} bookings "$@" --timeout "$HANG" </dev/null
 }

@@ -1,5 +1,5 @@
-# Compiles and runs the examples of the present folder. A program is `simplest`, `robust` or `shop`; in Python also
-# `shop_async`, and in Swift `booking` only.
+# Compiles and runs the examples of the present folder. A program is `first_booking` or `checkout`, in Python also `manage`
+# and `bulk`, and in Swift `booking`. Releases up to 0.6 also have `simplest`, `robust`, `shop` and `shop_async`.
 
 readonly JARS=/usr/share/java GO_LIBRARIES=/usr/share/gocode
 export CLASSPATH=$JARS/amqp-client.jar:$JARS/slf4j-api.jar:$JARS/slf4j-nop.jar:$JARS/gson.jar:$JARS/postgresql.jar
@@ -11,11 +11,15 @@ python=python3
 source_of() {
     case $1 in
         python) echo "python/$2.py" ;;
-        java) echo "java/${2^}.java" ;;
-        go) echo "go/$2" ;;
+        java) if [[ $2 == checkout ]]; then echo java/checkout; else echo "java/$(class_of "$2").java"; fi ;;
+        go) echo "go/${2//_/-}" ;;
         shell) echo "shell/$2.sh" ;;
         swift) echo swift ;;
     esac
+}
+
+class_of() {
+    sed -E 's/(^|_)(.)/\u\2/g' <<<"$1"
 }
 
 # Prints the Debian packages that program $2 in language $1 needs and that are missing.
@@ -39,10 +43,10 @@ missing_for() {
             ;;
     esac
     case $1/$2 in
-        python/shop) needs python3-psycopg2 "$python" -c 'import psycopg2' ;;
+        python/shop | python/checkout | python/manage | python/bulk) needs python3-psycopg2 "$python" -c 'import psycopg2' ;;
         python/shop_async) needs python3-aio-pika "$python" -c 'import aio_pika, psycopg2' ;;
-        java/shop) needs libpostgresql-jdbc-java test -e "$JARS/postgresql.jar" ;;
-        go/shop) needs golang-github-lib-pq-dev test -d "$GO_LIBRARIES/src/github.com/lib/pq" ;;
+        java/shop | java/checkout) needs libpostgresql-jdbc-java test -e "$JARS/postgresql.jar" ;;
+        go/shop | go/checkout) needs golang-github-lib-pq-dev test -d "$GO_LIBRARIES/src/github.com/lib/pq" ;;
     esac
 }
 
@@ -78,10 +82,10 @@ is_installable() {
 
 build_example() {
     case $1 in
-        java) javac -J-XX:TieredStopAtLevel=1 -d "$work/java" "$(source_of "$@")" ;;
+        java) find "$(source_of "$@")" -name '*.java' -exec javac -J-XX:TieredStopAtLevel=1 -d "$work/java" {} + ;;
         go)
             GO111MODULE=off GOPATH=$GO_LIBRARIES GOCACHE=${GOCACHE:-$root/.local/examples/go-cache} \
-                go build -o "$work/go-$2" "go/$2/main.go"
+                go build -o "$work/go-$2" "./$(source_of "$@")"
             ;;
         swift) build_swift ;;
     esac
@@ -132,7 +136,7 @@ run_example() {
     local program
     case $1 in
         python) program=("$python" "$(source_of "$@")") ;;
-        java) program=(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$CLASSPATH:$work/java" "${2^}") ;;
+        java) program=(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$CLASSPATH:$work/java" "$(class_of "$2")") ;;
         go) program=("$work/go-$2") ;;
         shell) program=("$(source_of "$@")") ;;
         swift) program=("$work/booking") ;;

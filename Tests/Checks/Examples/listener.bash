@@ -1,9 +1,8 @@
-# What a shop's listener does with changes, and with messages that it doesn't know. It runs within shop.bash.
+# What a shop's listener does with changes, and with messages that it doesn't know. It runs within `as_shop`.
 
-# check_listener TITLE: gives the listener in the background messages that it doesn't know, and events out of order.
+# check_listener TITLE REQUEST_ID: gives the listener in the background messages that it doesn't know, and events out of order.
 check_listener() {
     local body id=$publisher.made-up
-    orders "INSERT INTO orders VALUES ('$id.1', '{}', 'sent'), ('$id.2', '{}', 'sent')"
     for body in '' 'no JSON' '[1]' null '{"ok": true}' '{"ok": false}' '{"event": {}, "status": []}' \
         '{"event": "booking.confirmed", "status": "confirmed"}'; do
         deliver "$body"
@@ -18,28 +17,22 @@ check_listener() {
     deliver_event cancelled cancelled "$id.2"
     deliver_event changed confirmed "$id.2" 2
     # A real change comes last, by the binding that helm/publishers has made.
-    bookings change "$publisher.1" --name "Eva O'Neill" --publisher "$publisher" >/dev/null </dev/null
-    expect_lines "$1: survives unknown messages, and hears of a change" 1 "^changed $publisher\\.1"
-    expect_order "$1: stores a change" "$publisher.1" "confirmed|Eva O'Neill"
+    bookings change "$2" --name "Eva O'Neill" --publisher "$publisher" >/dev/null </dev/null
+    expect_lines "$1: survives unknown messages, and hears of a change" 1 "^changed $2\\b"
+    expect_order "$1: stores a change" "$2" "confirmed|Eva O'Neill"
     expect_order "$1: keeps the latest change" "$id.1" "confirmed|changed 2"
     expect_order "$1: keeps a cancellation" "$id.2" "cancelled|cancelled"
-    orders "DELETE FROM orders WHERE request_id LIKE '$id.%'"
-}
-
-orders() {
-    psql -X -q -t -A -d "$SHOP_DATABASE" -c "$1" </dev/null
+    sql "DELETE FROM orders WHERE request_id LIKE '$id.%'"
 }
 
 # expect_order TITLE REQUEST_ID STATE|NAME
 expect_order() {
-    local found
-    found=$(orders "SELECT state, booking::json ->> 'passenger_name' FROM orders WHERE request_id = '$2'")
-    if [[ $found == "$3" ]]; then pass "$1"; else fail "$1: \"$found\" instead of \"$3\""; fi
+    expect_equal "$1" "$(sql "SELECT state, booking::json ->> 'passenger_name' FROM orders WHERE request_id = '$2'")" "$3"
 }
 
 # deliver BODY: puts a message into the publisher's queue.
 deliver() {
-    AMQP_URL=$admin_url manage POST "exchanges/$vhost/amq.default/publish" "$(jq -n --arg body "$1" \
+    manage POST "exchanges/$vhost/amq.default/publish" "$(jq -n --arg body "$1" \
         --arg queue "$publisher.outcomes" '{routing_key: $queue, payload: $body, payload_encoding: "string", properties: {}}')"
 }
 

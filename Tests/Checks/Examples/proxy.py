@@ -7,6 +7,7 @@ with `tls` it breaks nothing but speaks TLS.
 import asyncio
 import json
 import os
+import re
 import socket
 import ssl
 import sys
@@ -15,7 +16,7 @@ import urllib.request
 
 fault, folder = sys.argv[1:]
 broker = urllib.parse.urlsplit(os.environ["AMQP_URL"].split(",")[0])
-REQUEST, ELSEWHERE = b"\x0fbooking.request", b"\x0fbooking.nowhere"
+REQUEST = re.compile(rb"\x0fbooking\.request|\x0dbooking\.group")
 ACK, NACK = b"\x00\x3c\x00\x50", b"\x00\x3c\x00\x78"
 published = done = False
 
@@ -43,16 +44,13 @@ def close_by_management(port):
 async def upwards(reader, writer, client):
     global published
     while data := await reader.read(65536):
-        if not done and not published and REQUEST in data:
+        if not done and not published and REQUEST.search(data):
             published = True
             if fault == "closed":
                 port = writer.get_extra_info("sockname")[1]
                 await asyncio.get_running_loop().run_in_executor(None, close_by_management, port)
                 happened()
                 continue  # the request never gets there
-            if fault == "returned":
-                data = data.replace(REQUEST, ELSEWHERE)
-                happened()
             if fault == "unconfirmed":
                 # Late enough for the broker to have the whole request.
                 asyncio.get_running_loop().call_later(0.5, lambda: (happened(), client.close(), writer.close()))
@@ -68,7 +66,7 @@ async def downwards(reader, writer, server):
         if published and not done:
             if fault == "unconfirmed":
                 continue
-            if fault == "unanswered" and b'"booking.confirmed"' in data:
+            if fault == "unanswered" and b'confirmed"' in data:
                 happened()
                 server.close()
                 break

@@ -1,11 +1,10 @@
-"""The examples and the shops in each language, checked by the Bash scripts `check` and `shops`."""
+"""The examples in each language, checked by the Bash scripts `check` and `bulk`."""
 
 import pytest
 
 from harness import run_check
 
-SCRIPTS = [f"check {language}" for language in ("swift", "python", "java", "go", "shell")]
-SCRIPTS += [f"shops {program}" for program in ("python", "async", "java", "go", "shell")]
+SCRIPTS = [*(f"check {language}" for language in ("swift", "java", "go", "python")), "bulk"]
 
 
 @pytest.mark.parametrize("example_script", SCRIPTS, ids=lambda script: script.replace(" ", "-"))

@@ -1,5 +1,5 @@
 // Asks for a price, books, asks for the booking, and cancels it:
-//     swift run booking [DESTINATION [AGE [EMAIL]]]
+//     [FLIGHT_ID=FLIGHT] swift run booking [DESTINATION [AGE [EMAIL]]]
 // Listens to all outcomes and cancellations until Ctrl-C:
 //     swift run booking listen
 //
@@ -31,10 +31,11 @@ func book(_ client: BookingClient, _ arguments: [String]) async throws {
         requestID: ProcessInfo.processInfo.environment["REQUEST_ID"] ?? UUID().uuidString.lowercased(),
         passengerName: "Juan Pérez", passengerAge: arguments.count > 1 ? Int(arguments[1]) ?? 9 : 9,
         email: arguments.count > 2 ? arguments[2] : "juan@example.com", destination: arguments.first ?? "San Andrés",
-        hasPet: true)
+        hasPet: true, flightID: ProcessInfo.processInfo.environment["FLIGHT_ID"])
     print("REQUEST_ID=\(request.requestID)")
 
-    let price = try await client.ask(QuoteRequest(destination: request.destination, hasPet: request.hasPet))
+    let price = try await client.ask(
+        QuoteRequest(destination: request.destination, hasPet: request.hasPet, flightID: request.flightID))
     if case .answered(let quote) = price { print("price: \(amount(quote.totalPrice)) \(quote.currency)") }
 
     switch try await client.request(request) {
