@@ -1,6 +1,6 @@
 # The whole system in containers:
 #   docker compose up --wait                                 # the image is built the first time, which takes minutes
-#   docker compose exec pricing bookings request --name "Ana Gómez" --age 34 --email ana@example.com --destination Cali
+#   docker compose exec pricing bookings --help              # docs/integrating/first-booking.md books a seat
 #   docker compose up --wait --scale pricing=3
 #   docker compose --profile assistant up --wait             # answers questions: docker compose exec assistant bookings ask "…"
 #   HTTP_ADMIN_TOKEN='16 characters or more' docker compose up --wait   # with the pages: http://127.0.0.1:8084 and :8086
@@ -128,6 +128,7 @@ services:
     command: ["notifier"]
     environment:
       <<: *environment
+      NOTIFY_LOCALE: ${NOTIFY_LOCALE:-es}
       SMTP_URL: ${SMTP_URL:-}
       MAIL_FROM: ${MAIL_FROM:-Caramelo <bookings@example.com>}
       MAIL_CONTACT: ${MAIL_CONTACT:-}
