@@ -60,11 +60,16 @@ extension Destinations {
                 let hint = near.map { "Did you mean \"\($0.printable)\"? " } ?? ""
                 throw ValidationError(
                     "There is no destination \"\(name.printable)\". \(hint)"
-                        + "A new one needs --base-fare, --tax and --pet-tax.")
+                        + "A new destination needs --base-fare, --tax and --pet-tax.")
             }
             if let near {
                 let warning = "\"\(name)\" is a new destination and looks like \"\(near)\", which keeps its fare."
                 try consent.require("Register it? It can't be removed.", despite: [warning], broker)
+            }
+            if let timeZone, timeZone != before?.timeZone, let clock = LocalClock.named(timeZone) {
+                let change = ZoneChange(place: name, clock: clock)
+                let warnings = try await broker.lookUp { await change.warnings($0) }
+                try consent.require("Set the time zone?", despite: warnings, broker)
             }
             var command = DestinationSet(
                 destination: name, baseFare: baseFare, tax: tax, petTax: petTax, revision: revision)
@@ -85,7 +90,7 @@ extension Destinations {
             output.line("Existing bookings keep their prices, and nobody gets a mail.")
             output.line(Self.ownFareNote)
             guard let after, after.timeZone != before.timeZone else { return }
-            output.line("Existing flights don't move, so their local times may change: see `bookings flight list`.")
+            output.line("Existing flights keep their times in UTC. For their local times, see `bookings flight list`.")
         }
 
         /// The destination as it is, or else one that looks like it. If all amounts are given, the command does without

@@ -72,6 +72,7 @@ extension Flights {
             let needsZones = try details.hasLocalTimes(broker) || isDepartureLocal
             let registered = try await destinations(areRequired: needsZones)
             let before = try await stored(id, isRequired: needsZones)
+            let (details, originWarning) = details.withCheckedOrigin(before, among: registered)
             let places = PlaceZones(registered).places(
                 from: details.originUpdate.applied(to: before?.origin), to: destination ?? before?.destination)
             let typedDeparture = try broker.validTime(departs, at: places.origin, for: "departs_at")
@@ -85,8 +86,7 @@ extension Flights {
                 flightID: id, destination: destination, departsAt: departure, seats: seats, revision: revision)
             if force { command.force = true }
             try await details.apply(to: &command, at: places, broker)
-            var warnings: [String] = []
-            if let warning = originWarning(before, among: registered) { warnings.append(warning) }
+            var warnings = originWarning + details.zoneWarnings(departs: departs, at: places, among: registered)
             if departure < .now, departure != before?.departsAt {
                 warnings.append("The departure is in the past: \(places.origin.inWords(departure)).")
             }
@@ -102,17 +102,10 @@ extension Flights {
             }
         }
 
-        /// If no time depends on a zone, the destinations only improve the output.
+        /// If no time depends on a zone, the destinations only correct an origin and improve the output.
         private func destinations(areRequired: Bool) async throws -> [Destination] {
             if areRequired { return try await broker.requireZones() }
-            return broker.json ? [] : try await broker.lookUp { await $0.destinations() } ?? []
-        }
-
-        /// An origin need not be registered, so a misspelled origin would hide the flight from searches.
-        private func originWarning(_ before: Flight?, among registered: [Destination]) -> String? {
-            guard let origin = details.origin, origin != before?.origin, !broker.json else { return nil }
-            let near = NearDestination.of(origin, among: registered.map(\.destination))
-            return near.map { "A search from \"\($0)\" won't find the origin \"\(origin)\"." }
+            return broker.json && details.origin == nil ? [] : try await broker.lookUp { await $0.destinations() } ?? []
         }
 
         /// The flight as it is; nil for a new one. If all values are given, the command does without an answer.

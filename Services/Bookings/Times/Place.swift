@@ -7,6 +7,8 @@ struct Place: Sendable {
     var name: String?
     /// The name of the place's own time zone. A place without a zone has the installation's.
     var zone: String?
+    /// Whether the place has no zone although other places have one, so that the installation's zone may be wrong.
+    var lacksZone = false
 
     /// The zone for input; nil if the system does not know the zone.
     var clock: LocalClock? { if let zone { LocalClock.named(zone) } else { LocalClock.configured } }
@@ -16,6 +18,13 @@ struct Place: Sendable {
 
     /// Why ``clock`` is nil.
     var unknownZone: String { zone.map { "\(LocalClock.UnknownZone(name: $0))".printable } ?? LocalClock.unknownZone }
+
+    /// The warning for a local time that is read at this place.
+    var zoneWarning: String? {
+        guard lacksZone, let name else { return nil }
+        return "\(name.shown) has no time zone, so its times are read as \(LocalClock.nameInUse): "
+            + "set its zone with `bookings destination set`, or add an offset to each time"
+    }
 
     func wallTime(_ time: Timestamp) -> WallTime { shownClock.wallTime(time) }
 
@@ -62,7 +71,10 @@ struct PlaceZones {
     }
 
     func places(from origin: String?, to destination: String?) -> FlightPlaces {
-        func place(_ name: String?) -> Place { Place(name: name, zone: name.flatMap { zones[$0] }) }
+        func place(_ name: String?) -> Place {
+            let zone = name.flatMap { zones[$0] }
+            return Place(name: name, zone: zone, lacksZone: zone == nil && !zones.isEmpty)
+        }
         return FlightPlaces(origin: place(origin), destination: place(destination))
     }
 

@@ -81,11 +81,11 @@ struct TimetableTimeReader {
         switch TypedTime(text, in: zone ?? place.clock, order: order, century: Self.century) {
         case .time(let time):
             if let mark = DayMark(text) { warnings.append(remark(column, "is read as UTC+\(mark.days)")) }
-            if zone == nil, !row.units.localColumns.contains(column), !row.units.zoneHints.isEmpty,
+            guard zone == nil, place.lacksZone || !row.units.zoneHints.isEmpty,
                 TypedTime(text, in: nil, order: order, century: Self.century) == .needsZone
-            {
-                try checkZoneHints(at: time, place)
-            }
+            else { return time }
+            if let warning = place.zoneWarning { warnings.append(TimetableRemark(warning)) }
+            if !row.units.localColumns.contains(column) { try checkZoneHints(at: time, place) }
             return time
         case .unclear(let problem):
             let needsOrder = if case .day = date(text, column) { false } else { order == nil }

@@ -54,6 +54,30 @@ struct LocalUnitsCommandTests {
         }
     }
 
+    @Test("a place without a zone is named, and so are the flights whose local times a new zone changes")
+    func placesWithoutZones() async throws {
+        try await TestSystem.with(["booking-intake"], environment: ["REPORT_TIME_ZONE": "Europe/Madrid"]) { system in
+            func output(_ line: String) async throws -> String { try await bookings(line, on: system) }
+            let amounts = "--base-fare 90 --tax 10 --pet-tax 30"
+            let schedule = "flight schedule A --destination Cali --seats 9 --departs 2041-07-01T11:00"
+            #expect(try await !output("\(schedule) --origin Porto").contains("Warning"))
+            let unused = try await output("destination set Tenerife \(amounts) --time-zone Atlantic/Canary")
+            #expect(!unused.contains("Warning"))
+
+            let corrected = try await output("\(schedule) --origin tenerife")
+            #expect(corrected.contains("11:00 UTC+1 (Tenerife time)") && !corrected.contains("no time zone"))
+            #expect(try await !output("\(schedule)Z --origin Porto").contains("Warning"))
+            let unknown = try await output("\(schedule) --arrives 2041-07-01T15:00 --json")
+            #expect(unknown.contains("'Porto' has no time zone, so its times are read as Europe/Madrid"))
+            #expect(unknown.contains("'Cali' has no time zone"))
+
+            let origin = try await output("destination set Porto \(amounts) --time-zone Europe/Lisbon")
+            #expect(origin.contains("A will depart at 2041-07-01 10:00 UTC+1 instead of 2041-07-01 11:00 UTC+2"))
+            let destination = try await output("destination set Cali --time-zone America/Bogota")
+            #expect(destination.contains("A will arrive at 2041-07-01 08:00 UTC−5 instead of 2041-07-01 15:00 UTC+2"))
+        }
+    }
+
     @Test("without booking-intake, a value that depends on the installation is not sent")
     func withoutIntake() async throws {
         try await TestSystem.with(["pricing"]) { system in

@@ -1,0 +1,51 @@
+import CarameloClient
+import CarameloContract
+import CarameloTime
+
+/// A new time zone for a place. Flights are stored in UTC, so the zone changes the local times of existing flights.
+struct ZoneChange {
+    private static let searchedDays = 100 * 365
+
+    let place: String
+    let clock: LocalClock
+
+    /// Names the next departure and the next arrival whose local time changes, as far as they can be looked up.
+    func warnings(_ queries: QueryClient) async -> [String] {
+        await queries.learnInstallation()
+        guard Installation.current.isKnown else { return [] }
+        let today = clock.day(of: .now)
+        let days = today.advanced(by: -1)...today.advanced(by: Self.searchedDays)
+        var departures = FlightsQuery(days: days)
+        departures.origin = place
+        let changes = [
+            await firstChange(in: departures, queries) { change(of: $0, "depart", $0.departsAt, $0.places.origin) },
+            await firstChange(in: FlightsQuery(destination: place, days: days), queries) {
+                change(of: $0, "arrive", $0.arrivesAt, $0.places.destination)
+            },
+        ].compactMap(\.self)
+        if changes.isEmpty { return [] }
+        return [
+            "The zone changes the local times of existing flights. For example, \(changes.joined(separator: ", and ")). "
+                + "If the former local times are correct, schedule these flights again after setting the zone."
+        ]
+    }
+
+    private func firstChange(in query: FlightsQuery, _ queries: QueryClient, _ change: (Flight) -> String?) async
+        -> String?
+    {
+        var query = query
+        repeat {
+            guard let page = await queries.read(query) else { return nil }
+            for flight in page.flights { if let text = change(flight) { return text } }
+            query.after = page.next
+        } while query.after != nil
+        return nil
+    }
+
+    private func change(of flight: Flight, _ verb: String, _ time: Timestamp?, _ former: Place) -> String? {
+        guard let time, time > .now, flight.status != .cancelled,
+            clock.offset(at: time) != former.shownClock.offset(at: time)
+        else { return nil }
+        return "\(flight.flightID) will \(verb) at \(clock.wallTime(time)) instead of \(former.wallTime(time))"
+    }
+}
