@@ -27,13 +27,13 @@ struct Import: AsyncParsableCommand {
             as a status, a quantity or a surname, a non-interactive import sends nothing and exits with 65. The error \
             message names the option that resolves the ambiguity.
 
-            One row names the columns, in any order: passenger_name, passenger_age, email, destination. These are \
+            A header row names the columns, in any order: passenger_name, passenger_age, email, destination. These are \
             optional: request_id, has_pet, has_promotion (true, false, yes, no, sí, 1, 0), flight_id, expires_at. \
             Other headings are recognized by their words, in Spanish and English (Apellido 2, Fecha de nacimiento, \
             Attendee e-mail); --columns maps the rest. A date of birth may replace the age, which is then calculated \
             for the day of the flight, or for today without a flight.
 
-            Every row is checked before it is sent. Rows with a problem are listed and not sent; the others are. To \
+            Every row is checked before it is sent. Valid rows are sent, and rows with a problem are listed. To \
             resume an interrupted import, run it again: nothing is booked twice. A row without request_id gets an id \
             derived from its contents, so the same file always has the same ids, and equal rows of different files are \
             one request. --batch distinguishes such rows, for example for a list that is booked each week.
@@ -42,11 +42,11 @@ struct Import: AsyncParsableCommand {
             a duplicate or a correction. --doubles books such rows as well.
 
             A rejected row stays rejected. When you have removed the cause, for example by registering a destination, \
-            --rejected requests the rejected rows again and leaves all others alone. Or correct the rows in the file \
-            that --report has written, and import that.
+            --rejected requests only the rejected rows again. You can also correct the rows in the file \
+            that --report has written, and import that file.
 
             --history backfills bookings that another system has confirmed, so that reports and forecasts include \
-            them. They are stored as they were: nobody is notified, and they take no seat. Each row also needs \
+            them. They are stored unchanged, cause no notification, and take no seat. Each row also needs \
             confirmed_at, a date with or without a time, and total_price or base_fare; discount, tax and pet_tax are \
             optional. Amounts are in the installation's currency, and in hundredths in JSON. Times without a zone are \
             those of --time-zone, or else the installation's (UTC-5 in a Colombian installation). Repeating the \
@@ -64,7 +64,7 @@ struct Import: AsyncParsableCommand {
               bookings import --history --dates dmy ventas-2025.xlsx
               gunzip -c big.jsonl.gz | bookings import --rate 500 --json -
 
-            Exit status: 0 all confirmed, 1 some refused or not sent, 2 some without outcome yet, 65 the file is \
+            Exit status: 0 all confirmed, 1 some refused or not sent, 2 some outcomes pending, 65 the file is \
             empty or ambiguous, 66 the file can't be read, 73 the report can't be written, 130 interrupted.
             """)
 
@@ -75,7 +75,7 @@ struct Import: AsyncParsableCommand {
             "Distinguishes rows without request_id from equal rows in other files, so that both are booked.",
             valueName: "name"))
     var batch = ""
-    @Flag(help: "The rows are bookings that another system has confirmed: store and count them as they were.")
+    @Flag(help: "Record the rows as past bookings that another system has confirmed.")
     var history = false
     @Option(help: "With --history: the unit of the amounts, if the file doesn't state it.")
     var amounts: AmountScale?
@@ -83,7 +83,7 @@ struct Import: AsyncParsableCommand {
     var groups = false
     @Flag(help: "Also book possible duplicates: rows equal to others or similar to earlier bookings.")
     var doubles = false
-    @Flag(help: "Request again only the rows that were rejected.")
+    @Flag(help: "Request only the rejected rows again.")
     var rejected = false
     @Option(help: ArgumentHelp("Send at most this many rows per second.", valueName: "rows"))
     var rate: Int?
@@ -98,7 +98,7 @@ struct Import: AsyncParsableCommand {
     func validate() throws {
         _ = try rules()
         if rejected, list.dryRun {
-            throw ValidationError("--rejected asks the services what was rejected, --dry-run asks nobody.")
+            throw ValidationError("--rejected can't be used with --dry-run, which does not look up outcomes.")
         }
         if history, rejected || noWait || groups {
             let other = rejected ? "--rejected" : noWait ? "--no-wait" : "--groups"

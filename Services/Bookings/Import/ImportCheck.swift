@@ -36,7 +36,7 @@ struct ImportCheck: Sendable {
         while let items = try await checked.next() { await rehearsal.add(items) }
         let count = await rehearsal.show(client, timeout: timeout)
         if count == 0 { return ListReview.nothingToSend }
-        return command.rejected ? "Send those of them again that were rejected?" : "Send \(count.counted("row"))?"
+        return command.rejected ? "Send the rejected rows again?" : "Send \(count.counted("row"))?"
     }
 
     /// Begins to read and check the rows.
@@ -55,7 +55,7 @@ struct ImportCheck: Sendable {
         let unsure = rows.filter { !$0.hasOwnID && $0.groupID == nil }
         let found = await file.known.bookings(like: unsure, from: client, timeout: timeout)
         if !file.known.mayAskAlike {
-            self.file.say(["this user may not look for earlier bookings, so rows are not compared with them"])
+            self.file.say(["this user may not search earlier bookings, so rows are not compared with them"])
         }
         if found.isEmpty { return }
         var rest: [ImportRow] = []

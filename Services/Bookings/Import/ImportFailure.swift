@@ -18,15 +18,16 @@ struct ImportFailure: Error, Equatable {
     init(_ error: ClientError) { self.init("\(error)", status: error.exitCode) }
 
     init(_ questions: [Question]) {
-        self.init(questions.count == 1 ? "one thing is open:" : "\(questions.count) things are open:")
+        self.init(
+            questions.count == 1 ? "one question must be answered:" : "\(questions.count) questions must be answered:")
         self.questions = questions
     }
 
     init(_ question: Question) { self.init([question]) }
 
     /// The file is empty.
-    static let empty = ImportFailure("it is empty: did the export fail?")
-    static let noRows = ImportFailure("it names the columns, but has no rows: did the export fail?")
+    static let empty = ImportFailure("the file is empty: did the export fail?")
+    static let noRows = ImportFailure("the file has a header, but no rows: did the export fail?")
     /// The person at the terminal has not agreed.
     static let declined = ImportFailure("nothing was sent", status: 1)
 

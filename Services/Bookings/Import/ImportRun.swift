@@ -63,7 +63,9 @@ struct ImportRun: Sendable {
             }
         } else if await !command.broker.learnInstallationIfReachable() {
             let currency = Installation.currency
-            file.say(["the services have not answered, so amounts are checked as \(currency): CURRENCY sets another"])
+            file.say([
+                "the services have not answered, so amounts are checked as \(currency): set CURRENCY to change this"
+            ])
         }
         if Installation.currency != .cop, LocalClock.configured == nil {
             throw ImportFailure(LocalClock.unknownZone, status: 78)
@@ -108,7 +110,7 @@ struct ImportRun: Sendable {
             if listens { events = try await client.outcomes(of: command.broker.publisher) { _ in } }
         } catch {
             guard case .refused = error else { throw ImportFailure(error) }
-            file.say(["this user may not read outcomes, as `operator` may, so each is asked for; that takes longer"])
+            file.say(["unlike `operator`, this user can't receive outcomes, so they are polled, which is slower"])
         }
         let result = await withTaskGroup { group in
             if listens {

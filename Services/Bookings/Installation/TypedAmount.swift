@@ -10,11 +10,10 @@ struct TypedAmount: ExpressibleByArgument {
 
     /// Refuses a text that is not an amount in any currency.
     init?(argument: String) {
-        let marks = Currency.marks(around: argument)
+        let (before, number, after) = Currency.parts(of: argument)
+        let marks = [before, after == "." ? "" : after].filter { !$0.isEmpty }
         // Pesos allow the most notations.
-        guard marks.allSatisfy(Currency.isMark),
-            let value = Currency.cop.read(typed: Currency.parts(of: argument).number)
-        else { return nil }
+        guard marks.allSatisfy(Currency.isMark), let value = Currency.cop.read(typed: number) else { return nil }
         text = argument
         plainValue = marks.isEmpty && Currency(known: "USD").read(typed: argument) == value ? value : nil
     }
@@ -27,8 +26,10 @@ struct TypedAmount: ExpressibleByArgument {
                 for: "the currency", advice: "Write \(option) without a currency and without thousands separators.")
         }
         let currency = Installation.currency
-        if let value = currency.read(typed: text) { return value }
-        let problem = currency.problem(ofAmount: text) ?? "is not an amount in \(currency.name)"
-        throw ValidationError("\(option) \(text.shown) \(problem).")
+        do {
+            return try currency.amount(text, from: .option)
+        } catch {
+            throw ValidationError("\(option) \(text.shown) \(currency.describe(error).printable).")
+        }
     }
 }

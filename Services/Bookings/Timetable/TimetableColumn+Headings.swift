@@ -1,3 +1,6 @@
+import CarameloCommandLine
+import CarameloContract
+
 /// Recognizes English and Spanish headings by their words. A heading with an unknown word names no column.
 extension TimetableColumn {
     /// What a word is about. The words that passenger lists also use are known as a ``Term``.
@@ -66,8 +69,8 @@ extension TimetableColumn {
         // On its own, `Sale` is the Spanish opposite of `Llega`.
         if heading.folded == "sale" { return [.departure] }
         let hasZone = ColumnUnit(heading).zone != nil
-        let code = ColumnUnit.currencyCode(in: heading)?.lowercased()
-        let subjects = heading.words.filter { $0 != code }.flatMap { word -> [Subject] in
+        let unit = Currency.unit(in: heading)?.folded
+        let subjects = heading.words.filter { $0 != unit }.flatMap { word -> [Subject] in
             if let subject = byStem[word.hasSuffix("s") ? String(word.dropLast()) : word] { return [subject] }
             if ColumnUnit.isUnit(word) || hasZone && Int(word) != nil { return [] }
             return Term.terms(of: word).map(Subject.term)

@@ -87,24 +87,14 @@ struct TimetableRowReader {
 
     private func amount(_ column: TimetableColumn, _ text: String) throws -> Int {
         let currency = Installation.currency
-        if let symbol = row.formats[column]?.unit, !symbol.isEmpty, case let unit = ColumnUnit(symbol),
-            unit.isPercent || unit.foreignCurrency != nil
-        {
-            throw TimetableRemark(column, text, "is formatted as \(symbol.shown), but must be in \(currency.fullName)")
+        if let unit = row.formats[column]?.unit, !unit.isEmpty {
+            if unit.contains("%") { throw TimetableRemark(column, text, "is formatted as a percentage") }
+            if let problem = ColumnUnit.problem(ofFormat: unit) { throw TimetableRemark(column, text, problem) }
         }
-        let scale = row.units.scales[column] ?? .units
-        if scale.isAmbiguous(text) {
-            throw TimetableRemark(
-                column, text, "has two readings in \(scale.rawValue): write the amounts in \(currency.name)")
+        do {
+            return try currency.amount(text, from: .priceList, unit: (row.units.scales[column] ?? .units).factor)
+        } catch {
+            throw TimetableRemark(column, text, currency.describe(error))
         }
-        // A spreadsheet drops digits when it saves a number as 4.1E+05.
-        guard !text.contains(where: { "eE".contains($0) }), let amount = currency.read(text),
-            case (let product, false) = amount.multipliedReportingOverflow(by: scale.factor)
-        else {
-            let examples = currency.hasNegligibleCents ? "410000 or 410,000.50" : "89.90 or 1,089.90"
-            let expectation = "must be an amount in \(currency.name), such as \(examples)"
-            throw TimetableRemark(column, text, currency.problem(ofAmount: text) ?? expectation)
-        }
-        return product / 100
     }
 }

@@ -24,7 +24,7 @@ struct TimetableRun {
         let asks = isConfirmed && !force && broker.canAsk && plan.isDoubtful && plan.count(.problem) == 0
         if asks {
             plan.writePreview()
-            guard Consent.isAffirmed("Apply the timetable all the same?") else {
+            guard Consent.isAffirmed("Apply the timetable anyway?") else {
                 Output.error.line("Nothing was sent.")
                 throw ExitCode(1)
             }

@@ -22,46 +22,70 @@ extension Currency {
         "sol": "PEN", "real": "BRL", "bolivar": "VED VES", "mexicano": "MXN", "argentino": "ARS", "chileno": "CLP",
     ]
 
+    /// The ISO 4217 codes that are recognized anywhere in a text. Other codes may be words or airports.
+    private static let commonCodes = Set(
+        "cop usd eur gbp chf cad aud nzd jpy cny inr mxn brl ars clp uyu pyg ves crc dop gtq hnl pab sek nok dkk pln zar"
+            .split(separator: " ").map(String.init))
+
     /// `pesos`, or the code of any other currency.
     package var name: String { self == .cop ? "pesos" : code }
 
     /// `Colombian pesos`, or the code of any other currency.
     package var fullName: String { self == .cop ? "Colombian pesos" : code }
 
-    /// Whether a text is this currency's code, its symbol, or both.
+    /// Whether a text is empty, or is this currency's code, its symbol, or both.
     package func isMarked(by mark: String) -> Bool {
-        let symbol = mark.uppercased().replacing(code, with: "")
+        let key = Self.key(of: mark)
+        if key.isEmpty { return mark.isEmpty }
+        let symbol = key.replacing(code, with: "")
         return symbol.isEmpty || Self.symbols[symbol]?.contains(code) == true
     }
 
-    /// Whether a word is this currency's code or a part of its name.
+    /// Whether a word is this currency's code, its symbol or a part of its name.
     /// - Parameter word: singular, in lower case and without accents.
-    package func isNamed(by word: String) -> Bool {
-        word.uppercased() == code || Self.words[word]?.contains(code) == true
-    }
+    package func isNamed(by word: String) -> Bool { isMarked(by: word) || Self.words[word]?.contains(code) == true }
 
-    /// Whether a word is a part of some currency's name; see ``isNamed(by:)``.
-    package static func isName(_ word: String) -> Bool { words[word] != nil }
+    /// Whether a word is a common code or a part of some currency's name; see ``isNamed(by:)``.
+    package static func isName(_ word: String) -> Bool { commonCodes.contains(word) || words[word] != nil }
 
-    /// Whether a text is the code or the symbol of some currency.
+    /// Whether a text has the code or the symbol of some currency.
     package static func isMark(_ text: String) -> Bool {
-        text.contains(where: \.isCurrencySymbol) || symbols[text.uppercased()] != nil
-            || Currency(text.uppercased()) != nil
+        let key = key(of: text)
+        let (start, end) = (String(key.prefix(3)), String(key.suffix(3)))
+        return key.contains(where: \.isCurrencySymbol) || symbols[key] != nil
+            || [start, end].contains { Currency($0)?.isMarked(by: key) == true }
     }
 
-    /// The texts before and after the number of an amount, without blanks.
-    package static func marks(around amount: String) -> [String] {
-        let (before, _, after) = parts(of: amount)
-        return [before, after].filter { !$0.isEmpty }
+    /// The marks in a heading or a title: currency signs anywhere, and the mark of ``unit(in:)``.
+    package static func marks(in text: String) -> [String] {
+        let signs = text.indices.filter { text[$0].isCurrencySymbol }.map { index in
+            // `US$` and `R$`, but not `TOTAL$`
+            let letters = String(text[..<index].reversed().prefix(while: \.isUppercase).reversed())
+            return (text[index] == "$" && letters.count <= 2 ? letters : "") + String(text[index])
+        }
+        return [unit(in: text)].compactMap(\.self) + signs
     }
 
-    /// Splits an amount into its number and the texts around the number.
+    /// A code or a symbol that stands alone, in brackets, or after `in`. Elsewhere, its letters may be a word.
+    package static func unit(in text: String) -> String? {
+        let parts = text.replacing("(", with: " (").split(separator: " ").map(String.init)
+        let units = zip([""] + parts, parts).filter { before, part in
+            parts.count == 1 || part.first == "(" || ["in", "en"].contains(before)
+        }
+        return units.map { $1.filter { !"()".contains($0) } }.first {
+            Currency($0) != nil || symbols[key(of: $0)] != nil
+        }
+    }
+
+    /// Splits an amount into its number, which begins and ends with a digit, and the texts around it, without blanks.
     package static func parts(of amount: String) -> (before: String, number: String, after: String) {
-        func isOutside(_ character: Character) -> Bool { !character.isNumber && !".,-".contains(character) }
-        let before = amount.prefix(while: isOutside)
+        let before = amount.prefix { !$0.isNumber }
         let rest = amount[before.endIndex...]
-        let number = rest.dropLast(rest.reversed().prefix(while: isOutside).count)
+        let number = rest.dropLast(rest.reversed().prefix { !$0.isNumber }.count)
         let after = rest[number.endIndex...]
         return (before.filter { !$0.isWhitespace }, String(number), after.filter { !$0.isWhitespace })
     }
+
+    /// A mark in upper case, without blanks and without the full stops of abbreviations.
+    private static func key(of mark: String) -> String { mark.uppercased().filter { $0 != "." && !$0.isWhitespace } }
 }

@@ -33,7 +33,7 @@ import Testing
         func expect(_ bytes: [UInt8], _ note: String?) throws {
             let found = try decode(bytes, piece: piece)
             #expect(found.text == name)
-            #expect(found.notes == (note.map { ["its encoding is \($0)"] } ?? []))
+            #expect(found.notes == (note.map { ["the encoding is \($0)"] } ?? []))
         }
         try expect(Array(name.utf8), nil)
         try expect([0xEF, 0xBB, 0xBF] + name.utf8, nil)

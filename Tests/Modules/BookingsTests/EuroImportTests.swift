@@ -21,7 +21,7 @@ import Testing
         #expect(list.problems[2]?.contains(problem) == true, "\(list.problems)")
     }
 
-    @Test(arguments: ["Total (COP)", "Total ($)", "Total en pesos", "Total (MAD)"])
+    @Test(arguments: ["Total (COP)", "Total ($)", "Total en pesos", "Total (MAD)", "Total (kr)", "Total (Kč)"])
     func refusedHeadings(heading: String) async throws {
         #expect(try await SampleList.stop(SampleList.sale(heading, "90"), "--history").contains("convert it to EUR"))
     }

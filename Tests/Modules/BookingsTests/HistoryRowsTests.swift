@@ -71,10 +71,10 @@ import Testing
         #expect(
             problems == [
                 "confirmed_at must not be in the future, as '2999-01-01' is", "confirmed_at is missing",
-                "total_price is $90.00, but its parts make $100.00",
-                "base_fare must be an amount in pesos, not 'cien'",
+                "total_price is $90.00, but its parts add up to $100.00",
+                "base_fare 'cien' must be an amount in pesos, such as 410000 or 410,000.50",
                 "total_price is missing; passenger_age is missing",
-                "base_fare is the spreadsheet error #N/A: correct it there",
+                "base_fare is the spreadsheet error #N/A: correct the spreadsheet",
             ])
         let needed = try await SampleList.stop("\(SampleList.header)\n\(SampleList.ana)", "--history")
         #expect(needed.contains("no column confirmed_at") && needed.contains("no column total_price or base_fare"))

@@ -14,7 +14,7 @@ import Testing
         }
         // The title has the most frequent sign of the other kinds.
         let titled = try await SampleList("Grupo Caribe, salida 17/01/2027, hotel; vuelo\n" + table)
-        #expect(titled.names == ["Ana"] && titled.notes.hasSuffix("is taken for a title"))
+        #expect(titled.names == ["Ana"] && titled.notes.hasSuffix("is skipped as a title"))
     }
 
     @Test func leavesOutWhatIsNoRow() async throws {
@@ -43,7 +43,7 @@ import Testing
         let parts = try await SampleList(
             "Nombre,Apellido,Edad,Correo,Destino\nAna,#N/A,3,a@x.co,Cali\nEva,NULL,3,e@x.co,Cali\n")
         #expect(parts.names == ["Eva"] && parts.problems[2]?.contains("spreadsheet error #N/A") == true)
-        #expect(try await SampleList.stop("Pasajero,Nombre completo,Edad,Correo,Destino\n").contains("is there twice"))
+        #expect(try await SampleList.stop("Pasajero,Nombre completo,Edad,Correo,Destino\n").contains("appears twice"))
     }
 
     @Test func mapsColumns() async throws {
@@ -67,7 +67,7 @@ import Testing
         #expect(try await SampleList.stop(required + "\n").isEmpty)
         #expect(try await SampleList.stop("\n \n") == ImportFailure.empty.message)
         let twice = try await SampleList.stop(required + ",email\n")
-        #expect(twice.contains("the column email is there twice") && twice.contains("--columns '#5=email'"))
+        #expect(twice.contains("the column email appears twice") && twice.contains("--columns '#5=email'"))
         let few = try await SampleList.stop("email,destination\nx,y\n")
         #expect(few.contains("no column passenger_name") && few.contains("no column passenger_age"))
 

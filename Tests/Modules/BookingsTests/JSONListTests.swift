@@ -15,7 +15,7 @@ import Testing
         }
         let broken = try await SampleList("[{\(ana), \"note\": \"}\\\"{\"},\n{\(ana)")
         #expect(broken.rows.count == 1 && Array(broken.problems.keys) == [2])
-        #expect(try await SampleList.stop("[1, 2]").contains("no list of objects"))
+        #expect(try await SampleList.stop("[1, 2]").contains("not a list of objects"))
     }
 
     @Test func statusAndQuantity() async throws {
@@ -48,7 +48,7 @@ import Testing
         let found = try await SampleList(
             "{\"flight\": \"F1\", \"count\": 2, \"data\": [\n{\(ana)},\n{\(ana),\"pet\":1}\n]}")
         #expect(found.requests.map(\.flightID) == ["F1", "F1"] && found.rows.map(\.place.line) == [2, 3])
-        #expect(found.notes.contains("left out beside them: 'count'"))
+        #expect(found.notes.contains("ignored keys: 'count'"))
         let two = "{\"confirmed\": [{\(ana)}], \"waitlist\": [{\(ana),\"pet\":1}]}"
         #expect(try await SampleList.stop(two).contains("'waitlist'"))
         let row = try await SampleList("{\(ana),\"contacts\":[{\"name\":\"Eva\",\"email\":\"e@x.co\",\"age\":3}]}")

@@ -51,7 +51,7 @@ import Testing
     func spreadsheetErrors(text: String) throws {
         for field in ImportField.ofRequests where field != .requestID {
             let problem = try read(field, text).problem
-            #expect(problem == "\(field.name) is the spreadsheet error \(text): correct it there")
+            #expect(problem == "\(field.name) is the spreadsheet error \(text): correct the spreadsheet")
         }
     }
 

@@ -8,7 +8,7 @@ import Testing
     private static let header = "flight_id;origin;destination;departs_at;arrives_at;seats\n"
     private static let zones = [
         "Tenerife": "Atlantic/Canary", "Málaga": "Europe/Madrid", "Auckland": "Pacific/Auckland",
-        "Honolulu": "Pacific/Honolulu", "Lima": "America/Lima", "Madrid": nil,
+        "Honolulu": "Pacific/Honolulu", "Lima": "America/Lima", "Madrid": "Europe/Madrid", "Vigo": nil,
     ]
 
     var destinations: [Destination] {
@@ -48,6 +48,18 @@ import Testing
         #expect(entry.action == .problem && entry.remarks[0].text.contains(problem), "\(entry.remarks)")
     }
 
+    @Test(arguments: [
+        ("TFN;Málaga;2041-07-01 11:00;14:30", ["TFN"]), ("Vigo;Tenerife;2041-07-01 11:00;", ["Vigo"]),
+        ("Porto;Vigo;2041-07-01 11:00;14:30", ["Porto", "Vigo"]), ("Tenerife;Vigo;2041-07-01 11:00;", []),
+        ("TFN;Vigo;2041-07-01 11:00 UTC+1;14:30 UTC+2", []), (";Málaga;2041-07-01 11:00;14:30", []),
+    ])
+    func aPlaceWithoutAZoneIsNamed(row: String, places: [String]) async throws {
+        let text = Self.header + "A;\(row);9"
+        let warnings = try await entry(text).remarks.map { String($0.text.prefix { $0 != ":" }) }
+        #expect(warnings == places.map { "'\($0)' has no time zone, so its times are read as Europe/Madrid" })
+        #expect(try await entry(text, "--time-zone", "UTC").remarks == [])
+    }
+
     @Test func anExplicitZoneAppliesToAllPlaces() async throws {
         let text = "All times UTC\n" + Self.header + "A;Tenerife;Málaga;2041-07-01 11:00;13:30;9"
         #expect(try await entry(text).action == .problem)
@@ -78,6 +90,7 @@ import Testing
         }
         let accepted = try await fare("Fare (€)", "89,90 €", title: "Fares in EUR\n")
         #expect(accepted.terms?.baseFare == 8990 && accepted.remarks == [])
+        #expect(try await fare("Fare", "EUR 89.90").terms?.baseFare == 8990)
         #expect(try await fare("Fare", "$89.90").action == .problem)
         #expect(try await fare("Fare", "89,900").action == .problem)
         #expect(try await fare("Fare", "89.90", title: "Fares in COP\n").action == .problem)

@@ -13,12 +13,13 @@ extension JudgedList {
         let lists = survey.leftSheets.filter { $0.isList || rules.options.strict || layouts.isEmpty }
         guard rules.options.sheets.isEmpty, !lists.isEmpty else { return nil }
         let first = layouts.compactMap(\.table.header.sheet)
-        var all = Choice("read them all")
+        var all = Choice("read all these sheets")
         all.settings = ((hasTable ? first : []) + lists.map(\.name)).map { Setting(.sheet, $0) }
         let single = (first + lists.map(\.name)).map { Choice("read only \($0.shown)", Setting(.sheet, $0)) }
         let names = lists.map { "\($0.name.shown) (\($0.rows.counted("row")))" }.joined(separator: ", ")
         return Question(
-            "only its first sheet is read, but it also has \(names)", (all.settings.count > 1 ? [all] : []) + single,
+            "only the first sheet is read, but the workbook also has \(names)",
+            (all.settings.count > 1 ? [all] : []) + single,
             stops: rules.options.strict || !hasTable)
     }
 
@@ -28,7 +29,7 @@ extension JudgedList {
     /// The same with the meaning of each column, for a script's standard error.
     var notes: [String] {
         var notes = layouts.flatMap(\.columnNotes).distinct + remarks
-        if survey.leftSheets.contains(where: \.isList) { notes.append("--sheet, once for each, reads other sheets") }
+        if survey.leftSheets.contains(where: \.isList) { notes.append("to read other sheets, pass --sheet for each") }
         return notes
     }
 }
@@ -43,18 +44,20 @@ extension Layout {
         if !unused.isEmpty { notes.append("ignored: " + unused.map(\.heading.shown).joined(separator: ", ")) }
         if !has(.requestID), let number = unused.first(where: { $0.heading.isBookingNumber && $0.profile.filled > 0 }) {
             let option = setting(number, .field(.requestID)).typed
-            notes.append("if \(number.heading.shown) is the booking's own number, \(option) knows corrected rows again")
+            notes.append(
+                "if \(number.heading.shown) is the booking's own number, \(option) lets later imports recognize corrected rows"
+            )
         }
         return notes
     }
 
     fileprivate var remarks: [String] {
-        var remarks = table.header.titles.map { "line \($0.line), \($0.text.shown), is taken for a title" }
+        var remarks = table.header.titles.map { "line \($0.line), \($0.text.shown), is skipped as a title" }
         for column in columns where column.role != nil && column.role != .ignored {
             remarks += [zoneRemark(column), scaleRemark(column)].compactMap(\.self)
             if let value = column.profile.repaired {
                 remarks.append(
-                    "\(column.heading.shown) was garbled by a wrong encoding, and is read like \(value.shown)")
+                    "\(column.heading.shown) was garbled by a wrong encoding, and is repaired, as in \(value.shown)")
             }
             guard column.role == .status else { continue }
             for value in column.profile.values where mayMeanPaid(value, in: column) {
@@ -72,8 +75,8 @@ extension Layout {
         }
         if field == .expiresAt { return nil }
         let zone = LocalClock.ofImports?.name ?? "Colombia's (UTC-5)"
-        return "times in \(column.heading.shown) name no zone, and are read as \(zone): "
-            + "--time-zone sets another"
+        return "times in \(column.heading.shown) have no zone, and are read as \(zone): "
+            + "--time-zone sets another zone"
     }
 
     private func scaleRemark(_ column: Column) -> String? {

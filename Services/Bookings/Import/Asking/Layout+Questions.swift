@@ -18,7 +18,7 @@ extension Layout {
 
     private var headerPlace: String {
         let sheet = table.header.sheet.map { " of \($0.shown)" } ?? ""
-        return table.header.row.map { "line \($0.line)\(sheet), the header" } ?? "its objects"
+        return table.header.row.map { "line \($0.line)\(sheet), the header" } ?? "the JSON objects"
     }
 
     private func question(missing fields: [ImportField]) -> Question {
@@ -35,11 +35,11 @@ extension Layout {
         var hint = ""
         if choices.first?.isLikely != true {
             if !unused.isEmpty { hint = " among \(unused.map(\.heading.text).filter { !$0.isEmpty }.listed)" }
-            hint += "; --columns 'NAME=\(field.name)' says which it is"
+            hint += "; --columns 'NAME=\(field.name)' selects the column"
         } else if unused.count(where: { $0.heading.settledRole?.field == field }) > 1 {
-            text = "\(headerPlace): the column \(field.name) is there twice"
+            text = "\(headerPlace): the column \(field.name) appears twice"
         }
-        let same = Choice("all rows have the same", Setting(.set, field.name + "="), blank: "VALUE")
+        let same = Choice("use one value for all rows", Setting(.set, field.name + "="), blank: "VALUE")
         var question = Question(text, choices + [same])
         question.hint = hint
         return question
@@ -68,7 +68,7 @@ extension Layout {
         }
         guard rules.options.strict, column.role == nil, column.profile.filled > 0 || !column.heading.text.isEmpty
         else { return nil }
-        return Question("\(name) is not used, and --strict stops for that", choices(for: column, []))
+        return Question("\(name) is not used, which --strict does not allow", choices(for: column, []))
     }
 
     /// An order's number, as in a shop's column `Name`.
@@ -97,14 +97,16 @@ extension Layout {
         }
         return Question(
             "there are surnames, but no column of first names",
-            choices + [Choice("go on without", setting(first, role))])
+            choices + [Choice("continue without first names", setting(first, role))])
     }
 
     /// Without `--groups` the corrected report of groups would book their rows one by one.
     private var groupQuestion: Question? {
         let column = columns.first { $0.isOpen && $0.heading.text == ImportField.groupID.name && $0.profile.filled > 0 }
         guard isReport, let column else { return nil }
-        return Question("it is the report of groups: add --groups to book each all or none", choices(for: column, []))
+        return Question(
+            "the file is the report of a group import: add --groups to book each group as a whole",
+            choices(for: column, []))
     }
 
     /// The answers about a column: each of these roles, or none.

@@ -14,7 +14,7 @@ extension Layout {
         return open.map { value in
             let rows = (column.profile.counts[value] ?? 0).counted("row")
             let hint = mayMeanPaid(value, in: column) ? ", which may mean paid" : ""
-            let whole = Choice("the column is no status: leave it out", setting(column, .ignored))
+            let whole = Choice("the column is not a status: ignore it", setting(column, .ignored))
             return Question(
                 "\(column.heading.shown) is \(value.shown) in \(rows)\(hint)", verdicts(on: value) + [whole],
                 stops: false)
@@ -39,7 +39,7 @@ extension Layout {
 
     private func verdicts(on word: String) -> [Choice] {
         [
-            Choice("take such rows", Setting(status: word, counts: true)),
+            Choice("import such rows", Setting(status: word, counts: true)),
             Choice("leave them out", Setting(status: word, counts: false)),
         ]
     }
@@ -48,7 +48,7 @@ extension Layout {
         let column = columns.first { $0.role != nil && $0.role != .ignored && $0.profile.struck > 0 }
         guard rules.options.struck == nil, let column else { return nil }
         let choices = [
-            Choice("take such rows", Setting(.struck, "keep")), Choice("leave them out", Setting(.struck, "skip")),
+            Choice("import such rows", Setting(.struck, "keep")), Choice("leave them out", Setting(.struck, "skip")),
         ]
         let text = "\(column.heading.shown) is struck through in \(column.profile.struck.counted("row"))"
         return Question(text, choices, stops: false)

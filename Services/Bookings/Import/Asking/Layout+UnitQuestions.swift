@@ -29,10 +29,10 @@ extension Layout {
             scales.map { Choice("amounts are in \($0.name)", Setting(.amounts, $0.rawValue)) }
         }
         if let currency = titleUnit.foreignCurrency {
-            return Question("its title names \(currency), and amounts must be in \(own.fullName)", scales([.whole]))
+            return Question("the title names \(currency), and amounts must be in \(own.fullName)", scales([.whole]))
         }
         if let scale = titleUnit.scale {
-            return Question("its title may say that amounts are in \(scale.rawValue)", scales([scale, .whole]))
+            return Question("the title may say that amounts are in \(scale.rawValue)", scales([scale, .whole]))
         }
         guard !column.isNamed else { return nil }
         // Only the contract's own names promise the contract's unit.
@@ -41,7 +41,7 @@ extension Layout {
         }
         // `Total (sin IVA)`
         guard !heading.remarks.isEmpty, let role = column.role else { return nil }
-        return Question("the brackets of \(heading.shown) are not understood", choices(for: column, [role]))
+        return Question("the text in brackets in \(heading.shown) is not understood", choices(for: column, [role]))
     }
 
     private func zoneQuestion(_ column: Column) -> Question? {
@@ -50,11 +50,11 @@ extension Layout {
             heading.unit.zone != nil || !heading.remarks.isDisjoint(with: [.unknown, .zone])
         else { return nil }
         let choices = [
-            LocalClock.ofImports.map { Choice("its times are those of \($0.name)", Setting(.timeZone, $0.name)) }
-                ?? Choice("its times are Colombia's", Setting(.timeZone, "UTC-5")),
-            Choice("they are in another zone, such as UTC+1", Setting(.timeZone, ""), blank: "ZONE"),
+            LocalClock.ofImports.map { Choice("the times are in \($0.name)", Setting(.timeZone, $0.name)) }
+                ?? Choice("the times are Colombian time", Setting(.timeZone, "UTC-5")),
+            Choice("the times are in another zone, such as UTC+1", Setting(.timeZone, ""), blank: "ZONE"),
         ]
-        return Question("the brackets of \(heading.shown) may name a time zone", choices)
+        return Question("the text in brackets in \(heading.shown) may name a time zone", choices)
     }
 
     /// Whether a column has times of day that name no zone.
@@ -73,7 +73,7 @@ extension Layout {
         guard best != 5 else { return nil }
         let scales = [
             Choice("convert them to five stars, rounding up", Setting(.outOf, String(best))),
-            Choice("5 is the best, and more is a problem", Setting(.outOf, "5")),
+            Choice("5 is the highest rating, and higher ratings are invalid", Setting(.outOf, "5")),
         ]
         let text = "\(column.heading.shown) (\(column.profile.examples())) seems to go up to \(best), not to 5"
         return Question(text, scales + choices(for: column, []))

@@ -17,10 +17,10 @@ struct ListDialogue {
             output.line("  \(index + 1)  \(choice.label.printable)")
         }
         while true {
-            guard let answer = read("Type a number, or just Enter to stop:") else { throw .declined }
+            guard let answer = read("Type a number, or press Enter to stop:") else { throw .declined }
             guard let number = Int(answer), (1...question.choices.count).contains(number) else { continue }
             let choice = question.choices[number - 1]
-            guard let text = choice.blank == nil ? "" : read("Type it:") else { continue }
+            guard let text = choice.blank == nil ? "" : read("Type the value:") else { continue }
             do {
                 var changed = rules
                 for setting in choice.settings(filledWith: text) { try changed.apply(setting) }

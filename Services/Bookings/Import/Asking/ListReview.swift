@@ -3,7 +3,7 @@ import CarameloCommandLine
 /// Settles how a list is read, before anything is sent. It shows and asks on a terminal, and stops a script.
 struct ListReview {
     /// The last question if no row can be sent. A column may have the wrong role, and can still be changed.
-    static let nothingToSend = "No row can be sent. Go on, only to report them?"
+    static let nothingToSend = "No row can be sent. Continue, and only report the rows?"
 
     let file: ImportFile
     let rules: ListRules

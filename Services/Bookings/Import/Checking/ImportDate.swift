@@ -16,7 +16,7 @@ enum ImportDate: Equatable {
     /// The problem with a number that may be a date serial: spreadsheets store dates as days since 1900.
     static func problem(ofSerial text: String) -> String? {
         guard let number = Double(text), (10_000..<60_000).contains(number) else { return nil }
-        return "is \(text), perhaps a date: give its column a format for dates"
+        return "is \(text), perhaps a date: format the column as dates"
     }
 
     /// Reads `1992-04-12`, `12/4/1992`, `12 de abril de 1992` and `Apr 12, 1992`, with or without a time of day; nil

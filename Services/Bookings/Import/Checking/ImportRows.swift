@@ -103,7 +103,7 @@ struct ImportRows {
         }
         if first.contents == use.contents { return .repeated(row, firstLine: Int(first.line)) }
         guard first.name != use.name, row.hasOwnID else {
-            return .problem(record, "request_id \(id) stands for another request in line \(first.line)")
+            return .problem(record, "request_id \(id) belongs to another request in line \(first.line)")
         }
         // Another passenger under the same number. An id has at most 64 characters.
         return checkID(row.renamed("\(id.prefix(55))-\(name.digits.suffix(8))"), record)

@@ -78,7 +78,7 @@ struct PastSaleReader {
             return time > .now ? refuse("must not be in the future, as \(text.shown) is") : time
         case .date(.ambiguous(let day, let other)):
             return refuse(
-                "may be \(day) or \(other): \(text.shown); say which by --dates dmy or --dates mdy")
+                "may be \(day) or \(other): \(text.shown); add --dates dmy or --dates mdy")
         case .date(.twoDigitYear): return refuse("is a date whose year needs four digits: \(text.shown)")
         case .date(.day), nil: return refuse("must be a date, with or without a time, not \(text.shown)")
         }
@@ -100,7 +100,8 @@ struct PastSaleReader {
         let price = Price(baseFare: baseFare, discount: discount, tax: tax, petTax: petTax)
         if let total, total != price.total {
             problems.append(
-                "total_price is \(Installation.amount(total)), but its parts make \(Installation.amount(price.total))")
+                "total_price is \(Installation.amount(total)), but its parts add up to \(Installation.amount(price.total))"
+            )
         } else if baseFare < discount {
             problems.append("total_price is less than the taxes")
         }
@@ -115,15 +116,16 @@ struct PastSaleReader {
         // Some programs write discounts as negative numbers.
         let isNegative = field == .discount && text.first == "-"
         let currency = Installation.currency
-        let amount = currency.read(isNegative ? String(text.dropFirst()) : text)
-        guard let amount, Contract.amounts.contains(amount) else {
+        do throws(Currency.AmountProblem) {
+            let amount = try currency.amount(isNegative ? String(text.dropFirst()) : text, from: .record)
+            guard Contract.amounts.contains(amount) else { throw .malformed }
+            return amount
+        } catch {
             problems.append(
                 text.isSpreadsheetError
-                    ? "\(field.name) is the spreadsheet error \(text): correct it there"
-                    : currency.problem(ofAmount: text).map { "\(field.name) \(text.shown) \($0)" }
-                        ?? "\(field.name) must be an amount in \(currency.name), not \(text.shown)")
+                    ? "\(field.name) is the spreadsheet error \(text): correct the spreadsheet"
+                    : "\(field.name) \(text.shown) \(currency.describe(error))")
             return nil
         }
-        return amount
     }
 }

@@ -57,7 +57,9 @@ struct RequestReader {
         case .text(let text):
             let text = text.cleaned
             if text.isEmpty || text.isNothing { return }
-            if text.isSpreadsheetError { return problem(field, "is the spreadsheet error \(text): correct it there") }
+            if text.isSpreadsheetError {
+                return problem(field, "is the spreadsheet error \(text): correct the spreadsheet")
+            }
             if text.hasLostLetter { return problem(field, "has lost a letter to a wrong encoding: \(text.shown)") }
             switch field.kind {
             case .text where field == .email: addAddress(text)
@@ -100,14 +102,14 @@ struct RequestReader {
             let age = day.age(on: travel)
             // An age in a cell that is formatted as a date becomes a day of 1900.
             guard (0...115).contains(age) else {
-                return problem(field, "can't be known of \(text.shown): somebody born then would be \(age)")
+                return problem(field, "can't be derived from \(text.shown): the passenger would be \(age)")
             }
             born = day
             members[field.name] = .number(age)
         case .ambiguous(let day, let other):
             problem(
                 field,
-                "is a date that may be \(day) or \(other): \(text.shown); say which by --dates dmy or --dates mdy")
+                "is a date that may be \(day) or \(other): \(text.shown); add --dates dmy or --dates mdy")
         case .twoDigitYear: problem(field, "is a date whose year needs four digits: \(text.shown)")
         case nil: members[field.name] = .text(text)
         }

@@ -61,7 +61,7 @@ struct RowGroups {
                 return .withheld(withheld)
             }
             if let obstacle {
-                return .problem(record, "its group \(name.shown) is booked all or none, and \(obstacle)")
+                return .problem(record, "its group \(name.shown) is booked only as a whole, and \(obstacle)")
             }
             row.groupID = name
             return .row(row)
@@ -77,6 +77,7 @@ struct RowGroups {
             }
         }
         let most = BookingGroup.sizes.upperBound
-        return members.count > most ? "it has \(members.count) rows, but may have \(most): divide it" : nil
+        return members.count > most
+            ? "the group has \(members.count) rows, but the limit is \(most): split the group" : nil
     }
 }

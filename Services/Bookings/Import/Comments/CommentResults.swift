@@ -79,7 +79,7 @@ struct CommentResults {
         omissions.showLists(to: output)
         let good = isSent ? "kept: \(NumberFormat.count(self[.kept]))" : "to send: \(NumberFormat.count(self[.valid]))"
         output.line("Comments \(good), refused: \(NumberFormat.count(failed)).")
-        if self[.replaced] > 0 { output.line("· \(NumberFormat.count(self[.replaced])) replaced by later ones") }
+        if self[.replaced] > 0 { output.line("· \(NumberFormat.count(self[.replaced])) replaced by later comments") }
         for sentence in omissions.sentences { output.line("· " + sentence) }
     }
 }

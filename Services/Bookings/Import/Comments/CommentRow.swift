@@ -32,7 +32,8 @@ struct CommentRow: Sendable {
         } else if date.isEmpty {
             writtenAt = nil
         } else {
-            throw ImportFailure("written_at must be a certain date, not \(date.shown); --dates says what comes first")
+            throw ImportFailure(
+                "written_at must be an unambiguous date, not \(date.shown); --dates sets the order of day and month")
         }
     }
 }

@@ -16,12 +16,6 @@ enum AmountScale: String, CaseIterable, Sendable {
     /// The scale in a sentence.
     var name: String { isWhole ? Installation.currency.name : rawValue }
 
-    /// Whether an amount has two readings: `1.450` thousands may have decimals or a group of thousands.
-    func isAmbiguous(_ amount: String) -> Bool {
-        let decimals = amount.reversed().prefix { !".,".contains($0) }.count
-        return factor > 100 && decimals < amount.count && decimals > 2
-    }
-
     /// In hundredths.
     var factor: Int {
         switch self {

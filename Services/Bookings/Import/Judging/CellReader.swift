@@ -85,11 +85,10 @@ struct CellReader {
         var scale = layout.scale(of: column)
         if let format = row.formats[column.index] {
             if format.isMerged { return refuse("is merged with the cell above: give each row its own amount") }
-            let unit = ColumnUnit(format.unit)
-            if unit.isPercent, !text.saysNo {
+            if ColumnUnit(format.unit).isPercent, !text.saysNo {
                 return refuse("is a percentage: it must be an amount in \(currency.name)")
             }
-            if let other = unit.foreignCurrency { return refuse("is in \(other): it must be in \(currency.fullName)") }
+            if let problem = ColumnUnit.problem(ofFormat: format.unit) { return refuse(problem) }
         }
         // JSON has amounts in hundredths, as messages do.
         if scale == nil, let literal = row.literals[column.index] {
@@ -101,16 +100,26 @@ struct CellReader {
         }
         let isNumber = row.literals[column.index] != nil
         guard let scale, !scale.isWhole || isNumber else { return .text(text) }
-        let digits = text.first == "-" ? String(text.dropFirst()) : text
-        if !isNumber, scale.isAmbiguous(digits) {
-            return refuse("is \(text.shown) \(scale.rawValue), which has two readings: write it in \(currency.name)")
+        let sign = text.first == "-" ? "-" : ""
+        let digits = String(text.dropFirst(sign.count))
+        do throws(Currency.AmountProblem) {
+            let amount =
+                isNumber
+                ? try Self.amount(ofJSON: digits, in: scale)
+                : try currency.amount(digits, from: .record, unit: scale.factor)
+            return .text(sign + Spreadsheet.Cell.decimal(amount))
+        } catch {
+            // Other problems don't depend on the scale, and are reported when the row is checked.
+            return error == .twoReadingsInScale ? refuse("\(text.shown) \(currency.describe(error))") : .text(text)
         }
-        let number =
-            isNumber ? Double(digits).flatMap { Int(exactly: ($0 * 100).rounded()) } : currency.read(digits)
-        guard let number, case (let product, false) = number.multipliedReportingOverflow(by: scale.factor) else {
-            return .text(text)
+    }
+
+    /// A number in JSON has neither marks nor groups.
+    private static func amount(ofJSON number: String, in scale: AmountScale) throws(Currency.AmountProblem) -> Int {
+        guard let value = Double(number), let amount = Int(exactly: (value * Double(scale.factor)).rounded()) else {
+            throw .malformed
         }
-        return .text((text.first == "-" ? "-" : "") + Spreadsheet.Cell.decimal(product / 100))
+        return amount
     }
 
     /// Converts a rating to five stars, if the user has named its scale.
@@ -122,7 +131,9 @@ struct CellReader {
             return .text(text)
         }
         guard best != 5 else { return Int(exactly: number).map(FieldValue.number) ?? .text(text) }
-        if !(0...Double(best)).contains(number) { problems.append("rating is \(text), but the best is \(best)") }
+        if !(0...Double(best)).contains(number) {
+            problems.append("rating is \(text), but the highest rating is \(best)")
+        }
         return .number(max(1, Int((number * 5 / Double(best)).rounded(.up))))
     }
 }

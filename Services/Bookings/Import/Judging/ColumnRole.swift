@@ -37,13 +37,13 @@ enum ColumnRole: Hashable, Sendable {
     var meaning: String {
         switch self {
         case .field(.passengerName, _): "it is the passenger's name, or a part of it"
-        case .field(.writtenAt, _): "of two comments on a booking the later one stays; it still counts from today"
+        case .field(.writtenAt, _): "it selects the latest comment on each booking; the comment is still dated today"
         case .field(let field, _): "it is \(field.name)"
-        case .status: "its words say whether a row counts"
-        case .cancelled: "a row with anything but no in it is left out"
-        case .quantity: "it counts passengers: a row with several is a problem"
-        case .currency: "it is the currency: a row in another than \(Installation.currency) is a problem"
-        case .ignored: "leave it out"
+        case .status: "it is a status that says whether to import a row"
+        case .cancelled: "it marks cancellations: a row with any value other than no is left out"
+        case .quantity: "it counts passengers: a row with several passengers is invalid"
+        case .currency: "it is the currency: a row that is not in \(Installation.currency) is invalid"
+        case .ignored: "ignore the column"
         }
     }
 }

@@ -11,28 +11,19 @@ extension ColumnUnit {
 
     /// The currency other than the installation's that a text names.
     static func foreignCurrency(in text: String) -> String? {
-        let own = Installation.currency
-        if let symbol = text.first(where: { $0.isCurrencySymbol && $0 != "$" && !own.isMarked(by: String($0)) }) {
-            return String(symbol)
-        }
+        if let mark = Currency.marks(in: text).first(where: { !Installation.currency.isMarked(by: $0) }) { return mark }
         // `Sol`, `real` and `col` are ordinary words too.
-        let named = text.words.first { isCurrency($0) && !isOwnName($0) && !["sol", "real", "col"].contains($0) }
-        if let named { return named.uppercased() }
-        if let code = currencyCode(in: text), code != own.code { return code }
-        guard let sign = text.firstIndex(of: "$") else { return nil }
-        // `US$`, `R$`
-        let letters = String(text[..<sign].reversed().prefix(while: \.isUppercase).reversed())
-        let mark = (1...2).contains(letters.count) ? letters + "$" : "$"
-        return own.isMarked(by: mark) ? nil : mark
+        return text.words.first { isCurrency($0) && !isOwnName($0) && !["sol", "real", "col"].contains($0) }?
+            .uppercased()
     }
 
-    /// Any ISO 4217 code that stands alone, in brackets, or after `in`.
-    static func currencyCode(in text: String) -> String? {
-        let parts = text.replacing("(", with: " (").split(separator: " ").map(String.init)
-        return zip([""] + parts, parts).lazy.compactMap { before, part -> String? in
-            let isUnit = parts.count == 1 || part.first == "(" || ["in", "en"].contains(before)
-            return isUnit ? Currency(part.filter { !"()".contains($0) })?.code : nil
-        }.first
+    /// Why a cell with this unit in its format has no amount in the installation's currency, as the end of a sentence.
+    static func problem(ofFormat unit: String) -> String? {
+        // Formats also have punctuation, as in `kr. 499,-`.
+        if isOwnCurrency(unit.filter { $0.isLetter || $0.isCurrencySymbol || "/ ".contains($0) }) { return nil }
+        let currency = Installation.currency
+        if foreignCurrency(in: unit) != nil { return "is in \(unit.printable): it must be in \(currency.fullName)" }
+        return "is formatted as \(unit.shown): if it is in \(currency.name), format it as a plain number"
     }
 
     /// In a title, a code in brackets is more likely an airport, as in `Madrid (MAD)`.
@@ -41,7 +32,7 @@ extension ColumnUnit {
     /// Whether a value of a column of currencies stands for the installation's currency.
     static func isOwnCurrency(_ value: String) -> Bool {
         Installation.currency.isMarked(by: value)
-            || foreignCurrency(in: value) == nil && value.words.allSatisfy(isOwnName)
+            || foreignCurrency(in: value) == nil && (value.words.allSatisfy(isOwnName) || isOwnName(value.folded))
     }
 
     private static func isOwnName(_ word: String) -> Bool {

@@ -15,10 +15,6 @@ struct ColumnUnit: Sendable, Equatable {
     /// The best rating, as in `(1-10)`.
     var best: Int?
 
-    /// The ISO 4217 codes that are recognized anywhere in a text. Other codes may be words or airports.
-    private static let commonCodes = Set(
-        "cop usd eur gbp chf cad aud nzd jpy cny inr mxn brl ars clp uyu pyg ves crc dop gtq hnl pab sek nok dkk pln zar"
-            .split(separator: " ").map(String.init))
     private static let scales: [String: AmountScale] = [
         "miles": .thousands, "mil": .thousands, "thousands": .thousands, "000": .thousands, "000s": .thousands,
         "k": .thousands, "millones": .millions, "millions": .millions, "cents": .hundredths, "centavos": .hundredths,
@@ -68,10 +64,8 @@ struct ColumnUnit: Sendable, Equatable {
             || Int(word).map { $0 != 1 && $0 != 2 } == true
     }
 
-    /// Whether a folded word is a common code or the name of some currency, or the code of the installation's.
+    /// Whether a folded word is a common code or the name of some currency, or a mark of the installation's.
     static func isCurrency(_ word: String) -> Bool {
-        [word, word.singular].contains {
-            commonCodes.contains($0) || Currency.isName($0) || Installation.currency.isNamed(by: $0)
-        }
+        [word, word.singular].contains { Currency.isName($0) || Installation.currency.isNamed(by: $0) }
     }
 }

@@ -30,7 +30,7 @@ extension Layout {
     private func statusEvidence(_ column: Column) -> Evidence? {
         let heading = column.heading
         let values = column.profile.values
-        let why = "may say whether a row counts"
+        let why = "may say whether to import a row"
         if values.allSatisfy({ StatusWord($0) == .yes && $0.flag == nil }) { return nil }
         if heading.has(.undone), column.profile.saysSomething { return Evidence(why, .cancelled, .status) }
         if heading.has(.status, .state), !heading.isOthers { return Evidence(why, .status) }

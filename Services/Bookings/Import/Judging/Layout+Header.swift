@@ -1,5 +1,5 @@
 extension Layout {
-    /// The first line that is taken for a title or for the headings although it has data.
+    /// The first line that is skipped as a title or for the headings although it has data.
     var lineWithoutHeadings: Int? {
         guard let header = table.header.row else { return nil }
         let namesFields = HeaderFit(header.cells, rules).fields >= 2

@@ -37,7 +37,7 @@ struct ListReading {
         }
         guard var (layout, reader) = current,
             !list.survey.isComplete || layout.table.header.names.starts(with: found.header.names)
-        else { throw ImportFailure("it has changed while it was read") }
+        else { throw ImportFailure("the file changed while it was being read") }
         if !list.survey.isComplete, !found.rows.isEmpty {
             layout = try judge(layout, with: found)
             let caption = reader.caption

@@ -135,7 +135,7 @@ struct ListRules: Sendable {
     private func field(_ name: String, or others: [ColumnRole] = []) throws(ValidationError) -> ImportField {
         guard let field = fields.first(where: { $0.name == name }) else {
             let names = (fields.map(\.name) + others.map(\.name)).joined(separator: ", ")
-            throw ValidationError("There is no field \(name.shown); there are \(names).")
+            throw ValidationError("There is no field \(name.shown); the fields are \(names).")
         }
         return field
     }

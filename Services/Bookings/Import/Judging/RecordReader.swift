@@ -67,7 +67,7 @@ struct RecordReader {
         }
         if header.isShifted(row) {
             let counts = "\(row.cells.count) values for \(header.names.count) columns"
-            record.verdict = .unreadable("it has \(counts): is a value with a separator not in quotes?")
+            record.verdict = .unreadable("the row has \(counts): put values that contain the separator in quotes")
             return record
         }
         let verdicts = decide(row) + problems.map(ImportRecord.Verdict.problem)
@@ -79,32 +79,32 @@ struct RecordReader {
     /// Why a line is no row of the list.
     private mutating func aside(_ row: TableRow) -> String? {
         if header.isJSON { return nil }
-        if header.isRepeated(by: row) { return "it has the headings again" }
+        if header.isRepeated(by: row) { return "the line repeats the header" }
         let isFilled = { (columns: [Layout.Column]) in columns.contains { !row[$0.index].isEmpty } }
         if row.beginsWithTotal {
             let filled = Set(fields.filter { isFilled($0.columns) }.map(\.field))
-            if !rules.missing(besides: filled).isEmpty { return "it has totals" }
+            if !rules.missing(besides: filled).isEmpty { return "the line has totals" }
         }
         if let column = header.captionColumn(of: row), layout.isCaption(row[column], in: column) {
             caption = rules.verdict(on: row[column]) == false ? row[column] : nil
-            return "it has only \(row[column].shown)"
+            return "the line has only \(row[column].shown)"
         }
         if fields.contains(where: { !$0.field.isContact && isFilled($0.columns) }) { return nil }
         // A report stands for an unreadable row by its line alone.
         if layout.isReport, case .problem = reportVerdict(row) { return nil }
-        return "it has only \(row.text.shown)"
+        return "the line has only \(row.text.shown)"
     }
 
     /// All that speaks against a row besides its values.
     private mutating func decide(_ row: TableRow) -> [ImportRecord.Verdict] {
         var verdicts = deciding.compactMap { verdict(of: $0, row[$0.index]) }
-        if let caption { verdicts.append(.leftOut("it stands below \(caption.shown)")) }
+        if let caption { verdicts.append(.leftOut("the row is below \(caption.shown)")) }
         if layout.isReport, let verdict = reportVerdict(row) { verdicts.append(verdict) }
         guard !row.formats.isEmpty, rules.options.struck != .keep else { return verdicts }
         let used = layout.columns.filter { $0.role != nil && $0.role != .ignored && $0.role?.field?.isContact != true }
         if let column = used.first(where: { row.formats[$0.index]?.isStruck == true }) {
             let why = "\(column.heading.shown) is struck through"
-            let advice = "--struck skip leaves such rows out, --struck keep takes them"
+            let advice = "--struck skip leaves such rows out, --struck keep imports them"
             verdicts.append(rules.options.struck == .skip ? .leftOut(why) : .problem("\(why): \(advice)"))
         }
         return verdicts
@@ -120,12 +120,12 @@ struct RecordReader {
             if word == .yes { return nil }
             if word == .no { return .leftOut(fact) }
             let options = [true, false].map { Setting(status: value, counts: $0).typed }
-            return .problem("\(fact): \(options[0]) takes such rows, \(options[1]) leaves them out")
+            return .problem("\(fact): \(options[0]) imports such rows, \(options[1]) leaves them out")
         case .cancelled: return value.saysNo ? nil : .leftOut(fact)
         case .quantity:
             if value == "1" || value.count(of: .passengers) == (column.heading.has(.companion) ? 0 : 1) { return nil }
             let whole = "\(layout.setting(column, .ignored).typed) counts such a sale once, with its whole amount"
-            let advice = rules.purpose == .history ? whole : "give each a row"
+            let advice = rules.purpose == .history ? whole : "give each passenger a row"
             return .problem("\(fact), but a row is one passenger: \(advice)")
         case .currency:
             if rules.purpose != .history || ColumnUnit.isOwnCurrency(value) { return nil }

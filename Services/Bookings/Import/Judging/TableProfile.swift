@@ -57,7 +57,7 @@ struct ColumnProfile: Sendable {
     /// A spreadsheet that expects the month first makes a date of `03/04/1992`, and leaves `25/04/1992` a text.
     func swapRemark(heading: String) -> String? {
         guard swappableDates > 0, hasLaterTextDate || values.contains(where: Self.isTextDate) else { return nil }
-        return "only some cells of \(heading) are dates, and the others texts: "
+        return "only some cells of \(heading) are dates, and the others are text: "
             + "day and month may be swapped in \(swappableDates.counted("row"))"
     }
 

@@ -50,7 +50,8 @@ struct CSVScanner {
         }
         row.append(byte)
         guard row.count <= Contract.maximumBodySize else {
-            return refuse("it is longer than \(Contract.maximumBodySize / 1024) KiB: is a quote not closed?", &rows)
+            return refuse(
+                "the row is longer than \(Contract.maximumBodySize / 1024) KiB: is a quote not closed?", &rows)
         }
         switch (state, byte) {
         case (.quoted, Self.quote): state = .quote
@@ -64,8 +65,8 @@ struct CSVScanner {
             state = .quoted
         case (.start, 0x20), (.start, 0x09): cell.append(byte)
         case (.quote, 0x20), (.quote, 0x09), (.closed, 0x20), (.closed, 0x09): state = .closed
-        case (.quote, _), (.closed, _): refuse("text behind a closing quote", &rows)
-        case (_, Self.quote): refuse("a quote inside a value: put the whole value in quotes and double it", &rows)
+        case (.quote, _), (.closed, _): refuse("text follows a closing quote", &rows)
+        case (_, Self.quote): refuse("a quote inside a value: quote the whole value, and double the inner quote", &rows)
         default:
             cell.append(byte)
             state = .plain
@@ -75,7 +76,7 @@ struct CSVScanner {
     private mutating func endCell(_ end: UInt8, _ rows: inout [TableRow]) {
         guard let text = String(validating: cell, as: UTF8.self) else {
             let shown = String(decoding: cell, as: UTF8.self).shown
-            return refuse("a value has another encoding than the rest of the file: \(shown)", &rows)
+            return refuse("a value has a different encoding from the rest of the file: \(shown)", &rows)
         }
         cells.append(text)
         cell = []

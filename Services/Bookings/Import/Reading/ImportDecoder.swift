@@ -53,7 +53,7 @@ struct ImportDecoder {
     private mutating func use(_ encoding: String, _ name: String) {
         guard let converter = TextConverter(from: encoding) else { return }
         self.encoding = .other(converter)
-        notes.append("its encoding is \(name)")
+        notes.append("the encoding is \(name)")
     }
 
     /// Detects the encoding from the first non-ASCII characters.

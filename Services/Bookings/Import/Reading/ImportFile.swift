@@ -53,7 +53,9 @@ final class ImportFile: @unchecked Sendable {
         kept = isRegular ? nil : []
         if size ?? 0 > Self.maxTextSize { throw Self.tooLarge(Self.maxTextSize) }
         guard let report else { return }
-        if isSame(as: report) { throw ImportFailure("--report would write over it: name another file", status: 64) }
+        if isSame(as: report) {
+            throw ImportFailure("--report would overwrite the input file: choose another name", status: 64)
+        }
         try ImportReportFile(report, fields: []).remove()
     }
 
@@ -110,7 +112,7 @@ final class ImportFile: @unchecked Sendable {
     /// The path of a workbook, which is not read piece by piece.
     /// - Throws: status 65 for a pipe, and for a file that is too large.
     func workbookPath() throws(ImportFailure) -> String {
-        guard let path else { throw ImportFailure("it is a workbook, which can't be read from a pipe: save it first") }
+        guard let path else { throw ImportFailure("a workbook can't be read from a pipe: save it to a file first") }
         if size ?? 0 > Self.maxWorkbookSize { throw Self.tooLarge(Self.maxWorkbookSize) }
         return path
     }
@@ -137,7 +139,7 @@ final class ImportFile: @unchecked Sendable {
     }
 
     private static func tooLarge(_ limit: Int) -> ImportFailure {
-        ImportFailure("it is larger than \(limit >> 20) MiB: import it in parts")
+        ImportFailure("the file is larger than \(limit >> 20) MiB: import it in parts")
     }
 
     private static func failure() -> ImportFailure { ImportFailure(String(cString: strerror(errno)), status: 66) }

@@ -53,7 +53,7 @@ struct JSONObjects {
                 count(byte)
                 if depth == 0 { end(&objects) }
             } else if byte > 0x20, !"[],".utf8.contains(byte) {
-                throw ImportFailure("line \(line): it is JSON, but no list of objects")
+                throw ImportFailure("line \(line): the JSON value is not a list of objects")
             }
             if byte == UInt8(ascii: "\n") { line += 1 }
         }

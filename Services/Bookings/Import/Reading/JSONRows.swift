@@ -26,9 +26,10 @@ struct JSONRows: TextFormat {
 
     private mutating func rows(in text: JSONObjects.Text) -> [TableRow] {
         func problem(_ problem: String) -> [TableRow] { [TableRow(line: text.line, cells: [], problem: problem)] }
-        func tooLong() -> [TableRow] { problem("it is longer than \(Contract.maximumBodySize / 1024) KiB") }
+        func tooLong() -> [TableRow] { problem("the row is longer than \(Contract.maximumBodySize / 1024) KiB") }
         if text.isCut, text.bytes.count >= Self.maxWrapperSize {
-            return problem("it is longer than \(Self.maxWrapperSize >> 20) MiB: save the list as JSON lines")
+            return problem(
+                "the JSON object is longer than \(Self.maxWrapperSize >> 20) MiB: save the list as JSON lines")
         }
         if text.isCut { return tooLong() }
         do throws(Unreadable) {
@@ -37,7 +38,7 @@ struct JSONRows: TextFormat {
             return text.bytes.count > Contract.maximumBodySize ? tooLong() : [table.row(object, line: text.line)]
         } catch {
             let isOther = error.reason == .notUTF8
-            return problem(isOther ? "a value has another encoding than the rest of the file" : error.detail)
+            return problem(isOther ? "a value has a different encoding from the rest of the file" : error.detail)
         }
     }
 

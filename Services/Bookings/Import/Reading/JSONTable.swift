@@ -50,7 +50,9 @@ struct JSONTable {
     }
 
     private mutating func row(_ element: JSON.Value, line: Int, around: [Member]) -> TableRow {
-        guard let object = element.object else { return TableRow(line: line, cells: [], problem: "it is no object") }
+        guard let object = element.object else {
+            return TableRow(line: line, cells: [], problem: "the value is not a JSON object")
+        }
         var row = row(object, line: line)
         for (name, value) in around { add((object[name] == nil ? name : "outer." + name, value), to: &row) }
         return row
@@ -58,8 +60,8 @@ struct JSONTable {
 
     private mutating func note(_ lists: [Member], leftOut: [Member]) {
         guard notes.isEmpty else { return }
-        notes.append("its rows are those of \(lists.map(\.name).listed)")
-        if !leftOut.isEmpty { notes.append("left out beside them: \(leftOut.map(\.name).listed)") }
+        notes.append("the rows are read from \(lists.map(\.name).listed)")
+        if !leftOut.isEmpty { notes.append("ignored keys: \(leftOut.map(\.name).listed)") }
     }
 
     private mutating func field(_ name: String) -> ImportField? {
@@ -106,7 +108,7 @@ struct JSONTable {
             names.append(name)
         }
         guard let column = columns[name] else {
-            row.problem = "the file has more than \(Self.maxColumns) different names of members"
+            row.problem = "the file has more than \(Self.maxColumns) different keys"
             return
         }
         while row.cells.count <= column { row.cells.append("") }

@@ -27,7 +27,7 @@ enum LegacyEncoding {
         }
         guard Self.isWestern(bytes) else {
             throw ImportFailure(
-                "it is neither UTF-8 nor Windows-1252: save it as \"CSV UTF-8\", or name its encoding, such as "
+                "the file is neither UTF-8 nor Windows-1252: save it as \"CSV UTF-8\", or name its encoding, such as "
                     + "--encoding CP850 (MS-DOS), MACINTOSH or WINDOWS-1251")
         }
         self = .windows
@@ -59,7 +59,7 @@ enum LegacyEncoding {
             let text = TextConverter(from: encoding.name)?.convert(word, isLast: true).utf8 ?? []
             return Choice("it is \(String(decoding: text, as: UTF8.self).shown)", Setting(.encoding, encoding.name))
         }
-        return Question("its encoding may be that of Windows or that of the Mac", choices)
+        return Question("the encoding may be Windows-1252 or Mac Roman", choices)
     }
 
     /// Whether it looks like Western European text in Windows-1252: no punctuation between letters, and never three

@@ -37,10 +37,10 @@ extension ImportFile {
         let kinds: [([UInt8], String)] = [
             (
                 [0xD0, 0xCF, 0x11, 0xE0],
-                "it is a workbook of Excel 97 (.xls), or one with a password: save it as .xlsx without one"
+                "the file is an Excel 97 workbook (.xls) or has a password: save it as .xlsx without a password"
             ),
-            ([0x1F, 0x8B], "it is packed: gunzip -c FILE | bookings import -"),
-            (Array("%PDF".utf8), "it is a PDF: save the list as CSV or as a workbook (.xlsx)"),
+            ([0x1F, 0x8B], "the file is compressed: use gunzip -c FILE | bookings import -"),
+            (Array("%PDF".utf8), "the file is a PDF: save the list as CSV or as a workbook (.xlsx)"),
         ]
         return kinds.first { start.starts(with: $0.0) }?.1
     }
@@ -51,7 +51,7 @@ extension ImportFile {
         case UInt8(ascii: "{"), UInt8(ascii: "["): return true
         case UInt8(ascii: "<"):
             throw ImportFailure(
-                "it is a web page or XML, whatever its name says: open it in a spreadsheet and save it as .xlsx")
+                "the file contains a web page or XML: open it in a spreadsheet and save it as .xlsx")
         default: return name.lowercased().hasSuffix(".jsonl") || name.lowercased().hasSuffix(".ndjson")
         }
     }

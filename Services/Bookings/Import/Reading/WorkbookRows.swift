@@ -43,7 +43,7 @@ final class WorkbookRows: RowSource {
         }
         if rows.isEmpty {
             current += 1
-            if workbook.hiddenRows > 0 { notes.append("hidden rows count, too: there are \(workbook.hiddenRows)") }
+            if workbook.hiddenRows > 0 { notes.append("hidden rows are read too: there are \(workbook.hiddenRows)") }
         }
         return SheetRows(sheet: sheet, rows: rows.map(TableRow.init), isLast: rows.isEmpty)
     }

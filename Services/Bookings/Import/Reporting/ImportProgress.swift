@@ -14,7 +14,7 @@ struct ImportProgress {
         // Rows are only done when they have an outcome.
         let share = read.map { $0 * (tally.rows == 0 ? 1 : min(1, Double(handled) / Double(tally.rows))) }
         var facts = [
-            tally.valid > 0 ? "\(NumberFormat.count(tally.valid)) are fine" : "\(NumberFormat.count(tally.sent)) sent"
+            tally.valid > 0 ? "\(NumberFormat.count(tally.valid)) valid" : "\(NumberFormat.count(tally.sent)) sent"
         ]
         if tally.recorded > 0 { facts.append("\(NumberFormat.count(tally.recorded)) recorded") }
         if tally.confirmed > 0 { facts.append("\(NumberFormat.count(tally.confirmed)) confirmed") }

@@ -46,7 +46,7 @@ struct ImportRehearsal {
     }
 
     private func quotedSum(_ client: BookingClient?, timeout: Duration) async -> String {
-        guard let client, trips.count <= Self.maxQuotes else { return "their prices are not known yet" }
+        guard let client, trips.count <= Self.maxQuotes else { return "the prices are not known yet" }
         var sum = 0
         var unpriced: [String] = []
         for (trip, count) in trips {
@@ -56,10 +56,11 @@ struct ImportRehearsal {
             switch try? await client.ask(query, timeout: timeout) {
             case .answered(let quote): sum += quote.totalPrice * count
             case .failed: unpriced.append(trip.destination)
-            case nil: return "their prices are not known yet"
+            case nil: return "the prices are not known yet"
             }
         }
-        let rest = unpriced.isEmpty ? "" : ", without those to \(unpriced.distinct.sorted().listed), which have no fare"
+        let rest =
+            unpriced.isEmpty ? "" : ", excluding bookings to \(unpriced.distinct.sorted().listed), which have no fare"
         return "\(Installation.amount(sum)) at today's fares\(rest)"
     }
 }

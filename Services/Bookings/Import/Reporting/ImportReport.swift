@@ -94,12 +94,13 @@ struct ImportReport: Sendable {
     /// Reports a row whose id belongs to another request, which has this outcome.
     mutating func addReused(_ row: ImportRow, _ outcome: BookingOutcome) {
         let isRejected = outcome.status == .rejected
-        let advice = isRejected ? "that was rejected: --rejected requests this row" : ImportAdvice.anotherID
+        let advice =
+            isRejected ? "the other request was rejected: --rejected requests this row" : ImportAdvice.anotherID
         refusals.add(
             row.place, "request_id \(row.request.requestID) was used for another request: nothing was booked; \(advice)"
         )
         add(
-            row, "refused", "request_id stands for another request",
+            row, "refused", "request_id belongs to another request",
             advice: isRejected ? ImportAdvice.correct : ImportAdvice.anotherID, isRejected: isRejected)
     }
 
@@ -114,7 +115,7 @@ struct ImportReport: Sendable {
         let problems = (reply.problems ?? []).map { "\($0.field) \($0.problem)" }.joined(separator: "; ")
         let reason =
             isReused
-            ? "request_id \(row.request.requestID) stands for another booking"
+            ? "request_id \(row.request.requestID) belongs to another booking"
             : problems.isEmpty ? reply.detail ?? "no reason was given" : problems
         refusals.add(row.place, reason)
         add(row, "refused", reason, advice: isReused ? ImportAdvice.anotherID : ImportAdvice.correct)
@@ -140,8 +141,8 @@ struct ImportReport: Sendable {
             refusals.add(row.place, reason)
             file?.add(booked, "rejected", reason, ImportAdvice.rejected(code), isRejected: true)
         case .cancelled:
-            refusals.add(row.place, "the booking was cancelled since")
-            file?.add(booked, "cancelled", "the booking was cancelled since")
+            refusals.add(row.place, "the booking has since been cancelled")
+            file?.add(booked, "cancelled", "the booking has since been cancelled")
         }
     }
 
@@ -155,10 +156,10 @@ struct ImportReport: Sendable {
 
     func show(to output: Output) {
         problems.show("Not sent:", to: output)
-        duplicates.show("Not sent, since they may be there already:", to: output)
+        duplicates.show("Not sent, because they may be duplicates:", to: output)
         refusals.show("Refused:", to: output)
         unanswered.show("No outcome yet:", to: output)
         ignoredValues.show("Unusable values, which are ignored:", to: output)
-        newborns.show("Passengers with the age 0, which may stand for an unknown one:", to: output)
+        newborns.show("Passengers aged 0, which may mean that the age is unknown:", to: output)
     }
 }

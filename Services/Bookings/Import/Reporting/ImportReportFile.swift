@@ -33,7 +33,9 @@ struct ImportReportFile: Sendable {
     init(_ path: String, fields: [ImportField]) throws(ImportFailure) {
         guard let file = fopen(path, "wxe") else {
             let isThere = errno == EEXIST
-            let why = isThere ? "there is such a file: name another, or remove it" : String(cString: strerror(errno))
+            let why =
+                isThere
+                ? "the file already exists: choose another name, or remove the file" : String(cString: strerror(errno))
             throw ImportFailure("--report \(path): \(why)", status: 73)
         }
         self.path = path
@@ -130,7 +132,7 @@ struct ImportReportFile: Sendable {
 
     private func fail() -> Never {
         let reason = String(cString: strerror(errno))
-        Output.error.line("bookings: --report \(path.printable): \(reason); run it again to resume")
+        Output.error.line("bookings: --report \(path.printable): \(reason); repeat the command to resume")
         exit(74)
     }
 }

@@ -205,7 +205,7 @@ actor ImportState {
     /// Completes the report, and prints what people should look at.
     func finish() {
         for row in waiting.values {
-            report.file?.add(row, "no_outcome", "it was sent, and the import ended", ImportAdvice.again)
+            report.file?.add(row, "no_outcome", "the import ended before the outcome arrived", ImportAdvice.again)
         }
         report.file?.finish()
         // Scripts read the rows from the JSON, which has no other lines.

@@ -20,47 +20,48 @@ struct ImportSummary {
         let sent = isDryRun ? "nothing was sent" : "\(NumberFormat.count(tally.sent)) sent"
         output.line(output.styled("\(NumberFormat.count(tally.rows)) \(many) read, \(sent)", .bold))
         if isDryRun {
-            let sum = tally.validSum > 0 ? ", \(Installation.amount(tally.validSum)) in all" : ""
+            let sum = tally.validSum > 0 ? ", \(Installation.amount(tally.validSum)) in total" : ""
             let verb = tally.valid == 1 ? "is" : "are"
             line(
                 "✔", .green, tally.valid,
-                "\(verb) fine\(sum) (only the services know whether destinations and flights exist)")
+                "\(verb) valid\(sum) (a dry run does not check that destinations and flights exist)")
         }
         line("✔", .green, tally.confirmed, "confirmed, \(tally.currency.write(tally.collected)) collected")
         line(
             "✔", .green, tally.recorded,
-            "recorded as they were, \(tally.currency.write(tally.collected)) collected; none is counted twice")
+            "recorded, \(tally.currency.write(tally.collected)) collected; no sale is counted twice")
         for (reason, count) in tally.rejected.sorted(by: { $0.key < $1.key }) {
             let advice = ImportAdvice.rejected(reason)
             line("✘", .red, count, "rejected: \(BookingOutcome.Reason.sentence(for: reason)); \(advice)")
         }
-        line("✘", .yellow, tally.cancelled, "booked before and cancelled since")
+        line("✘", .yellow, tally.cancelled, "booked earlier, but since cancelled")
         line("✘", .red, tally.reused, "refused: another request has used their request_id")
         line("✘", .red, tally.problems, "not sent: they have problems; correct them and import the file again")
-        line("·", .dim, tally.repeated, "not sent: each repeats an earlier line, id and all")
+        line("·", .dim, tally.repeated, "not sent: each repeats an earlier line, including its id")
         line(
             "?", .yellow, tally.duplicates,
-            "not sent: equal to other rows or like earlier bookings; --doubles books them as well")
-        line("?", .yellow, tally.unanswered, "without an outcome yet: import the same again to see what became of them")
+            "not sent: equal to other rows or similar to earlier bookings; --doubles books them as well")
+        line("?", .yellow, tally.unanswered, "without an outcome yet: import the same file again to see the outcomes")
         for why in ImportTally.Skipped.allCases {
             line("·", .dim, tally.skipped[why] ?? 0, "not requested again: \(why.sentence)")
         }
         for sentence in tally.omissions.sentences { output.line(output.styled("· ", .dim) + sentence) }
-        line("·", .dim, tally.before, "of them decided before this import: nothing is booked twice")
-        let unknown = tally.newborns > 0 ? ", \(NumberFormat.count(tally.newborns)) of them with the age 0" : ""
+        line("·", .dim, tally.before, "of these rows already had an outcome: nothing is booked twice")
+        let unknown = tally.newborns > 0 ? ", \(NumberFormat.count(tally.newborns)) of them aged 0" : ""
         line(
             "·", .dim, tally.infants,
             "\(tally.infants == 1 ? "passenger is" : "passengers are") younger than 12\(unknown)")
         if isWaiting, end != .complete {
-            line("?", .yellow, tally.sent - tally.settled - tally.unanswered, "sent and not decided yet")
+            line("?", .yellow, tally.sent - tally.settled - tally.unanswered, "sent and still pending")
         }
         if tally.rejections > 0 {
             output.line("To request only the rejected rows again, remove the cause and add --rejected to the command.")
         }
         switch end {
-        case .complete: if !isWaiting, !isDryRun { output.line("What became of them: run it again without --no-wait.") }
-        case .interrupted: output.line("Interrupted. Run it again to resume: nothing is booked twice.")
-        case .failed: output.line("Not finished. Run it again to resume: nothing is booked twice.")
+        case .complete:
+            if !isWaiting, !isDryRun { output.line("To see the outcomes, repeat the command without --no-wait.") }
+        case .interrupted: output.line("Interrupted. Repeat the command to resume: nothing is booked twice.")
+        case .failed: output.line("Not finished. Repeat the command to resume: nothing is booked twice.")
         }
     }
 

@@ -8,9 +8,9 @@ struct ImportTally: Sendable {
 
         var sentence: String {
             switch self {
-            case .booked: "booked already"
-            case .cancelled: "booked and cancelled since"
-            case .pending: "not decided yet"
+            case .booked: "already booked"
+            case .cancelled: "booked, but since cancelled"
+            case .pending: "still pending"
             case .unknown: "never requested: import the file without --rejected"
             }
         }
@@ -48,7 +48,7 @@ struct ImportTally: Sendable {
     var skipped: [Skipped: Int] = [:]
     /// Rows whose outcome timed out.
     var unanswered = 0
-    /// Passengers younger than 12, and those of them with the age 0, which may stand for an unknown one.
+    /// Passengers younger than 12, and those of them aged 0, which may stand for an unknown one.
     var infants = 0
     var newborns = 0
 

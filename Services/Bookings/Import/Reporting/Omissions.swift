@@ -2,7 +2,7 @@ import CarameloCommandLine
 
 /// Counts and names what a file has besides the rows that are checked: rows that are left out, other lines, and sheets.
 struct Omissions: Sendable {
-    /// Rows that are no bookings, or no longer.
+    /// Rows that are left out, for example because of their status.
     private(set) var rows = 0
     /// Titles, totals, captions and notes.
     private(set) var lines = 0
@@ -32,7 +32,7 @@ struct Omissions: Sendable {
 
     func showLists(to output: Output) {
         rowList.show("Left out:", to: output)
-        lineList.show("No rows of the list:", to: output)
+        lineList.show("Other lines, which are skipped:", to: output)
     }
 
     /// The lines of a summary.
@@ -52,7 +52,7 @@ extension ImportRecord.Verdict {
         switch self {
         case .taken: nil
         case .unreadable(let why), .problem(let why): ("problem", why, ImportAdvice.decide)
-        case .leftOut(let why): (ImportReportFile.leftOut, why, "nothing; to send it after all, empty its outcome")
+        case .leftOut(let why): (ImportReportFile.leftOut, why, "nothing; to send the row anyway, clear its outcome")
         case .aside(let why): (ImportReportFile.leftOut, why, "")
         }
     }

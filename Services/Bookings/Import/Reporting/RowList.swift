@@ -20,7 +20,7 @@ struct RowList: Sendable {
             output.line("  " + "\(place.shown): \(text)".printable)
         }
         if count > rows.count {
-            output.line("  and \(NumberFormat.count(count - rows.count)) more; --report lists all")
+            output.line("  and \(NumberFormat.count(count - rows.count)) more; --report lists all rows")
         }
     }
 }

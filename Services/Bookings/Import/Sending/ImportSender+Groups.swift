@@ -30,7 +30,7 @@ extension ImportSender {
         // An earlier import has sent them all. Their outcomes are looked up.
         guard chains.contains(where: \.isUnknown) else { return await state.confirm(rows) }
         guard chains.allSatisfy({ $0.isUnknown || $0.isRejected }) else {
-            return await state.refuse(rows, refusal, because: "a part of its group was booked before, without the rest")
+            return await state.refuse(rows, refusal, because: "only a part of its group was booked earlier")
         }
         // The group is new, or it was rejected and has been corrected.
         let again = zip(rows, chains).map { $1.isUnknown ? $0 : $0.renamed($1.nextID) }

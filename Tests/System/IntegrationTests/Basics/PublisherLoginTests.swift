@@ -33,7 +33,7 @@ struct PublisherLoginTests {
             try "Nombre;Edad;Correo;Destino\nLuis;9;luis@example.com;Cali\n".write(
                 toFile: file, atomically: true, encoding: .utf8)
             let imported = try await system.command("import", file, as: url)
-            #expect(imported.contains("not compared") && !imported.contains("may not read outcomes"), "\(imported)")
+            #expect(imported.contains("not compared") && !imported.contains("can't receive outcomes"), "\(imported)")
             #expect(try await system.bookings("publisher = '\(name)'") == 2)
             #expect(try await system.stored("SELECT count(*) FROM logins WHERE name = '\(name)'") == 1)
             #expect(

@@ -57,7 +57,7 @@ struct BrokerUserTests {
         }
     }
 
-    @Test("a file is imported by a user that may not read outcomes")
+    @Test("a file is imported by a user that can't receive outcomes")
     func imports() async throws {
         try await TestSystem.with(["booking-intake", "pricing"], hasBrokerUsers: true) { system in
             let file = URL(filePath: "\(TestEnvironment.folder)/\(system.name).csv")
@@ -67,7 +67,7 @@ struct BrokerUserTests {
                 TestEnvironment.binaries + "/bookings", ["import", file.path, "--json", "--timeout", "\(hangSeconds)"],
                 environment: ["AMQP_URL": system.amqpURL(of: "upstream")])
             #expect(done.status == 0 && done.output.contains("confirmed"), "\(done.errors)")
-            #expect(done.errors.contains("may not read outcomes"))
+            #expect(done.errors.contains("can't receive outcomes"))
         }
     }
 

@@ -218,7 +218,7 @@ struct ImportTests {
     func empty() async throws {
         try await with("", ".csv") { file in
             let done = try await run(bookings, ["import", "--dry-run", file], environment: [:])
-            #expect((done.status, done.errors.contains("it is empty")) == (65, true))
+            #expect((done.status, done.errors.contains("the file is empty")) == (65, true))
         }
     }
 
