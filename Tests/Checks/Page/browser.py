@@ -11,7 +11,7 @@ import pytest
 
 from harness import HANG, WEB, eventually
 
-from .looks import CONTRAST, LABELS, SCREENS
+from .looks import CONTRAST, LABELS, MENU_LINES, SCREENS
 
 
 class Browser:
@@ -134,13 +134,15 @@ class Browser:
                   features=[{"name": "prefers-color-scheme", "value": "dark" if dark else "light"}])
 
     def assert_readable(self, name: str, *texts: str) -> None:
-        """Waits for the texts, and checks the page's width, contrast and labels on each kind of screen."""
+        """Waits for the texts, and checks the page's width, menu, contrast and labels on each kind of screen."""
         for text in texts:
             self.until(f"document.body.innerText.includes({json.dumps(text)})")
         for kind, screen in SCREENS.items():
             self.look(*screen)
             wide = self.run("document.documentElement.scrollWidth - document.documentElement.clientWidth")
             assert wide <= 0, f"{name} is {wide} pixels too wide for a {kind}"
+            if screen[0] >= 1280:
+                assert (lines := self.run(MENU_LINES)) == 1, f"{name}, {kind}: the menu takes {lines} lines"
             assert not (poor := self.run(CONTRAST)), f"{name}, {kind}: hard to read: {poor}"
             if folder := os.environ.get("CARAMELO_TEST_SCREENSHOTS"):
                 os.makedirs(folder, exist_ok=True)

@@ -30,7 +30,9 @@ def token():
 def tab(request, running, token, tmp_path_factory):
     """A browser for a new replica of the test module's SERVICE."""
     profile = tmp_path_factory.mktemp("chromium")
-    replica = running.start(request.module.SERVICE, HTTP_ADMIN_TOKEN=token)
+    # With the link to the other service's pages, each menu has its greatest length.
+    links = {"FIGURES_PAGE_URL": "https://figures.example.com/", "LETTERS_PAGE_URL": "https://letters.example.com/"}
+    replica = running.start(request.module.SERVICE, HTTP_ADMIN_TOKEN=token, **links)
     process = running.launch(profile / "output.log", "chromium", *FLAGS, f"--user-data-dir={profile}", "about:blank", HOME=str(profile))
     browser = Browser(profile, replica.wait_until_ready().url)
     with contextlib.closing(browser.socket):

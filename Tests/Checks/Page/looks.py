@@ -37,6 +37,9 @@ CONTRAST = """
 })()
 """
 
+# The number of lines that the menu takes.
+MENU_LINES = "new Set([...document.querySelectorAll('header nav a')].map((e) => e.offsetTop)).size"
+
 # Fields, buttons and links that say nothing to somebody who can't see them.
 LABELS = """
 [...document.querySelectorAll("input:not([type=hidden]), select, textarea, button, a[href], progress")]
