@@ -37,18 +37,21 @@ struct Maintenance: ParsableArguments {
     func plan(_ inbox: CommandInbox) -> ServicePlan? {
         let store = inbox.store
         if returnCommands {
-            return Self.plan(store, done: "the commands are returned", failed: "not all commands are returned") {
+            return Self.plan(
+                store, done: "the commands were returned to their queues",
+                failed: "some commands were not returned to their queues"
+            ) {
                 ["commands": "\(try await InboxReturn(inbox: inbox).run($0))"]
             }
         }
         if let publishSince {
-            return Self.plan(store, done: "the events are published", failed: "not all events are published") {
+            return Self.plan(store, done: "the events were published", failed: "some events were not published") {
                 let totals = try await Republication(store: store, since: publishSince).run($0)
                 return ["events": "\(totals.published)", "left_out": "\(totals.leftOut)"]
             }
         }
         guard let lostSince else { return nil }
-        return Self.plan(store, done: "an epoch has begun", failed: "no epoch has begun") { _ in
+        return Self.plan(store, done: "a new epoch was started", failed: "no new epoch was started") { _ in
             try await store.beginEpoch(lostSince: lostSince)
             return [:]
         }

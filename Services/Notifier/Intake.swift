@@ -75,7 +75,7 @@ final class RemoteIntake: Intake {
         } catch {
             if Task.isCancelled { return false }
             reportsPausedUntil.withLock { $0 = .now + Self.pauseAfterRefusal }
-            logger.warning("mails can't be reported to their bookings' histories", metadata: ["error": "\(error)"])
+            logger.warning("mail results can't be recorded in the booking histories", metadata: ["error": "\(error)"])
             return false
         }
     }

@@ -131,7 +131,7 @@ extension Notification {
 
     /// For a reason from a later version. A mail would have to guess what it means.
     private static func unknown(reason: String) -> Unreadable {
-        Unreadable(.unexpectedFields, "reason: no mail explains '\(reason.prefix(64))'")
+        Unreadable(.unexpectedFields, "reason: there is no mail text for '\(reason.prefix(64))'")
     }
 }
 

@@ -94,12 +94,12 @@ struct Notifications: Sendable {
             guard let present = notification.checked(against: booking, at: askedAt, isInDoubt: isInDoubt) else {
                 let isLateWelcome = notification.kind == .welcome && booking.status == .cancelled
                 let why =
-                    isLateWelcome ? "the booking is cancelled" : "the address was corrected, or is a forgotten person's"
+                    isLateWelcome ? "the booking is cancelled" : "the address was corrected, or has been erased"
                 return done(notification, mail: "left out: " + why)
             }
             if !isInDoubt { noteSkippedDeparture(of: notification, present: present) }
             if mailed.contains(present.id) || (!isInDoubt && lastMails.covers(present, since: present.occurredAt)) {
-                return done(notification, mail: "left out: another mail has told what is true now")
+                return done(notification, mail: "left out: another mail already has the current state")
             }
             return try await send(present, for: notification.id, of: delivery, by: mailer)
         case .lost:
@@ -107,7 +107,7 @@ struct Notifications: Sendable {
         case .silent where Task.isShuttingDownGracefully:
             return .putBack
         case .silent(let time) where time < Self.maxOutage && notification.isOlder(than: Self.uncheckedSeconds):
-            return .tryForDays("booking-intake does not say whether this mail is still true")
+            return .tryForDays("booking-intake has not confirmed that this mail is still current")
         case .silent, .unknown:
             return try await send(notification, of: delivery, by: mailer)
         }
@@ -151,7 +151,7 @@ struct Notifications: Sendable {
             if notification.kind != .welcome {
                 lastMails.checkLater(notification.bookings, ofMail: notification.id)
             }
-            return done(notification, mail: notification.isRenewed ? "sent as the booking is now" : "sent")
+            return done(notification, mail: notification.isRenewed ? "sent with the booking's current state" : "sent")
         case .dropped:
             return done(notification, mail: "dropped: too many wait for this address")
         case .notSent:

@@ -14,7 +14,7 @@ extension Projection {
             try await checkingAvailability { try await reading.evaluate(Scripts.report, arguments) }.elements ?? []
         if parts.isEmpty {
             throw CommandReply.failed(
-                .unavailable, "only the first \(Scripts.maxPublishers) publishers have figures of their own")
+                .unavailable, "only the first \(Scripts.maxPublishers) publishers have separate statistics")
         }
         var report = Report()
         report.begin(byDates: query.days != nil)

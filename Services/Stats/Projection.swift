@@ -201,7 +201,7 @@ final class Projection: Sendable {
 private struct ClusterNotSupported: Error, CustomStringConvertible {
     let refusal: RedisError
     var description: String {
-        "REDIS_URL leads to a Redis cluster, or to a service that works like one; stats needs a Redis that is not a cluster "
+        "REDIS_URL points to a Redis cluster or a service that behaves like one; stats requires a non-clustered Redis "
             + "(\(refusal))"
     }
 }

@@ -22,7 +22,9 @@ struct Rebuild: AsyncParsableCommand {
         try await reporting {
             let redis = RedisConnection(address: try RedisAddress(of: Settings()))
             _ = try await redis.evaluate(Scripts.renew, ["0", "", "1", "stats rebuild"])
-            if noWait { return Output.standard.line("begun: reports say so until everything is rebuilt") }
+            if noWait {
+                return Output.standard.line("started: reports are marked as incomplete until the rebuild finishes")
+            }
             Output.error.line("waiting for the next checkpoint of booking-intake")
             var bar: ProgressBar?
             while let (left, total) = try await missing(redis) {

@@ -23,7 +23,7 @@ struct Verify: AsyncParsableCommand {
     var seconds = 10
 
     func validate() throws {
-        guard 0...3600 ~= seconds else { throw ValidationError("--seconds is from 0 to 3600") }
+        guard 0...3600 ~= seconds else { throw ValidationError("--seconds must be from 0 to 3600.") }
     }
 
     func run() async throws {
@@ -100,7 +100,7 @@ struct Comparison {
             }
             return line(Whole(equal: differences.isEmpty, chunks: chunks, settled: settled))
         }
-        let whole = "\(NumberFormat.count(settled)) settled bookings in \(NumberFormat.count(chunks)) chunks"
+        let whole = "\(NumberFormat.count(settled, "settled booking")) in \(NumberFormat.count(chunks, "chunk"))"
         if differences.isEmpty { return Output.standard.line("equal: \(whole)") }
         Output.standard.line("different: \(differences.count) of \(whole)")
         var table = Table([

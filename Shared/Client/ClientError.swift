@@ -31,12 +31,12 @@ public enum ClientError: Error, Sendable, Equatable, CustomStringConvertible {
         case .refused(let why) where why.contains("refused for user"):
             "the broker refuses: \(why). The user `operator` of this version's definitions has that right"
         case .refused(let why): "the broker refuses: \(why)"
-        case .blocked(let why): "the broker takes nothing at present: \(why)"
-        case .nobodyServes(let what): "nobody serves \(what): start the services"
+        case .blocked(let why): "the broker is not accepting messages: \(why)"
+        case .nobodyServes(let what): "no service handles \(what): start the services"
         case .noAnswer(let what, let time): "no \(what) within \(time.seconds) s"
-        case .unsendable(let why): "it can't be sent: \(why)"
+        case .unsendable(let why): "the message can't be sent: \(why)"
         case .unreadable(let why): "the answer can't be read: \(why)"
-        case .overflow(let count): "more than \(count) messages waited to be read"
+        case .overflow(let count): "more than \(count) messages were waiting to be read"
         case .closed: "the connection was closed"
         }
     }

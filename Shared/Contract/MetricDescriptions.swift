@@ -4,42 +4,42 @@ package enum MetricDescriptions {
     /// no place for it.
     package static let all = [
         "messaging.client.consumed.messages": "Messages handled and acknowledged.",
-        "messaging.client.operation.duration": "Time from publishing some messages together to the last confirm.",
+        "messaging.client.operation.duration": "Time from publishing a batch of messages to the last confirm.",
         "messaging.client.sent.messages": "Messages published and confirmed by the broker.",
-        "messaging.process.duration": "Time from taking a batch of messages in hand to its acknowledgement.",
+        "messaging.process.duration": "Time from starting to process a batch of messages to its acknowledgement.",
 
-        "caramelo.background_failures": "How many times in a row a piece of background work has failed.",
-        "caramelo.broker_blocked": "Whether the broker takes no messages on this connection, because of an alarm.",
-        "caramelo.dead_lettered.messages": "Messages that this service gave up and put into the dead letters.",
-        "caramelo.dropped.replies": "Answers that could not be sent.",
-        "caramelo.ignored.fields": "Fields of commands and queries that are unknown there, and so had no effect.",
-        "caramelo.in_flight": "Messages in hand.",
+        "caramelo.background_failures": "Consecutive failures of a background job.",
+        "caramelo.broker_blocked": "Whether the broker blocks this connection because of an alarm.",
+        "caramelo.dead_lettered.messages": "Messages that this service dead-lettered.",
+        "caramelo.dropped.replies": "Replies that could not be sent.",
+        "caramelo.ignored.fields": "Unknown fields in commands and queries, which were ignored.",
+        "caramelo.in_flight": "Messages being processed.",
         "caramelo.oldest_message_age_seconds":
-            "Age of the oldest message that waits or is in hand, by its publisher's clock where that is possible; 0 where none "
-            + "does, missing while the queue is not consumed.",
+            "Age of the oldest message that is waiting or being processed, by its publisher's clock if possible; 0 if there is "
+            + "none, missing while the queue is not consumed.",
         "caramelo.publisher.messages": "Commands and queries received, by the sender's verified login.",
         "caramelo.publisher.refusals": "Commands and queries refused, by the sender's verified login.",
         "caramelo.publisher.rejections": "Bookings rejected, by the verified login that requested them.",
         "caramelo.publishes.refused": "Messages that the broker refused, usually because a listener's queue is full.",
         "caramelo.put_off.messages":
-            "Failures after the usual delays of messages that are tried for days, such as mails to full mailboxes.",
-        "caramelo.quarantine.ended_processes": "Processes that a message in quarantine ended.",
-        "caramelo.quarantined.messages": "Messages put apart because they may have killed their consumer.",
+            "Failures, after the usual retries, of messages that are retried for days, such as mails to full mailboxes.",
+        "caramelo.quarantine.ended_processes": "Process crashes caused by a quarantined message.",
+        "caramelo.quarantined.messages": "Messages quarantined because they may have crashed their consumer.",
         "caramelo.read_ahead_queries":
             "Queries that wait in this replica, and no longer count in their queue's length.",
         "caramelo.ready": "Whether this replica is ready, as /readyz reports it.",
-        "caramelo.reconnects": "Connections to the broker that had to be made anew.",
-        "caramelo.retried.messages": "Messages that failed and are tried again, by how often they have failed.",
+        "caramelo.reconnects": "Reconnections to the broker.",
+        "caramelo.retried.messages": "Messages that failed and are retried, by number of failures.",
         "caramelo.stalled": "Whether the messages of a queue make no progress or fail repeatedly in this replica.",
-        "caramelo.version": "1 for the version that runs.",
+        "caramelo.version": "1 for the running version.",
         "caramelo.waiting_messages":
-            "Messages that the broker has ready in the queue, as of the last look (every 5 s); missing while the queue is not "
+            "Messages that the broker has ready in the queue, as of the last check (every 5 s); missing while the queue is not "
             + "consumed.",
 
-        "db.client.connection.pending_requests": "Tasks that wait for a connection of the pool.",
-        "db.client.connection.wait_time": "Time that a task waited for a connection of the pool.",
+        "db.client.connection.pending_requests": "Tasks that wait for a connection from the pool.",
+        "db.client.connection.wait_time": "Time that a task waited for a connection from the pool.",
         "db.client.operation.duration": "Time of one round trip to PostgreSQL or Redis.",
-        "caramelo.database.connections": "Connections of the pool, those lent (used) and the others (idle).",
+        "caramelo.database.connections": "Connections in the pool, by state (used or idle).",
 
         "caramelo.booking.duration": "Time from the storing of a request to its confirmation.",
         "caramelo.cancelled.bookings": "Confirmed bookings that were cancelled.",
@@ -58,24 +58,25 @@ package enum MetricDescriptions {
         "caramelo.takings.cents": "Prices of the confirmed bookings, in the currency's minor unit.",
 
         "caramelo.dropped.mails": "Mails not sent, because too many wait for their address.",
-        "caramelo.delayed.mails": "Mails put off, because their address has had too many within an hour.",
+        "caramelo.delayed.mails": "Mails deferred because their address has reached the hourly limit.",
         "caramelo.throttled.mails": "Delivery attempts that the mail server refused because of a rate limit.",
 
-        "caramelo.expected.bookings": "Bookings that are expected today, and the bounds of four of five cases.",
+        "caramelo.expected.bookings":
+            "Bookings that are expected today, and the bounds of the 80 % prediction interval.",
         "caramelo.missing_parts": "Parts of the report that are being replayed, because they differ from the bookings.",
         "caramelo.unknown_holds": "Requests with a hold_id that their publisher has not used for a hold.",
         "caramelo.price_mismatches": "Prices from pricing that differed from a firm or held total.",
-        "caramelo.stuck_bookings": "Bookings that stay pending although nothing waits for them.",
+        "caramelo.stuck_bookings": "Bookings that stay pending although no queued message will settle them.",
 
         "caramelo.dead_letters": "Dead letters stored.",
         "caramelo.dead_letters.oldest_unresolved_seconds": "Age of the oldest dead letter that is open.",
         "caramelo.dead_letters.replays": "Replayed dead letters that took effect, and that failed again.",
         "caramelo.dead_letters.unresolved": "Dead letters that are open.",
 
-        "caramelo.question.duration": "Time from taking a question in hand to its answer.",
-        "caramelo.questions": "Questions answered by the rules or by a model, and those that nobody understood.",
+        "caramelo.question.duration": "Time from starting to process a question to its answer.",
+        "caramelo.questions": "Questions answered by the rules or by a model, and questions that were not understood.",
 
-        "caramelo.exported.spans": "Spans that the collector has taken.",
-        "caramelo.dropped.spans": "Spans dropped: the collector was slower than they came (full), or refused them.",
+        "caramelo.exported.spans": "Spans that the collector has accepted.",
+        "caramelo.dropped.spans": "Spans dropped: the collector was too slow (full), or refused them.",
     ]
 }

@@ -8,7 +8,7 @@ package struct LocalClock: Sendable {
 
         package init(name: String) { self.name = name }
 
-        package var description: String { "'\(name)' is not a time zone that this system knows" }
+        package var description: String { "'\(name)' is not a time zone known to this system" }
     }
 
     /// The environment variable that names the time zone of all programs.

@@ -8,7 +8,7 @@ extension Sentences {
         let place = wording.to(outlook.places.isEmpty ? [] : [outlook.places[result.index]])
         if forecast.historyDays == 0 {
             return say(
-                "There are no bookings\(place) yet on which a forecast could rest.",
+                "There are no bookings\(place) yet to base a forecast on.",
                 "Todavía no hay reservas\(place) para un pronóstico.")
         }
         var span = say("In the coming \(forecast.days) days", "En los próximos \(forecast.days) días")
@@ -62,6 +62,7 @@ extension Sentences {
                     "Cambiar la tarifa de un destino no afecta a los vuelos con tarifa propia."))
         }
         return texts.isEmpty
-            ? say("No fare needs a change.", "Ninguna tarifa necesita un cambio.") : texts.joined(separator: " ")
+            ? say("I have no fare change to advise.", "No aconsejo ningún cambio de tarifa.")
+            : texts.joined(separator: " ")
     }
 }

@@ -77,7 +77,7 @@ extension Sentences {
         let start = say("We fly to ", "Volamos a ")
         switch listing {
         case .cheapest: return say("The cheapest is \(rate(first)).", "El más barato es \(rate(first)).")
-        case .dearest: return say("The dearest is \(rate(last)).", "El más caro es \(rate(last)).")
+        case .dearest: return say("The most expensive is \(rate(last)).", "El más caro es \(rate(last)).")
         case .names: return start + some(sorted.map(\.destination))
         case .fares: return start + some(sorted.map(rate))
         case .petTaxes:

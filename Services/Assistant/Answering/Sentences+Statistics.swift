@@ -50,22 +50,27 @@ extension Sentences {
             words.count(number) + " " + say(english, spanish)
         }
         // A report by dates counts a cancellation on its own day.
-        let cancellations = count(
-            report.refunded?.count ?? report.bookingsCancelled, "cancellations or exchanges", "cancelaciones o cambios")
+        let cancelled = report.refunded?.count ?? report.bookingsCancelled
+        let cancellations =
+            cancelled == 1
+            ? count(1, "cancellation or exchange", "cancelación o cambio")
+            : count(cancelled, "cancellations or exchanges", "cancelaciones o cambios")
         switch measure {
         case .takings: return money(report.revenue) + say(" of revenue", " de ingresos")
-        case .bookings: return count(report.bookingsConfirmed, "bookings", "reservas")
+        case .bookings: return words.count(report.bookingsConfirmed, "booking", "reserva")
         case .tax: return money(report.taxCollected) + say(" of taxes", " de impuestos")
         case .cancellations: return cancellations
         case .refunds: return cancellations + (report.refunded.map { say(" for ", " por ") + money($0.amount) } ?? "")
-        case .rejections: return count(report.bookingsRejected, "rejected", "rechazadas")
-        case .children: return count(report.infants, "children", "niños")
+        case .rejections:
+            return count(report.bookingsRejected, "rejected", report.bookingsRejected == 1 ? "rechazada" : "rechazadas")
+        case .children:
+            return report.infants == 1 ? count(1, "child", "niño") : count(report.infants, "children", "niños")
         case .candies: return count(report.candies.count, "candies for ", "dulces por ") + money(report.candies.cost)
         case .pets: return count(report.pets, "with a pet", "con mascota")
         case .promotions: return count(report.promotions, "with the promotion", "con promoción")
         case .discounts: return money(report.discounts) + say(" of discounts", " de descuentos")
-        case .points: return count(report.loyaltyPoints, "points", "puntos")
-        case .customers: return report.customers.map { count($0, "customers", "clientes") } ?? ""
+        case .points: return words.count(report.loyaltyPoints, "point", "punto")
+        case .customers: return report.customers.map { words.count($0, "customer", "cliente") } ?? ""
         }
     }
 
@@ -124,7 +129,7 @@ extension Sentences {
     private func ranking(_ report: Report, isMoney: Bool, count: Int?, isLeast: Bool) -> String {
         func value(_ line: Report.Line) -> Int { (isMoney ? line.collected : line.bookings) * (isLeast ? -1 : 1) }
         let lines = report.destinations.sorted { value($0) > value($1) }.prefix(count ?? .max).map { line in
-            let bookings = words.count(line.bookings) + say(" bookings", " reservas")
+            let bookings = words.count(line.bookings, "booking", "reserva")
             return "\(line.destination) (\(bookings), \(money(line.collected)))"
         }
         if lines.isEmpty { return noBookings }
@@ -136,11 +141,11 @@ extension Sentences {
 
     func recommendation(_ report: Report, _ query: ReportQuery) -> String {
         guard let favourite = report.destinations.first else { return heading(query) + noBookings }
-        let count = words.count(favourite.bookings)
+        let count = words.count(favourite.bookings, "booking", "reserva")
         let when = wording.period(query.days)
         return say(
-            "I recommend \(favourite.destination): most people chose it, \(when) (\(count) bookings).",
-            "Le recomiendo \(favourite.destination): es lo que más gente eligió, \(when) (\(count) reservas).")
+            "I recommend \(favourite.destination): most people chose it, \(when) (\(count)).",
+            "Le recomiendo \(favourite.destination): es lo que más gente eligió, \(when) (\(count)).")
     }
 
     /// Summarises passengers' comments. The totals are reliable, although single comments may be misclassified.
@@ -148,16 +153,16 @@ extension Sentences {
         guard let comments = report.comments else {
             return heading(query) + say("nobody has written a comment.", "nadie ha escrito un comentario.")
         }
-        let good = words.count(comments.positive)
-        let bad = words.count(comments.negative)
-        let neutral = words.count(comments.neutral)
+        let good = words.count(comments.positive, "positive comment", "elogio")
+        let bad = words.count(comments.negative, "complaint", "queja")
+        let neutral = words.count(comments.neutral, "neutral comment", "comentario")
         let rating = comments.rating.map { rating in
             let number = words.language == .spanish ? "\(rating)".replacing(".", with: ",") : "\(rating)"
             return say("; the average rating is \(number) stars", "; la nota media es de \(number) estrellas")
         }
         let counts = say(
-            "\(good) comments praise, \(bad) complain, and \(neutral) do neither",
-            "\(good) comentarios son buenos, \(bad) son quejas y \(neutral) ni lo uno ni lo otro")
+            "\(good), \(bad) and \(neutral)",
+            "\(good), \(bad) y \(neutral) sin elogio ni queja")
         return heading(query) + counts + (rating ?? "") + "."
     }
 }

@@ -82,7 +82,7 @@ struct Sentences {
     private func booking(_ result: Result<BookingStatus>, named id: String) -> String {
         switch result.value {
         case .pending:
-            return say("Booking \(id) is not decided yet.", "La reserva \(id) todavía está pendiente.")
+            return say("Booking \(id) is still pending.", "La reserva \(id) todavía está pendiente.")
         case .decided(let outcome):
             let place = outcome.destination ?? ""
             switch outcome.standing {
@@ -107,10 +107,10 @@ struct Sentences {
     }
 
     private func customer(_ customer: CustomerAnswer) -> String {
-        let points = words.count(customer.loyaltyPoints)
-        let bookings = words.count(customer.bookings)
+        let points = words.count(customer.loyaltyPoints, "point", "punto")
+        let bookings = words.count(customer.bookings, "booking", "reserva")
         return say(
-            "\(customer.email) has \(points) points and \(bookings) bookings.",
-            "\(customer.email) tiene \(points) puntos y \(bookings) reservas.")
+            "\(customer.email) has \(points) and \(bookings).",
+            "\(customer.email) tiene \(points) y \(bookings).")
     }
 }

@@ -20,7 +20,8 @@ struct Backfill: Sendable {
             let delivery = record.delivery
             guard let booking else {
                 if !record.message.problems.isEmpty { return .answer(delivery, .invalid(record.message.problems)) }
-                return .answer(delivery, .failed(.requestIDReused, "another booking has used this request_id before"))
+                return .answer(
+                    delivery, .failed(.requestIDReused, "this request_id is already used by another booking"))
             }
             let isNew = new.remove(booking.requestID) != nil
             return .done(

@@ -27,7 +27,7 @@ struct BrokerCommand: ParsableCommand {
         var dryRun = false
         @Option(
             help: ArgumentHelp(
-                "The priority of Caramelo's policies. (default: their present priority, or 0)",
+                "The priority of Caramelo's policies. (default: their current priority, or 0)",
                 valueName: "number"))
         var policyPriority: Int?
         @OptionGroup var admin: AdminOptions

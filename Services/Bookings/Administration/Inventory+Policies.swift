@@ -1,3 +1,4 @@
+import CarameloCommandLine
 import CarameloContract
 import CarameloManagement
 
@@ -31,7 +32,7 @@ extension Inventory {
             let priority = foreign.number("priority") ?? 0
             let names = foreign.matches(among: protected.filter { $0.priority <= priority }.flatMap(\.queues))
             guard let first = names.first else { return nil }
-            let more = names.count > 1 ? " and \(names.count - 1) more queues" : ""
+            let more = names.count > 1 ? " and \(NumberFormat.count(names.count - 1, "more queue"))" : ""
             return
                 "the policy \(foreign.name) can displace Caramelo's policies on \(first)\(more), which may then lose "
                 + "messages; unless that is intended, repeat the setup with --policy-priority \(priority + 1)"

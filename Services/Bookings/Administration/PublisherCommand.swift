@@ -106,7 +106,7 @@ struct PublisherCommand: ParsableCommand {
                 try registry.remove(registry.account(name), discardingOutcomes: discardOutcomes)
                 let note =
                     registry.inventory.usersElsewhere.contains(name) ? " The user remains in other virtual hosts." : ""
-                admin.print("\(name) is removed.\(note)", orJSON: ["name": name, "status": "removed"])
+                admin.print("\(name) was removed.\(note)", orJSON: ["name": name, "status": "removed"])
             }
         }
     }

@@ -101,7 +101,9 @@ package struct EventComparison {
         if !others.isEmpty { differences.append(Difference(id, "is a record, but has the events \(others)")) }
         guard events.contains("candy.accounted"), !mayBeMissing.contains("candy.accounted") else { return }
         let candies = oracle.candies(of: booking)
-        if candies == nil, !seenNames.isEmpty { differences.append(Difference(id, "a candy.accounted for no child")) }
+        if candies == nil, !seenNames.isEmpty {
+            differences.append(Difference(id, "a candy.accounted for a passenger who is not a child"))
+        }
         if candies != nil, seenNames.isEmpty, !booking.isCancelled {
             differences.append(Difference(id, "no candy.accounted for a child", .lost))
         }

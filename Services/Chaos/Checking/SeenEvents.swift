@@ -62,7 +62,7 @@ package struct SeenEvents: Sendable {
                 let bodies = [known.body, message.body].map { String(decoding: $0, as: UTF8.self) }
                 fault(
                     known.string("request_id") ?? id,
-                    "\(id) was published again with other bytes: \(bodies.joined(separator: ", then "))")
+                    "\(id) was published again with a different body: \(bodies.joined(separator: ", then "))")
             }
             return nil
         }

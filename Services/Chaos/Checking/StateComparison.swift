@@ -113,7 +113,7 @@ package struct StateComparison {
             } else if oracle.possibleDeadLetters.contains(letter.body) {
                 continue
             } else if expected[letter.body] != nil {
-                report(text(letter.body), "is a dead letter once more", .duplicated)
+                report(text(letter.body), "is an extra dead letter", .duplicated)
             } else {
                 report(text(letter.body), "is a dead letter (\(letter.why))", .bystander)
             }

@@ -11,7 +11,7 @@ struct Chaos: LongRun {
     static let configuration = CommandConfiguration(
         commandName: name,
         abstract:
-            "Breaks everything under load, repairs it, and reports what was lost, done twice or out of order.",
+            "Injects faults under load, and reports commands that were lost, duplicated or reordered.",
         discussion: """
             With --amqp-url it sends the load to an installation, injects no faults, and cancels its bookings at the end. \
             Started by ./dev chaos in a source checkout, it runs its own servers and services, and injects the faults below. \
@@ -35,11 +35,11 @@ struct Chaos: LongRun {
     var replicas = 2
     @Option(help: "The number of commands per second.")
     var rate = 300
-    @Flag(help: "Run three RabbitMQ nodes; faults of the broker then hit one at a time. Needs root.")
+    @Flag(help: "Run three RabbitMQ nodes; broker faults then affect one node at a time. Needs root.")
     var cluster = false
     @Flag(
         help:
-            "For hours: a fault every few minutes that ends no service, and a table of memory, sockets, files and queues."
+            "For long runs: inject a non-fatal fault every few minutes, and report memory, sockets, files and queues."
     )
     var soak = false
     @OptionGroup var rollout: Rollout
@@ -48,7 +48,7 @@ struct Chaos: LongRun {
             "Report an error if in any ten seconds less than 99 % of the outcomes arrive within this time.",
             valueName: "seconds"))
     var maxP99: Double?
-    @Flag(help: "After a finding, run again with fewer kinds of faults until only those are left that it needs.")
+    @Flag(help: "After a finding, rerun with fewer kinds of faults to find the smallest set that reproduces it.")
     var reduce = false
     @Flag(help: "Print report.json as the last line, without its timeline, and write no files.")
     var json = false
@@ -58,10 +58,10 @@ struct Chaos: LongRun {
     var report = ".local/chaos"
     @Option(
         help: ArgumentHelp(
-            "The broker of services that already run (- reads the URL from standard input). Nothing is broken there.",
+            "The broker of a running installation (- reads the URL from standard input). No faults are injected.",
             valueName: "url"))
     var amqpURL: String?
-    @Flag(help: "With --amqp-url: confirm that it may make bookings there.")
+    @Flag(help: "With --amqp-url: confirm that the run may create bookings there.")
     var yes = false
     @Flag(inversion: .prefixedNo, help: "With --amqp-url: whether to hold seats and book at firm prices.")
     var checkouts = true
@@ -74,7 +74,7 @@ struct Chaos: LongRun {
     var replace: [Replacement] = []
     @Option(help: ArgumentHelp("Wait this long for missing effects.", valueName: "seconds", visibility: .hidden))
     var patience = 120
-    @Flag(help: ArgumentHelp("Judge its own services as --amqp-url judges others.", visibility: .hidden))
+    @Flag(help: ArgumentHelp("Check the run's own services with only the checks of --amqp-url.", visibility: .hidden))
     var fromOutside = false
 
     func validate() throws {
@@ -83,28 +83,28 @@ struct Chaos: LongRun {
         guard 1...10_000 ~= rate else { throw ValidationError("--rate must be from 1 to 10000.") }
         guard rollout.way == nil || faults?.isEmpty != false && amqpURL == nil else {
             throw ValidationError(
-                "--rollout replaces its own services and injects no faults: leave --faults and --amqp-url out.")
+                "--rollout can't be combined with --faults or --amqp-url.")
         }
         guard amqpURL == nil || faults?.isEmpty != false else {
-            throw ValidationError("--amqp-url injects no faults: leave --faults out, and break things yourself.")
+            throw ValidationError("--amqp-url injects no faults, and can't be combined with --faults.")
         }
         guard !reduce || amqpURL == nil && rollout.way == nil else {
-            throw ValidationError("--reduce needs faults of its own: leave --amqp-url and --rollout out.")
+            throw ValidationError("--reduce can't be combined with --amqp-url or --rollout.")
         }
         guard !cluster || amqpURL == nil && Fault.ofCluster.isSuperset(of: faults ?? []) else {
             throw ValidationError(
-                "--cluster starts servers of its own, and takes only \(Fault.option(Fault.ofCluster)).")
+                "--cluster starts its own servers, and supports only \(Fault.option(Fault.ofCluster)).")
         }
         guard !soak || amqpURL == nil && rollout.way == nil && !cluster else {
-            throw ValidationError("--soak watches its own processes: leave --amqp-url, --rollout and --cluster out.")
+            throw ValidationError("--soak can't be combined with --amqp-url, --rollout or --cluster.")
         }
-        guard amqpURL != nil || !yes else { throw ValidationError("--yes belongs to --amqp-url.") }
+        guard amqpURL != nil || !yes else { throw ValidationError("--yes requires --amqp-url.") }
         guard amqpURL != nil || checkouts else {
-            throw ValidationError("--no-checkouts belongs to --amqp-url. Other runs include checkouts.")
+            throw ValidationError("--no-checkouts requires --amqp-url. Other runs include checkouts.")
         }
-        guard amqpURL != nil || trips else { throw ValidationError("--no-trips belongs to --amqp-url.") }
+        guard amqpURL != nil || trips else { throw ValidationError("--no-trips requires --amqp-url.") }
         guard amqpURL == nil || !requireFlight else {
-            throw ValidationError("--amqp-url detects REQUIRE_FLIGHT: leave --require-flight out.")
+            throw ValidationError("--amqp-url detects REQUIRE_FLIGHT: omit --require-flight.")
         }
     }
 
@@ -114,7 +114,7 @@ struct Chaos: LongRun {
             list.split(separator: ",").map { name in
                 if let fault = Fault(rawValue: String(name)) { return fault }
                 let all = Fault.allCases.map(\.rawValue).joined(separator: ", ")
-                throw ValidationError("there is no fault \(name); there are: \(all), none")
+                throw ValidationError("there is no fault \(name); valid faults: \(all), none")
             })
     }
 

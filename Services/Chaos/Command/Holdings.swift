@@ -18,7 +18,7 @@ struct Holdings: Codable, Sendable {
                 }
         }
         return ResultTable(
-            "What was held", "medians in each fifth of the run; replicas together",
+            "Resource usage", "medians in each fifth of the run; summed over the replicas",
             headings: ["Part", "1st", "2nd", "3rd", "4th", "5th"], rows: rows)
     }
 }

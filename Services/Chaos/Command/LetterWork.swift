@@ -53,7 +53,7 @@ actor LetterWork {
         guard
             case .answered(let page) = try await client.ask(
                 "dead-letter.list", query, as: LetterPage.self, timeout: .seconds(10))
-        else { throw TestFailure("the letters are not listed") }
+        else { throw TestFailure("the dead letters could not be listed") }
         shown.formUnion(page.letters.map(\.id))
         return page
     }
@@ -75,14 +75,15 @@ actor LetterWork {
         shown = []
         var place: Int?
         repeat { place = try await page(after: place).next } while place != nil
-        var differences = before.subtracting(shown).map { Difference($0, "was listed, and is gone", .lost) }
+        var differences = before.subtracting(shown).map { Difference($0, "was listed, but has disappeared", .lost) }
         for (letter, count) in discards where shown.contains(letter) {
             var query = LetterQuestion()
             query.id = letter
             let history = try await ask("show", query)["history"] as? [[String: Any]] ?? []
             let kept = history.count { $0["what"] as? String == "discarded" }
             if kept < min(count, 50) {
-                differences.append(Difference(letter, "was discarded \(count) times, but knows of \(kept)", .lost))
+                differences.append(
+                    Difference(letter, "was discarded \(count) times, but its history has \(kept)", .lost))
             }
         }
         shown = before

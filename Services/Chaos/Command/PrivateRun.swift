@@ -72,14 +72,14 @@ struct PrivateRun {
             holdings.cancel()
             tally.withLock { $0 = done }
             for failure in done.failures { log.line("A fault could not be injected: \(failure)") }
-            for end in done.uncausedEnds { log.line("Ended by itself: \(end)") }
+            for end in done.uncausedEnds { log.line("Exited unexpectedly: \(end)") }
             log.line("All faults are repaired; waiting until all work is done")
         }
         if try await waitUntilQuiet(stage, session, stored) {
             session.timeline.noteQuiet()
             log.line("All work is done; comparing with the expected results")
         } else {
-            log.line("No progress for \(Self.stallTimeout); comparing nevertheless")
+            log.line("No progress for \(Self.stallTimeout); comparing anyway")
         }
         health.cancel()
         let samples = try await health.value

@@ -166,7 +166,7 @@ final class Session: Sendable {
                 withChains(history), seen, observed, after: oracle(), deleted: deleted, seesChanges: seesChanges,
                 misdelivered: shopListeners?.differences(from: seen) ?? [])
             if checker.findings.isEmpty || ContinuousClock.now > end { return checker }
-            log.line("\(checker.findings.count) findings; checking again in case some effects are late")
+            log.line("\(Words.count(checker.findings.count, "finding")); checking again in case some effects are late")
             try await Task.sleep(for: min(timeout, .seconds(10)))
         }
     }

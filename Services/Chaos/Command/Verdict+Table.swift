@@ -38,7 +38,7 @@ extension Verdict {
         if let trips = counts.trips { output.line(trips.sentence) }
         output.line("\(Words.count(counts.chains, "chain")), \(NumberFormat.count(counts.misordered)) out of order")
         output.line(
-            "\(Words.count(sent, "command")), \(NumberFormat.count(counts.lost)) lost, \(NumberFormat.count(counts.duplicated)) doubled"
+            "\(Words.count(sent, "command")), \(NumberFormat.count(counts.lost)) lost, \(NumberFormat.count(counts.duplicated)) duplicated"
                 + (latency.map { ", longest silence \(Words.brief($0.longestSilence))" } ?? ""))
         output.line(
             output.styled(isValid ? "Valid: nothing lost, nothing done twice" : "INVALID", isValid ? .green : .red))

@@ -66,7 +66,7 @@ extension Judgement {
     /// Only revisions tell which of several simultaneous changes is the last.
     private mutating func checkRevisions(_ subject: String, _ revisions: [Int?]) {
         if revisions.count > 1, Set(revisions.compactMap(\.self)).count < revisions.count {
-            report(subject, "can't be judged: several changes at once without revisions of their own")
+            report(subject, "can't be checked: concurrent changes without distinct revisions")
         }
     }
 

@@ -8,9 +8,9 @@ extension Judgement {
             if copies.contains(where: \.1.isCertain) { report(id, "has no outcomes", .lost) }
             return
         }
-        guard settled.count == group.requests.count else { return report(id, "is stored in part: \(settled)") }
+        guard settled.count == group.requests.count else { return report(id, "is only partly stored: \(settled)") }
         let confirmed = settled.count { $0.status == .confirmed }
-        if confirmed != 0, confirmed != settled.count { report(id, "is booked in part: \(settled)") }
+        if confirmed != 0, confirmed != settled.count { report(id, "is only partly booked: \(settled)") }
         if settled.allSatisfy({ $0.reason == "group" }) { report(id, "was rejected without a reason") }
         for (request, outcome) in zip(group.requests, settled) {
             let contents = Contents(request, before.rules)

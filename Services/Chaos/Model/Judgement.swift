@@ -44,7 +44,7 @@ struct Judgement {
             case .comment(let id, _): corrections.append((id, issued))
             case .end(let flight, let others, let force): judge(issued, ending: flight, moveTo: others, isForced: force)
             case .unreadable(let body): expectDeadLetter(body, issued)
-            case .trip(let command): report("\(command)", "can't be judged outside a trip")
+            case .trip(let command): report("\(command)", "can't be checked outside a trip")
             }
         }
         for (destination, changes) in destinations.all { judge(changes, of: destination) }

@@ -56,7 +56,7 @@ extension LetterAPI {
         }
         let messages = try await fetcher.messages(at: [entry.message, entry.bodyRecord, entry.original])
         guard let message = messages[entry.message], let body = messages[entry.bodyRecord]?.body else {
-            throw CommandReply.failed(.notFound, "the store has lost it")
+            throw CommandReply.failed(.notFound, "the letter is missing from the store")
         }
         let problems = BodyCheck.problems(of: body, routingKey: line.routingKey)
         var headers = message.properties
@@ -87,7 +87,7 @@ extension LetterDetail {
         var detail = self
         if JSON.encode(detail).count > limit { detail.original = nil }
         if JSON.encode(detail).count > limit { detail.letter.bytes = nil }
-        if JSON.encode(detail).count > limit { detail.headers = ["…": "too many to be shown; export has them"] }
+        if JSON.encode(detail).count > limit { detail.headers = ["…": "too many to show; use export"] }
         if JSON.encode(detail).count > limit { detail.history = Array(detail.history.suffix(10)) }
         return detail
     }

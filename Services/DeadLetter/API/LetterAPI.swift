@@ -68,7 +68,7 @@ struct LetterAPI: Sendable {
     // MARK: What operations share
 
     static let tooWide = CommandReply.invalid([
-        Problem(field: "body", problem: "must say which letters; status open means all", code: .missing)
+        Problem(field: "body", problem: "must select letters; status open selects all open letters", code: .missing)
     ])
 
     static func missing(_ field: String) -> CommandReply {

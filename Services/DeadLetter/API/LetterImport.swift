@@ -130,7 +130,7 @@ struct LetterImport: Sendable {
             changes.letters += 1
         } catch let refusal as CommandReply {
             let isInvalid = refusal.code == .invalidRequest
-            let why = (isInvalid ? "still not valid: " : "") + (refusal.detail ?? "it was refused")
+            let why = (isInvalid ? "still not valid: " : "") + (refusal.detail ?? "the edit was refused")
             changes.leave(ErrorSignature.of(why), example: id)
         }
     }

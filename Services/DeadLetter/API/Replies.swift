@@ -172,6 +172,6 @@ struct ReplayPlan: Codable, Sendable {
 
     /// The letters that can't be sent, and why.
     var unsendable: [(share: Share, why: String)] {
-        refused.map { ($0, "it is no queue of Caramelo's") } + (tooLarge ?? []).map { ($0, Self.whyTooLarge) }
+        refused.map { ($0, "the queue does not belong to Caramelo") } + (tooLarge ?? []).map { ($0, Self.whyTooLarge) }
     }
 }

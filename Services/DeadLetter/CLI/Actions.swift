@@ -8,7 +8,7 @@ struct Discard: AsyncParsableCommand {
         abstract: "Discards letters; undo restores them.",
         discussion: """
             Examples:
-              dead-letter discard 9abe5317cd6b4fa1 --why "a test of ours"
+              dead-letter discard 9abe5317cd6b4fa1 --why "test message"
               dead-letter discard --group 5c1e0f7a9b3d2e44 --why "the supplier sends them again"
               dead-letter discard 9abe5317cd6b4fa1 --purge --why erasure
             """)
@@ -22,7 +22,7 @@ struct Discard: AsyncParsableCommand {
     @OptionGroup var service: ServiceOptions
 
     func validate() throws {
-        if author.why == nil { throw ValidationError("--why is needed: it is put on record.") }
+        if author.why == nil { throw ValidationError("--why is required: the reason is stored in the history.") }
         if purge, letters.ids.isEmpty {
             throw ValidationError("--purge can't be undone, so it needs the letters' ids.")
         }
@@ -37,8 +37,8 @@ struct Discard: AsyncParsableCommand {
                 selection.status = selection.status ?? .open
                 var first = LetterQuestion(selection)
                 first.limit = 1
-                let number = try await api.list(first).total.map { NumberFormat.count($0) } ?? "all such"
-                guard isConfirmed("Discard \(number) letters?", unless: yes) else { return ExitCode(1) }
+                let number = try await api.list(first).total.map { count($0) } ?? "all matching letters"
+                guard isConfirmed("Discard \(number)?", unless: yes) else { return ExitCode(1) }
             }
             let action = try await api.call(.discard, author.request(selection), as: LetterAction.self)
             report(action.letters, "discarded", action: action.action)
@@ -47,14 +47,14 @@ struct Discard: AsyncParsableCommand {
     }
 
     private func purgeLetters(_ api: RemoteLetterAPI) async throws -> ExitCode {
-        guard isConfirmed("Delete \(count(letters.ids.count)) for good?", unless: yes) else { return ExitCode(1) }
+        guard isConfirmed("Permanently delete \(count(letters.ids.count))?", unless: yes) else { return ExitCode(1) }
         var request = author.request(letters.selection)
         request.purge = true
         let action = try await api.call(.discard, request, as: LetterAction.self)
         report(action.letters, "purged", action: nil)
         let left = Set(letters.ids).count - action.letters
         if left <= 0 { return .success }
-        Output.error.line("✘ \(count(left)) left: unknown, being replayed, or not selected.")
+        Output.error.line("✘ \(count(left)) skipped: unknown, being replayed, or not selected.")
         return ExitCode(1)
     }
 }

@@ -12,7 +12,7 @@ struct Edit: AsyncParsableCommand {
             The command first shows a diff for some letters, and how many would be valid after the edit. Letters that \
             would be invalid are skipped. undo reverts the whole edit.
 
-            The steps are taken in this order: --unpack, --jq, --rename, --remove, --set. Without any of them, one \
+            The steps run in this order: --unpack, --jq, --rename, --remove, --set. Without any of them, one \
             letter is opened in $VISUAL or $EDITOR. jq programs run on the host of the dead-letter service, need \
             Debian's package jq, and are limited to 5 seconds and 96 MiB.
 
@@ -72,7 +72,7 @@ struct Edit: AsyncParsableCommand {
         var one = LetterSelection()
         one.ids = letters.ids
         if change.isEmpty, letters.ids.count != 1 || letters.selection != one {
-            throw ValidationError("Say what to change, or name one letter to open it in an editor.")
+            throw ValidationError("Specify a change, or name one letter to open it in an editor.")
         }
         if from != nil, !change.isEmpty { throw ValidationError("Give either --from or a change.") }
     }
@@ -98,7 +98,7 @@ struct Edit: AsyncParsableCommand {
             return plan.left.isEmpty ? .success : ExitCode(1)
         }
         Output.standard.line(
-            "\(count(plan.letters)) would be changed, \(NumberFormat.count(plan.valid)) of them valid then")
+            "\(count(plan.letters)) would be changed, \(NumberFormat.count(plan.valid)) of them valid afterwards")
         if dryRun { return plan.left.isEmpty ? .success : ExitCode(1) }
         guard isConfirmed("Change them?", unless: yes) else { return ExitCode(1) }
         request.dryRun = nil
@@ -125,11 +125,11 @@ struct Edit: AsyncParsableCommand {
             Output.error.line(Output.error.styled("  ✘ \(problem.field) \(problem.problem)".printable, .red))
         }
         if !problems.isEmpty, !anyway {
-            Output.error.line("It is not valid, and not kept; --anyway keeps it.")
+            Output.error.line("The new body is not valid and was not saved; use --anyway to save it.")
             return ExitCode(1)
         }
         if dryRun { return .success }
-        guard isConfirmed("Keep it?", unless: yes) else { return ExitCode(1) }
+        guard isConfirmed("Save the new body?", unless: yes) else { return ExitCode(1) }
         var request = author.request()
         request.id = id
         request.newBody = new

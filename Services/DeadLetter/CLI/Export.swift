@@ -70,7 +70,8 @@ struct Import: AsyncParsableCommand {
                 Output.standard.line("  to undo the edits: dead-letter undo \(letters.changes.action)")
             }
             if !isReadable {
-                Output.error.line("✘ line \(number) is no letter; \(letters.total) were imported before it")
+                Output.error.line(
+                    "✘ line \(number) is not a letter; letters imported before that line: \(letters.total)")
                 return ExitCode(65)
             }
             return letters.changes.left.isEmpty ? .success : ExitCode(1)

@@ -13,8 +13,8 @@ struct List: AsyncParsableCommand {
               dead-letter list --reason retries_exhausted --since 2h
               dead-letter list --json | jq -r 'select(.reason == "too_large") | .id'
 
-            Exit status: 0 even if no letter matches, 2 the service does not run or reply, 69 the broker can't be \
-            reached, 78 wrong AMQP_URL.
+            Exit status: 0 even if no letter matches, 2 the service is not running or does not reply, 69 the broker \
+            can't be reached, 78 wrong AMQP_URL.
             """)
 
     @OptionGroup var letters: LetterOptions

@@ -39,7 +39,7 @@ struct Migrate: ParsableCommand {
             }
             let result = try migration.run()
             Output.standard.line(
-                "\(NumberFormat.count(result.letters)) letters are there, \(NumberFormat.count(result.copied)) of them new"
+                "\(count(result.letters)) at the new broker, \(NumberFormat.count(result.copied)) of them new"
             )
         } catch {
             Output.error.line("dead-letter: \("\(error)".printable)")
@@ -55,7 +55,7 @@ struct Migrate: ParsableCommand {
         let variable = "OLD_AMQP_URL"
         var url = BrokerAddresses.variable(variable) ?? ""
         if url.isEmpty, isatty(STDIN_FILENO) == 0 { url = BrokerAddresses.url(ofOption: "-") }
-        if url.isEmpty { throw .wrongAddress(variable, "it is not set, and standard input has no URL") }
+        if url.isEmpty { throw .wrongAddress(variable, "not set, and standard input has no URL") }
         do { return try AMQPAddress.list(url, files: files) } catch { throw .wrongAddress(variable, "\(error)") }
     }
 }

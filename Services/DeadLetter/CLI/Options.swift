@@ -18,13 +18,13 @@ struct ServiceOptions: ParsableArguments {
 
     /// Connects, and ends with the exit status that `work` returns. Prints what `work` throws.
     func connected(_ work: (RemoteLetterAPI) async throws -> ExitCode) async throws {
-        let hint = "dead-letter runs but does not answer; see what its /readyz says."
+        let hint = "dead-letter is running but does not reply; check its /readyz."
         try await broker.connected(as: "dead-letter", hint: hint) { client throws(ClientError) in
             let queue = QueueName.letterOperations
             guard try await client.isConsumed(queue, within: .seconds(wait)) else {
-                Output.error.line("dead-letter: nobody consumes the queue \(queue): the service does not run.")
+                Output.error.line("dead-letter: the queue \(queue) has no consumer: the service is not running.")
                 Output.error.line(
-                    "Start it, or see what its /readyz says; --wait 60 waits longer for one that is starting.")
+                    "Start the service, or check its /readyz. If it is still starting, use --wait 60.")
                 return ExitCode(2)
             }
             do {
@@ -32,7 +32,9 @@ struct ServiceOptions: ParsableArguments {
             } catch let error as ClientError {
                 throw error
             } catch let refusal as CommandReply {
-                let text = refusal.code == .invalidRequest ? "it is not valid" : refusal.detail ?? "it was refused"
+                let text =
+                    refusal.code == .invalidRequest
+                    ? "the request is invalid" : refusal.detail ?? "the request was refused"
                 Output.error.line(Output.error.styled("✘ ", .red) + text.printable)
                 for problem in refusal.problems ?? [] {
                     Output.error.line("  \(problem.field.printable) \(problem.problem.printable)")
@@ -86,7 +88,7 @@ struct LetterOptions: ParsableArguments {
     /// Refuses a command that would change letters without naming any.
     func requireSome() throws {
         guard selection.isNarrow else {
-            throw ValidationError("Say which letters; --status open means every open one.")
+            throw ValidationError("Select letters by id or filter; --status open selects all open letters.")
         }
     }
 }
@@ -148,10 +150,10 @@ func report(_ letters: Int, _ done: String, action: String?) {
 /// - Parameter anyway: whether bodies that are not valid are kept.
 func writeUnchanged(_ letters: [LetterChanges.Left], anyway: Bool) {
     for left in letters {
-        let text = "✘ \(count(left.letters)) left, such as \(left.example): \(left.why)"
+        let text = "✘ \(count(left.letters)) skipped, such as \(left.example): \(left.why)"
         Output.error.line(Output.error.styled(text.printable, .red))
     }
     if !anyway, letters.contains(where: { $0.why.hasPrefix("still not valid") }) {
-        Output.error.line("What is not valid is not kept; --anyway keeps it.")
+        Output.error.line("Invalid bodies are not saved; use --anyway to save them.")
     }
 }

@@ -45,7 +45,7 @@ struct Replay: AsyncParsableCommand {
 
     func validate() throws {
         if resume == nil, !isListing { try letters.requireSome() }
-        if resume != nil, dryRun { throw ValidationError("--resume and --dry-run exclude each other.") }
+        if resume != nil, dryRun { throw ValidationError("--resume can't be combined with --dry-run.") }
         if let rate, !(1...100_000).contains(rate) { throw ValidationError("--rate must be from 1 to 100000.") }
         if mostFailures < 0 { throw ValidationError("--most-failures must not be negative.") }
     }
@@ -72,7 +72,7 @@ struct Replay: AsyncParsableCommand {
                 ? known : try await api.call(resume == nil ? .replay : .resume, request, as: ReplayReport.self)
             guard let replay else { return ExitCode(1) }
             if noWait {
-                Output.standard.line("replay \(replay.replay): \(NumberFormat.count(replay.letters)) letters")
+                Output.standard.line("replay \(replay.replay): \(count(replay.letters))")
                 return .success
             }
             do {

@@ -54,7 +54,7 @@ extension LetterDetail {
             ("letter", letter.id), ("status", letter.status.rawValue), ("queue", letter.queue),
             ("service", letter.service ?? "-"), ("reason", letter.reason), ("error", letter.detail),
             ("first error", letter.firstError ?? "-"), ("attempts", "\(letter.attempts)"),
-            ("first failed", letter.firstFailedAt.description), ("given up", letter.at.description),
+            ("first failed", letter.firstFailedAt.description), ("dead-lettered", letter.at.description),
             ("published to", letter.origin), ("login", letter.loginText), ("message id", letter.messageID ?? "-"),
             ("group", letter.group),
         ]
@@ -85,7 +85,7 @@ extension ReadableBody {
             let mark = line.problem.map { "   ✘ \($0)" } ?? ""
             output.line("  " + line.text.printable + output.styled(mark.printable, .red))
         }
-        if isCut { output.line(output.styled("  … export has the rest", .dim)) }
+        if isCut { output.line(output.styled("  … use export to see the rest", .dim)) }
         for problem in rest {
             output.line(output.styled("  ✘ \(problem.field) \(problem.problem)".printable, .red))
         }

@@ -43,7 +43,7 @@ struct Summary: AsyncParsableCommand {
             ])
         }
         table.write(to: output)
-        if summary.more > 0 { output.line("… and \(NumberFormat.count(summary.more)) more groups") }
+        if summary.more > 0 { output.line("… and \(NumberFormat.count(summary.more, "more group"))") }
         let counts = LetterStatus.allCases.map {
             "\(NumberFormat.count(summary.letters[$0.rawValue] ?? 0)) \($0.rawValue)"
         }

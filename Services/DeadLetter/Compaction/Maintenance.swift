@@ -55,7 +55,7 @@ actor Maintenance {
     /// Reopens a replay's outstanding letters, which may have been deleted with their queue. A late result still
     /// counts.
     private func reopen(_ replay: StoreState.Replay) async {
-        let why = "nothing was heard of it for \(resultTimeout / 60_000) min: is its queue consumed, was it deleted?"
+        let why = "timed out after \(resultTimeout / 60_000) min; check that the queue exists and has a consumer"
         let step = ReplayStep(replay: replay.id, number: replay.step)
         guard let outcome = try? await log.append(.lost(before: step, why: why)), outcome.affected > 0 else { return }
         logger.warning(

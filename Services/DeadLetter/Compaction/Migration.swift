@@ -68,7 +68,7 @@ struct Migration {
                 }
             } catch { if try currentGeneration(at: new) == target { throw error } }
         }
-        throw Refused("some letters are still missing; run it again")
+        throw Refused("some letters are still missing; run the command again")
     }
 
     /// Refuses to migrate while the old store may still get letters, which the copy would miss.
@@ -76,7 +76,7 @@ struct Migration {
         guard let (messages, consumers) = try Self.status(of: QueueName.deadLetters, at: old) else { return }
         if messages > 0 {
             throw Refused(
-                "\(messages) letters wait in the queue dead-letters of the old broker: let dead-letter run there until it is empty"
+                "the old broker's queue dead-letters still has \(count(messages)): run dead-letter there until it is empty"
             )
         }
         if consumers > 0 { throw Refused("dead-letter still runs at the old broker: stop it there first") }

@@ -8,13 +8,13 @@ extension Checkup {
     /// separately.
     private static let harm: KeyValuePairs<String, String> = [
         "message-ttl": "messages that wait longer are dropped",
-        "expires": "it is deleted when nobody has used it for a while",
-        "max-length": "what exceeds it is dropped or refused",
-        "max-length-bytes": "what exceeds it is dropped or refused",
-        "overflow": "what exceeds its limits is treated otherwise than declared",
-        "dead-letter-exchange": "messages leave it another way than declared",
-        "dead-letter-routing-key": "messages leave it another way than declared",
-        "dead-letter-strategy": "messages may be lost when they leave it",
+        "expires": "the queue is deleted after a period without use",
+        "max-length": "messages over the limit are dropped or refused",
+        "max-length-bytes": "messages over the limit are dropped or refused",
+        "overflow": "the overflow behaviour differs from the declaration",
+        "dead-letter-exchange": "messages are dead-lettered to another destination than declared",
+        "dead-letter-routing-key": "messages are dead-lettered to another destination than declared",
+        "dead-letter-strategy": "messages may be lost when they are dead-lettered",
         "max-age": "old letters are deleted",
     ]
     /// The lowest harmless delivery limit, and RabbitMQ 4's default. A consumer's death counts as a redelivery, and
@@ -37,10 +37,11 @@ extension Checkup {
         var effects = Self.harm.filter { !Self.isHarmless($0.key, of: policy, on: queue.name) }
         if hasLowLimit(queue) {
             effects.append(
-                ("delivery-limit", "kills of a consumer count, too, so messages that harmed nobody are dropped"))
+                ("delivery-limit", "consumer restarts count as deliveries, so valid messages can be dropped"))
         }
         if Int(policy["consumer-timeout"] ?? "") ?? 0 < Self.minConsumerTimeout {
-            effects.append(("consumer-timeout", "messages that are still in work are given to another consumer"))
+            effects.append(
+                ("consumer-timeout", "messages that are still being processed are redelivered to another consumer"))
         }
         report(effects, of: policy, on: queue)
     }
@@ -72,7 +73,7 @@ extension Checkup {
             causes.append(("operator policy \(imposed)", "exclude this queue from the operator policy \(imposed)"))
         }
         let problem =
-            "is under \(causes.map(\.name).joined(separator: " and ")): "
+            "is affected by \(causes.map(\.name).joined(separator: " and ")): "
             + effects.map { "\($0.key) \(quoted(policy[$0.key] ?? "")): \($0.value)" }.joined(separator: "; ")
         // Only the provider of a managed broker can lift such a limit, and only a long backlog reaches the limit.
         if !imposed.isEmpty, queue.policy?.hasPrefix("caramelo-") != false,

@@ -1,4 +1,5 @@
 import CarameloAMQP
+import CarameloCommandLine
 import CarameloContract
 import CarameloManagement
 import CarameloRuntime
@@ -8,7 +9,7 @@ extension Checkup {
         for declared in topology.queues {
             guard let queue = state.queues.first(where: { $0.name == declared.name }) else {
                 add(
-                    "queue \(declared.name)", "does not exist: what is published for it is returned, or goes past it",
+                    "queue \(declared.name)", "does not exist: its messages are returned or lost",
                     fix: declareAgain)
                 continue
             }
@@ -28,7 +29,7 @@ extension Checkup {
 
     private mutating func compare(_ queue: BrokerResource, _ declared: [String: String]) {
         var differences: [String] = []
-        if !queue.isPlain { differences.append("it is not durable, or auto-delete, or exclusive") }
+        if !queue.isPlain { differences.append("it is transient, auto-delete or exclusive") }
         for name in Set(declared.keys).union(queue.arguments.keys).sorted() {
             guard declared[name] != queue.arguments[name] else { continue }
             // A different limit fails only a declaration, and here the services declare nothing.
@@ -43,7 +44,7 @@ extension Checkup {
             fix: declared["x-queue-type"] == "stream"
                 ? "save the letters (dead-letter export --status all), then: "
                     + control("delete_queue '\(queue.name)'") + ", restart dead-letter, and dead-letter import"
-                : "let it run empty or move its messages (shovel), and when none is left: "
+                : "drain the queue or move its messages with a shovel; when it is empty: "
                     + control("delete_queue '\(queue.name)'") + ", and \(declareAgain)")
     }
 
@@ -56,18 +57,20 @@ extension Checkup {
         guard members > 0 else { return }
         if online * 2 <= members {
             add(
-                subject, "has \(online) of \(members) members online, no majority: it stands still",
-                fix: "start the nodes of the others: \(absent(queue))")
+                subject, "has \(online) of \(members) members online, and is unavailable without a majority",
+                fix: "start the nodes of the offline members: \(absent(queue))")
         } else if online < members {
             add(
                 subject, "has \(online) of \(members) members online",
-                fix: "start \(absent(queue)); if it is gone for good: rabbitmq-queues delete_member and add_member")
+                fix:
+                    "start \(absent(queue)); if a node is permanently lost: rabbitmq-queues delete_member and add_member"
+            )
         }
         if queue.type == "quorum", online * 2 > members, !queue.texts("online").contains(queue.text("leader")) {
             add(
                 subject, "has no leader although a majority is online",
                 fix:
-                    "look at the nodes' logs; if it lasts for a minute, restart one of \(queue.texts("online").joined(separator: ", "))"
+                    "check the nodes' logs; if the problem lasts for a minute, restart one of \(queue.texts("online").joined(separator: ", "))"
             )
         }
         let wanted = min(3, state.nodes.count)
@@ -91,18 +94,18 @@ extension Checkup {
         case .consumer where !isConsumed:
             let service = queue.name == QueueName.deadLetters ? "dead-letter" : queue.name.prefix { $0 != "." }
             add(
-                "queue \(queue.name)", "has no consumer; \(Self.backlog(of: queue)) wait",
-                fix: "start \(service), or see what its /readyz says")
+                "queue \(queue.name)", "has no consumer; \(Self.backlog(of: queue)) waiting",
+                fix: "start \(service), or check its /readyz")
         case .timer where isConsumed:
             add(
-                "queue \(queue.name)", "has a consumer: it takes what must go back after its delay",
-                fix: "end that consumer")
+                "queue \(queue.name)", "has a consumer, which removes messages that are waiting for a retry",
+                fix: "stop that consumer")
         default: break
         }
     }
 
     private static func backlog(of queue: BrokerResource) -> String {
-        queue.number("messages").map { "\($0) messages" } ?? "an unknown number of messages"
+        queue.number("messages").map { NumberFormat.count($0, "message") } ?? "an unknown number of messages"
     }
 
     /// On a shared broker, such a queue may belong to another application.

@@ -1,3 +1,4 @@
+import CarameloCommandLine
 import CarameloContract
 import CarameloManagement
 import CarameloRuntime
@@ -7,14 +8,14 @@ extension Checkup {
         for declared in topology.bindings where !has(declared) {
             add(
                 "binding \(declared.exchange) → \(declared.destination)",
-                "'\(declared.routingKey)' is missing: such messages are returned, or go past this queue unnoticed",
+                "'\(declared.routingKey)' is missing: such messages are returned, or silently bypass this queue",
                 fix: declareAgain)
         }
         for binding in state.bindings where !binding.source.isEmpty && !isDeclared(binding) {
             guard let harm = harm(of: binding) else { continue }
             add(
                 "binding \(binding.source) → \(binding.destination)",
-                "'\(binding.routingKey)' is none of ours: \(harm)",
+                "'\(binding.routingKey)' is not declared by Caramelo: \(harm)",
                 fix: "curl -u USER -X DELETE '\(address(binding))'")
         }
     }
@@ -47,12 +48,12 @@ extension Checkup {
     /// How a binding that nobody declares harms us; `nil` if it only concerns another system.
     private func harm(of binding: BrokerResource) -> String? {
         let isOurs = topology.declares(binding.destination)
-        if !binding.isToExchange, isOurs { return "its queue gets what is not meant for it, or gets it twice" }
+        if !binding.isToExchange, isOurs { return "the queue receives unrelated or duplicate messages" }
         if binding.isToExchange, topology.exchanges.contains(where: { $0.name == binding.destination }) {
-            return "what others publish passes for ours, and what is ours may come twice"
+            return "other applications' messages are treated as Caramelo's, and messages may be duplicated"
         }
         if binding.source.hasPrefix("retry."), topology.exchanges.contains(where: { $0.name == binding.source }) {
-            return "copies of messages that are to be tried again go elsewhere"
+            return "messages that wait for a retry are copied to another destination"
         }
         return nil
     }
@@ -65,14 +66,14 @@ extension Checkup {
             let key = queue.arguments["x-dead-letter-routing-key"] ?? policy["dead-letter-routing-key"]
             if let target, let gap = gap(to: target, key: key) {
                 add(
-                    "queue \(queue.name)", "\(gap): what it dead-letters is dropped, or stands in it unseen",
-                    fix: "make the exchange and its binding, or take the dead-letter-exchange away")
+                    "queue \(queue.name)", "\(gap): dead-lettered messages are dropped, or remain hidden in the queue",
+                    fix: "create the exchange and its binding, or remove the dead-letter-exchange setting")
             }
             // Dead-lettered, but no other queue has taken them yet. A busy queue always has some in transit.
             if let leaving = queue.number("messages_dlx"), Double(leaving) > 2 * Self.outflow(of: queue) {
                 add(
                     "queue \(queue.name)",
-                    "\(leaving) messages are past their time but can't leave: the queue they go to "
+                    "\(NumberFormat.count(leaving, "expired message")) can't be dead-lettered: the target queue "
                         + "does not exist, refuses them or has no leader, or the node's dead-lettering has crashed",
                     fix: "fix the findings about other queues; the broker retries every three minutes. "
                         + "If the messages stay, see CarameloRetryQueueStuck in the runbook", needsWatching: true)
@@ -98,9 +99,9 @@ extension Checkup {
             return "its dead letters go to the exchange \(exchange), which does not exist"
         }
         let keys = state.bindings.filter { $0.source == exchange }.map(\.routingKey)
-        if keys.isEmpty { return "its dead letters go to the exchange \(exchange), which nothing is bound to" }
+        if keys.isEmpty { return "its dead letters go to the exchange \(exchange), which has no bindings" }
         if let key, target.type == "direct", !keys.contains(key) {
-            return "its dead letters go to the exchange \(exchange), where nothing is bound for '\(key)'"
+            return "its dead letters go to the exchange \(exchange), which has no binding for '\(key)'"
         }
         return nil
     }

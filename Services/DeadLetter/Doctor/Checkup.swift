@@ -102,16 +102,16 @@ struct Checkup {
     }
 
     private mutating func checkNodes() {
-        let blocked = "nobody can publish, on any node, so the services wait"
+        let blocked = "publishers are blocked on all nodes, so the services wait"
         for node in state.nodes {
             let checks = [
                 (
                     !node.isTrue("running"), "is not running",
-                    "start it; if it is gone for good: rabbitmqctl forget_cluster_node"
+                    "start the node; if it is permanently lost: rabbitmqctl forget_cluster_node"
                 ),
                 (
                     node.isTrue("mem_alarm"), "has a memory alarm: \(blocked)",
-                    "look for long queues (rabbitmqctl list_queues name messages memory); give it more memory"
+                    "look for long queues (rabbitmqctl list_queues name messages memory); give the node more memory"
                 ),
                 (
                     node.isTrue("disk_free_alarm"), "has a disk alarm: \(blocked)",
@@ -119,7 +119,7 @@ struct Checkup {
                 ),
                 (
                     !node.texts("partitions").isEmpty,
-                    "is cut off from \(node.texts("partitions").joined(separator: ", ")), and both sides go on",
+                    "is partitioned from \(node.texts("partitions").joined(separator: ", ")), and both sides keep running",
                     "restart the nodes of the smaller side; set cluster_partition_handling = pause_minority"
                 ),
             ]
@@ -134,7 +134,7 @@ struct Checkup {
             let subject = "exchange \(declared.name)"
             guard let exchange = state.exchanges.first(where: { $0.name == declared.name }) else {
                 add(
-                    subject, "does not exist: whatever is published to it closes the publisher's channel",
+                    subject, "does not exist: publishing to it closes the publisher's channel",
                     fix: declareAgain)
                 continue
             }
@@ -144,14 +144,14 @@ struct Checkup {
                 add(
                     subject,
                     "is \(exchange.type)\(rest)\(more), where \(declared.type) and durable is declared: services can't start",
-                    fix: "stop what publishes to it, delete it with its bindings, and \(declareAgain)"
+                    fix: "stop its publishers, delete the exchange with its bindings, and \(declareAgain)"
                 )
             }
             let alternate = exchange.policy.flatMap { state.policies[$0]?["alternate-exchange"] }
             if let policy = exchange.policy, let alternate {
                 add(
                     subject,
-                    "has the alternate exchange \(alternate) by the policy \(policy): what no queue is bound for is not returned",
+                    "has the alternate exchange \(alternate) by the policy \(policy): unroutable messages are not returned",
                     fix: "exclude this exchange from the policy \(policy)")
             }
         }

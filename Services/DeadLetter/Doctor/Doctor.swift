@@ -114,8 +114,8 @@ struct Doctor: AsyncParsableCommand {
             }
         }
         if !json, let checkup {
-            let well = "All well: \(checkup.summary)."
-            Output.standard.line(findings.isEmpty ? well : "\(findings.count) wrong.")
+            let well = "No problems found: \(checkup.summary)."
+            Output.standard.line(findings.isEmpty ? well : "\(NumberFormat.count(findings.count, "problem")) found.")
             for warning in checkup.warnings { Output.standard.line("Warning: \(warning.printable)") }
             if checkup.state.consumed == nil {
                 let unknown =

@@ -1,3 +1,4 @@
+import CarameloCommandLine
 import CarameloContract
 
 /// The differences between two bodies, line by line.
@@ -35,7 +36,7 @@ struct BodyDiff {
 
     private static func lines(_ body: [UInt8]) -> [String] {
         guard let text = JSON.readable(body) ?? String(validating: body, as: UTF8.self) else {
-            return ["(\(body.count) bytes that are no text)"]
+            return ["(\(body.count) bytes of binary data)"]
         }
         return text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     }
@@ -50,7 +51,9 @@ struct BodyDiff {
             return LetterDifference.Line(
                 change: lines[place].change, text: text.count > characters ? text.prefix(characters) + "…" : text)
         }
-        if near.count > limit { result.append(.init(change: .kept, text: "… and \(near.count - limit) more lines")) }
+        if near.count > limit {
+            result.append(.init(change: .kept, text: "… and \(NumberFormat.count(near.count - limit, "more line"))"))
+        }
         return result
     }
 }

@@ -32,7 +32,7 @@ enum JQ {
     /// JSON, or why there is none.
     static func run(_ program: String, on texts: [String]) async throws(Failure) -> [Result<[UInt8], any Error>] {
         guard let path else {
-            throw Failure(description: "programs need jq, which is not installed where dead-letter runs")
+            throw Failure(description: "jq is not installed on the host of the dead-letter service")
         }
         let whole = """
             def change: \(program)
@@ -70,7 +70,7 @@ enum JQ {
         }
         // Status 3 is a syntax error. With any other, the program ended itself or failed on its input.
         guard code == 3 else { return transcript.output }
-        throw Failure(description: message ?? "jq can't read the program")
+        throw Failure(description: message ?? "jq can't parse the program")
     }
 
     /// What jq wrote.

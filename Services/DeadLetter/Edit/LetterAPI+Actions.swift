@@ -27,7 +27,7 @@ extension LetterAPI {
         let ids = try await letters(request.selection)
         if ids.isEmpty { throw CommandReply.failed(.notFound, "there is no such letter") }
         let outcome = try await append(.action(.discard, author, body: LetterID.pack(ids)))
-        if outcome.affected == 0 { throw CommandReply.failed(.wrongState, "none of them is open") }
+        if outcome.affected == 0 { throw CommandReply.failed(.wrongState, "none of the selected letters is open") }
         return LetterAction(action: id, letters: outcome.affected)
     }
 
@@ -48,7 +48,7 @@ extension LetterAPI {
         let author = try author(of: request, id)
         let action = try request.action ?? withLetter(of: request) { $0.lastAction(on: $1) }
         guard let action else {
-            throw CommandReply.failed(.wrongState, "nothing was done with it that can be undone")
+            throw CommandReply.failed(.wrongState, "the letter has no action that can be undone")
         }
         let outcome = try await append(.action(.undo, author, [LogRecord.Field.action: .text(action)]))
         return LetterAction(action: id, letters: outcome.affected)

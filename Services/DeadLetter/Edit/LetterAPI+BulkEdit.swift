@@ -23,7 +23,7 @@ extension LetterAPI {
         }
         let found = try await confirmed(scan)
         if found.isEmpty, scan.next == nil, request.after == nil {
-            throw CommandReply.failed(.notFound, "there is no open letter of that kind")
+            throw CommandReply.failed(.notFound, "no open letter matches")
         }
         // The rest follows with the next request.
         let (ids, next) = try log.withState { state in

@@ -17,7 +17,7 @@ final class ErasureSearch: Sendable {
     /// How long a search waits for the store, as during a compaction.
     private static let storeTimeout = Duration.seconds(120)
     private static let unavailable = CommandReply.failed(
-        .unavailable, "the bookings are done, but the dead letters can't be searched now: ask again")
+        .unavailable, "the bookings were processed, but the dead letters can't be searched now: try again")
 
     init(_ api: LetterAPI) {
         self.api = api

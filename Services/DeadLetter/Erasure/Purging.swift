@@ -17,7 +17,7 @@ extension LetterAPI {
         if ids.isEmpty { throw CommandReply.failed(.notFound, "there is no such letter") }
         let outcome = try await append(
             .action(.discard, author, [LogRecord.Field.isPurge: .bool(true)], body: LetterID.pack(ids)))
-        if outcome.affected == 0 { throw CommandReply.failed(.wrongState, "all of them are being replayed") }
+        if outcome.affected == 0 { throw CommandReply.failed(.wrongState, "all selected letters are being replayed") }
         // The history goes with the letters, so this is the only record.
         service.logger.notice(
             "letters purged", metadata: ["letters": "\(outcome.affected)", "by": "\(author.by)", "why": "\(why)"])

@@ -37,7 +37,7 @@ struct Letter: Sendable {
         line.reason = name(FailureHeader.reason) ?? death?["reason"]?.text ?? "unknown"
         line.detail =
             text(FailureHeader.detail)
-            ?? (death == nil ? "it came without a reason" : "the broker gave it up: \(line.reason)")
+            ?? (death == nil ? "the message arrived without a reason" : "dead-lettered by the broker: \(line.reason)")
         line.at = failedAt.flatMap { Timestamp($0) } ?? deathTime ?? .now
         line.firstFailedAt = text(FailureHeader.firstFailedAt).flatMap { Timestamp($0) } ?? line.at
         line.attempts = max(0, message.headers[FailureHeader.attempts]?.int ?? death?["count"]?.int ?? 0)

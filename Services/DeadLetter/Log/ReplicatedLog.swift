@@ -31,7 +31,7 @@ actor ReplicatedLog {
         self.service = service
         self.memoryLimit = memoryLimit
         trimming = BackgroundWork("trimming journals", logger: service.logger)
-        service.health.report("store", "not read yet")
+        service.health.report("store", "not loaded yet")
     }
 
     /// Starts reading, and returns when this replica has caught up.
@@ -62,7 +62,7 @@ actor ReplicatedLog {
     nonisolated func withState<T: Sendable>(_ body: (borrowing StoreState) -> T) throws -> T {
         try state.withLock { state in
             if isCurrent.load(ordering: .acquiring) { return body(state) }
-            throw DependencyUnavailable("the store", AMQPError(.connectionLost, "it is being read"))
+            throw DependencyUnavailable("the store", AMQPError(.connectionLost, "it is being loaded"))
         }
     }
 
@@ -154,14 +154,15 @@ actor ReplicatedLog {
         try connection.subscribe(generation.stream, from: .int(Int64(applier.next)))
         while applier.next <= end, let (message, offset) = try connection.next() { _ = take(message, offset) }
         if !isCurrent.exchange(true, ordering: .releasing) {
-            service.logger.info("the store is read", metadata: ["entries": "\(end)", "stream": "\(generation.stream)"])
+            service.logger.info(
+                "the store has been loaded", metadata: ["entries": "\(end)", "stream": "\(generation.stream)"])
         }
         service.health.report("store", nil)
     }
 
     private func reset(to empty: StoreState) {
         isCurrent.store(false, ordering: .releasing)
-        service.health.report("store", "not read yet")
+        service.health.report("store", "not loaded yet")
         state.withLock { $0 = empty }
         applier = LogApplier()
     }

@@ -33,8 +33,8 @@ extension LetterAPI {
         if plan.tooLarge != nil {
             return .failed(.wrongState, "they are \(ReplayPlan.whyTooLarge); edit can shorten them")
         }
-        if plan.refused.isEmpty { return .failed(.notFound, "there is no open letter of that kind") }
-        return .failed(.wrongState, "their queues are none that letters can be sent back to")
+        if plan.refused.isEmpty { return .failed(.notFound, "no open letter matches") }
+        return .failed(.wrongState, "the letters' queues do not belong to Caramelo")
     }
 
     func control(_ operation: LetterOperation, _ request: LetterQuestion, _ id: String) async throws -> ReplayReport {

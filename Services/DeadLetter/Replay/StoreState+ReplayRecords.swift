@@ -25,7 +25,7 @@ extension StoreState {
     mutating func step(_ record: LogRecord) -> Outcome {
         guard let replayNumber = replay(of: record), let next = replays[replayNumber].next,
             next.number == ReplayStep(record.message.headers)?.number
-        else { return .refused(.wrongState, "this step was taken already, or the replay does not run") }
+        else { return .refused(.wrongState, "this step has already run, or the replay is not running") }
         var replay = replays[replayNumber]
         let count = record.int(LogRecord.Field.count) ?? 0
         replay.lastSent = []
@@ -104,7 +104,7 @@ extension StoreState {
             letters[number].history.append(Int32(activities.count - 1))
             lost += 1
         }
-        replays[replayNumber].fail(lost, "were not heard of: \(why ?? "")")
+        replays[replayNumber].fail(lost, "had no result: \(why ?? "")")
         replays[replayNumber].finishIfDone()
         return Outcome(affected: lost, next: replays[replayNumber].next)
     }

@@ -123,7 +123,7 @@ extension StoreState {
             restored += numbers
         }
         if restored.isEmpty {
-            return .refused(.wrongState, "it was undone already, or its letters have changed since")
+            return .refused(.wrongState, "the action was already undone, or its letters have changed since")
         }
         let activity = addActivity(.restored, record, affected: restored.count)
         for number in restored { letters[number].history.append(Int32(activity)) }

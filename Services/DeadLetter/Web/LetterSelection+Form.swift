@@ -23,7 +23,7 @@ extension LetterSelection {
         request.selection.until = try time("until")
         request.selection.status = text("status").flatMap(Status.init)
         if let status = text("status"), request.selection.status == nil {
-            throw CommandReply.wrong("status", "is '\(status)', which no letter has")
+            throw CommandReply.wrong("status", "is '\(status)', which is not a valid status")
         }
         self = try request.checked().selection
     }
@@ -31,7 +31,7 @@ extension LetterSelection {
     /// The selection of a form that acts on letters; it must select some.
     init(forAction form: Form) throws {
         try self.init(form)
-        if !isNarrow { throw CommandReply.wrong("no letter", "is ticked") }
+        if !isNarrow { throw CommandReply.wrong("no letter", "is selected") }
     }
 
     var form: Form {

@@ -59,7 +59,7 @@ extension Pages {
         let action = try await api.discard(request.checked(), visit.action)
         return visit.page("Discarded") {
             tag("h1") { "\(count(action.letters)) discarded" }
-            undoForm(visit, action.action) { linkButton("To the groups", "/", .primary) }
+            undoForm(visit, action.action) { linkButton("Back to the groups", "/", .primary) }
         }
     }
 
@@ -103,7 +103,7 @@ extension Pages {
         if let letter = request.id { return .redirect(to: "/letters/\(letter)") }
         return visit.page("Undone") {
             tag("h1") { "\(count(action.letters)) restored" }
-            actions { linkButton("To the groups", "/", .primary) }
+            actions { linkButton("Back to the groups", "/", .primary) }
         }
     }
 }

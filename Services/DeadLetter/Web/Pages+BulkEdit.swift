@@ -17,7 +17,7 @@ extension Pages {
             var request = visit.letterRequest(selection)
             request.change = try BodyChange(visit.form)
             request.anyway = visit.form["anyway"] == nil ? nil : true
-            if request.change.isEmpty { throw CommandReply.wrong("body", "Say what is to be changed.") }
+            if request.change.isEmpty { throw CommandReply.wrong("body", "Specify a change.") }
             request.dryRun = visit.form["do"] == "keep" ? nil : true
             let changes = try await api.changeAll(request.checked(), visit.action)
             return request.dryRun == true ? preview(visit, selection, changes) : changesMade(visit, selection, changes)
@@ -35,7 +35,7 @@ extension Pages {
         return visit.page("Edit") {
             intro(
                 "Edit", letters, selection,
-                "The same change for all of them; a preview comes first. The originals are kept, and undo restores them."
+                "The change applies to all selected letters, after a preview. The originals are kept, and undo restores them."
             )
             if let problem { alert(problem.sentence) }
             if letters > 0 {
@@ -59,23 +59,23 @@ extension Pages {
             tag("legend") { "Fields" }
             codeField(
                 "Set", "set", filled["set"] ?? "", lines: 2,
-                hint: "field=value, one a line. A value that is not JSON is taken as text.")
-            codeField("Rename", "rename", filled["rename"] ?? "", lines: 2, hint: "field=name, one a line.")
-            codeField("Remove", "remove", filled["remove"] ?? "", lines: 2, hint: "One field a line.")
+                hint: "field=value, one per line. A value that is not JSON is taken as text.")
+            codeField("Rename", "rename", filled["rename"] ?? "", lines: 2, hint: "field=name, one per line.")
+            codeField("Remove", "remove", filled["remove"] ?? "", lines: 2, hint: "One field per line.")
         }
     }
 
     private func programField(_ program: String?) -> HTML {
         tag("details", ["open": program == nil ? nil : ""]) {
-            tag("summary") { "A program in jq" }
+            tag("summary") { "jq program" }
             if JQ.path == nil {
                 tag("p", ["class": "hint"]) {
-                    "It needs jq, which is not installed where this service runs (Debian's package jq)."
+                    "jq is not installed on the host of this service (Debian's package jq)."
                 }
             } else {
                 codeField(
                     "Program", "jq", program ?? "", lines: 4,
-                    hint: "It gets the body and returns the new one, such as: .email |= ascii_downcase")
+                    hint: "The program receives the body and returns the new body, such as: .email |= ascii_downcase")
             }
         }
     }
@@ -86,10 +86,10 @@ extension Pages {
     private func preview(_ visit: Visit, _ selection: LetterSelection, _ plan: LetterChanges) -> Response {
         let anyway = visit.form["anyway"] != nil
         return visit.page("Edit") {
-            tag("h1") { plan.letters == 0 ? "Nothing would be changed" : "Is this what you mean?" }
+            tag("h1") { plan.letters == 0 ? "Nothing would be changed" : "Review the changes" }
             if plan.letters > 0 {
                 tag("p", ["class": "good"]) {
-                    "✔ \(count(plan.letters)) would be changed, \(NumberFormat.count(plan.valid)) of them valid then."
+                    "✔ \(count(plan.letters)) would be changed, \(NumberFormat.count(plan.valid)) of them valid afterwards."
                 }
             }
             if plan.unchanged > 0 { tag("p") { "\(count(plan.unchanged)) would stay the same." } }
@@ -107,7 +107,7 @@ extension Pages {
                     hidden(field.name, field.value)
                 }
                 if anyway || plan.left.contains(where: { $0.why.hasPrefix("still not valid") }) {
-                    tickBox("Also change letters that are not valid then", "anyway", isTicked: anyway)
+                    tickBox("Also change letters that would be invalid", "anyway", isTicked: anyway)
                 }
                 reasonField(visit.form["why"])
             } buttons: {

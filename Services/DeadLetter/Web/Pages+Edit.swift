@@ -61,20 +61,20 @@ extension Pages {
         let problems = BodyCheck.problems(of: new, routingKey: detail.letter.routingKey)
         return visit.page("Edit \(detail.letter.id)") {
             crumbs("Letters", "/letters", detail.letter.id)
-            tag("h1") { "Is this what you mean?" }
+            tag("h1") { "Review the changes" }
             if problems.isEmpty {
-                tag("p", ["class": "good"]) { "✔ It is a valid \(detail.letter.routingKey)." }
+                tag("p", ["class": "good"]) { "✔ The body is a valid \(detail.letter.routingKey)." }
             } else {
-                alert("It is still not valid:")
+                alert("The body is still not valid:")
             }
             list(problems)
             difference(BodyDiff(old: detail.letter.bytes ?? [], new: new).lines)
             visit.postForm("/letters/\(detail.letter.id)/edit") {
                 hidden("body", text)
                 reasonField()
-                if !problems.isEmpty { tickBox("Keep it although it is not valid", "anyway", isRequired: true) }
+                if !problems.isEmpty { tickBox("Save the invalid body", "anyway", isRequired: true) }
                 actions {
-                    button("Keep it", .primary, name: "do", value: "keep")
+                    button("Save", .primary, name: "do", value: "keep")
                     button("Continue editing", name: "do", value: "back", skipsChecks: true)
                     linkButton("Cancel", "/letters/\(detail.letter.id)", .plain)
                 }

@@ -25,8 +25,8 @@ extension Pages {
                 tag("p", ["class": replay.state == .stopped ? "alert" : "note"]) {
                     "A replay of \(count(replay.letters)) "
                     replay.state == .stopped
-                        ? "is stopped: \(replay.note ?? "somebody stopped it"). " : "is running. "
-                    link("Look at it", Self.address(replay))
+                        ? "is stopped: \(replay.note ?? "stopped by an operator"). " : "is running. "
+                    link("View the replay", Self.address(replay))
                 }
             }
             tag("div", ["class": "switch"]) {
@@ -35,12 +35,12 @@ extension Pages {
             }
             if summary.groups.isEmpty {
                 tag("p", ["class": "empty"]) {
-                    isAll ? "No message has failed so far." : "Nothing is left to do: no letter is unresolved."
+                    isAll ? "No message has failed so far." : "There are no unresolved letters."
                 }
             }
             tag("ul", ["class": "groups"]) { for group in summary.groups { row(group, isAll: isAll) } }
             if summary.more > 0 {
-                tag("p", ["class": "quiet"]) { "… and \(NumberFormat.count(summary.more)) more groups" }
+                tag("p", ["class": "quiet"]) { "… and \(NumberFormat.count(summary.more, "more group"))" }
             }
         }
     }
@@ -57,7 +57,7 @@ extension Pages {
                 tag("h2") { link(group.signature.isEmpty ? group.reason : group.signature, shown.link("/letters")) }
                 tag("p", ["class": "quiet"]) {
                     tag("span", ["class": "reason"]) { group.reason }
-                    tag("span") { group.service ?? "no service of ours" }
+                    tag("span") { group.service ?? "not a Caramelo service" }
                     tag("span") { group.queues.joined(separator: ", ") }
                 }
             }

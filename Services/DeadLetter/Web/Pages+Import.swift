@@ -28,13 +28,13 @@ extension Pages {
         visit.page("Import") {
             tag("h1") { "Import letters" }
             tag("p", ["class": "quiet"]) {
-                "JSON lines as export writes them. Unknown letters are open afterwards, whatever their status was. "
-                    + "If an open letter is known and has another body here, that counts as an edit, provided that it is valid; "
+                "Use the JSON lines that export writes. Unknown letters are open afterwards, whatever their status was. "
+                    + "A different, valid body for an existing open letter is saved as an edit; "
                     + "undo reverts it."
             }
             visit.postForm("/import", hasFile: true) {
-                field("A file", "file", type: "file", hint: "Up to 8 MiB; dead-letter import takes larger ones.")
-                codeField("Or lines", "lines", "", lines: 8)
+                field("A file", "file", type: "file", hint: "Up to 8 MiB; dead-letter import accepts larger files.")
+                codeField("Or paste lines", "lines", "", lines: 8)
                 actions {
                     button("Import", .primary)
                     linkButton("Cancel", "/letters", .plain)
@@ -50,23 +50,23 @@ extension Pages {
         var letters: [ImportedLetter] = []
         for (index, line) in lines.enumerated() where !line.allSatisfy({ $0 <= 0x20 }) {
             guard let letter = ImportedLetter(Array(line)) else {
-                throw CommandReply.wrong("line \(index + 1)", "is no letter; none was imported")
+                throw CommandReply.wrong("line \(index + 1)", "is not a letter; nothing was imported")
             }
             letters.append(letter)
         }
-        guard !letters.isEmpty else { throw CommandReply.wrong("file", "has no letter in it") }
+        guard !letters.isEmpty else { throw CommandReply.wrong("file", "contains no letters") }
         var taken = LetterImport(api, try visit.letterRequest().checked(), action: visit.action, publish: publish)
         for letter in letters { try await taken.take(letter) }
         try await taken.finish()
         let result = taken
         return visit.page("Imported") {
             tag("h1") { "\(count(result.total)) imported" }
-            tag("p", ["class": "quiet"]) { "\(result.summary). New ones are among the open letters in a moment." }
+            tag("p", ["class": "quiet"]) { "\(result.summary). New letters appear among the open letters shortly." }
             list(result.changes.left)
             if result.changes.letters > 0 {
-                undoForm(visit, result.changes.action) { linkButton("To the letters", "/letters", .primary) }
+                undoForm(visit, result.changes.action) { linkButton("View the letters", "/letters", .primary) }
             } else {
-                actions { linkButton("To the letters", "/letters", .primary) }
+                actions { linkButton("View the letters", "/letters", .primary) }
             }
         }
     }

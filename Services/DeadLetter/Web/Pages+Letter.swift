@@ -69,8 +69,8 @@ extension Pages {
             if let booking { fact("Booking") { bookingLink(booking) } }
             fact("Reason") { letter.reason }
             fact("Queue") { letter.queue }
-            fact("Service") { letter.service ?? "none of ours" }
-            fact("Given up") { exactTime(letter.at) }
+            fact("Service") { letter.service ?? "not a Caramelo service" }
+            fact("Dead-lettered") { exactTime(letter.at) }
             fact("First failed") { exactTime(letter.firstFailedAt) }
             fact("Attempts") { NumberFormat.count(letter.attempts) }
             if let first = letter.firstError, first != letter.detail { fact("First error") { first } }
@@ -107,7 +107,7 @@ extension Pages {
             if let bytes = detail.letter.bytes {
                 code(ReadableBody(bytes, problems: detail.problems))
             } else {
-                tag("p", ["class": "empty"]) { "It is too large to be shown." }
+                tag("p", ["class": "empty"]) { "The body is too large to show." }
             }
             if let original = detail.original {
                 tag("details") {
@@ -140,13 +140,13 @@ extension Pages {
     private func history(_ history: [LetterEvent]) -> HTML {
         tag("section", ["aria-labelledby": "history"]) {
             tag("h2", ["id": "history"]) { "History" }
-            if history.isEmpty { tag("p", ["class": "quiet"]) { "Nothing so far." } }
+            if history.isEmpty { tag("p", ["class": "quiet"]) { "No actions yet." } }
             tag("ol", ["class": "history"]) {
                 for event in history {
                     tag("li", ["class": event.undone == true ? "undone" : nil]) {
                         tag("strong") { event.what }
                         if let by = event.by { " by \(by)" }
-                        if event.undone == true { ", undone since" }
+                        if event.undone == true { ", later undone" }
                         " "
                         tag("span", ["class": "quiet"]) { exactTime(event.at) }
                         if let why = event.why { tag("p") { why } }

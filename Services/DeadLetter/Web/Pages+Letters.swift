@@ -33,9 +33,9 @@ extension Pages {
                 tag("form", ["method": "get", "action": "/replay"]) {
                     table(found.letters)
                     actions {
-                        button("Replay the ticked…")
-                        button("Edit the ticked…", to: "/edit")
-                        button("Discard the ticked…", .plain, to: "/discard")
+                        button("Replay selected…")
+                        button("Edit selected…", to: "/edit")
+                        button("Discard selected…", .plain, to: "/discard")
                     }
                 }
             }
@@ -97,7 +97,7 @@ extension Pages {
             tag("thead") {
                 tag("tr") {
                     tag("th", ["scope": "col"]) { tag("span", ["class": "unseen"]) { "Tick" } }
-                    for name in ["Error", "Queue", "Given up", "Attempts", "Status"] {
+                    for name in ["Error", "Queue", "Dead-lettered", "Attempts", "Status"] {
                         tag("th", ["scope": "col"]) { name }
                     }
                 }
@@ -122,7 +122,7 @@ extension Pages {
                 }
             }
             tag("td", ["data-label": "Queue"]) { letter.queue }
-            tag("td", ["data-label": "Given up", "class": "nowrap"]) { time(letter.at) }
+            tag("td", ["data-label": "Dead-lettered", "class": "nowrap"]) { time(letter.at) }
             tag("td", ["data-label": "Attempts", "class": "number"]) { NumberFormat.count(letter.attempts) }
             tag("td", ["data-label": "Status"]) { badge(letter.status.rawValue) }
         }

@@ -72,7 +72,7 @@ extension Pages {
         let replays = try api.replays()
         return visit.page("Replays") {
             tag("h1") { "Replays" }
-            if replays.isEmpty { tag("p", ["class": "empty"]) { "Nothing was replayed so far." } }
+            if replays.isEmpty { tag("p", ["class": "empty"]) { "No replays yet." } }
             tag("ul", ["class": "replays"]) {
                 for replay in replays {
                     tag("li") {
@@ -111,11 +111,11 @@ extension Pages {
             counters(replay)
             if replay.state == .stopped {
                 alert(
-                    "Stopped: \(replay.note ?? "somebody stopped it"). "
-                        + "\(count(replay.letters - replay.position)) were not sent.")
+                    "Stopped: \(replay.note ?? "stopped by an operator"). "
+                        + "\(count(replay.letters - replay.position)) not sent.")
             }
             if replay.state == .finished, replay.failed == 0 {
-                tag("p", ["class": "good"]) { "✔ All that were sent took effect." }
+                tag("p", ["class": "good"]) { "✔ All letters that were sent took effect." }
             }
             if replay.state != .finished, visit.visitor.mayChange {
                 visit.postForm(Self.address(replay) + (isRunning ? "/pause" : "/resume"), "actions") {

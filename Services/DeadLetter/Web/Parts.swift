@@ -3,7 +3,7 @@ import CarameloContract
 import CarameloWebPages
 
 /// A number of letters in words.
-func count(_ letters: Int) -> String { "\(NumberFormat.count(letters)) letter\(letters == 1 ? "" : "s")" }
+func count(_ letters: Int) -> String { NumberFormat.count(letters, "letter") }
 
 func badge(_ status: String) -> HTML { tag("span", ["class": "badge \(status)"]) { status } }
 
@@ -31,7 +31,7 @@ func letterLink(_ id: String) -> HTML { tag("a", ["href": "/letters/\(id)"]) { t
         tag("ul", ["class": "problems"]) {
             for left in unchanged {
                 tag("li") {
-                    "✘ \(count(left.letters)) left as they are, such as "
+                    "✘ \(count(left.letters)) skipped, such as "
                     letterLink(left.example)
                     ": \(left.why)"
                 }
@@ -44,7 +44,7 @@ func letterLink(_ id: String) -> HTML { tag("a", ["href": "/letters/\(id)"]) { t
 func reasonField(isNeeded: Bool = false, _ reason: String? = nil) -> HTML {
     field(
         "Why", "why", reason, ["required": isNeeded ? "" : nil, "maxlength": "500"],
-        hint: isNeeded ? "For the record." : "For the record; may stay empty.")
+        hint: isNeeded ? "Stored in the history." : "Optional; stored in the history.")
 }
 
 func difference(_ lines: [LetterDifference.Line]) -> HTML {

@@ -108,7 +108,7 @@ final class MailServerMonitor: Sendable {
             seen.withLock { $0 = State() }
             progress.withLock { $0.noteThrottling(of: address, affectsAll: affectsAll) }
         case .putOff(let reply):
-            seen.withLock { $0 = State(note: "it has put off the last mail: \(reply.withMaskedAddresses)") }
+            seen.withLock { $0 = State(note: "it deferred the last mail: \(reply.withMaskedAddresses)") }
             fail(FailureScope(deferral: reply), reply)
         case .refused(.recipient(let reply)): fail(.mailbox, reply)
         case .refused(.content(let reply)): fail(.unknown, reply)

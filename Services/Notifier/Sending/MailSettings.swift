@@ -33,7 +33,7 @@ struct MailSettings: Sendable {
             throw WrongSetting("SMTP_URL", "\(error)")
         }
         guard let sender else {
-            throw WrongSetting("MAIL_FROM", "it is needed when SMTP_URL is set: the sender's address")
+            throw WrongSetting("MAIL_FROM", "the sender's address is required when SMTP_URL is set")
         }
         self.sender = sender
     }

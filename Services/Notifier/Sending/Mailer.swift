@@ -68,7 +68,7 @@ final class Mailer: Sendable {
         case .send: break
         case .wait:
             delayed.increment()
-            return putOff(notification, "its address has had \(limit.maxPerHour) mails within an hour")
+            return putOff(notification, "the address has reached its limit of \(limit.maxPerHour) mails per hour")
         case .drop:
             dropped.increment()
             reports.add(notification, reason: "dropped")
@@ -112,12 +112,13 @@ final class Mailer: Sendable {
             if wait < Self.maxWait { return .postponed(retryQueues.postpone(delivery, for: .throttling)) }
             return .failed(.deadLetter(reason: DeadLetterReason.exhausted, detail: reply.withMaskedAddresses))
         case .putOff(let reply):
-            return putOff(notification, "the mail server puts off: \(reply.withMaskedAddresses)")
+            return putOff(notification, "the mail server deferred the mail: \(reply.withMaskedAddresses)")
         // Each retry may deliver a duplicate, so use the short retry schedule.
         case .unanswered(let why):
             reports.add(notification, reason: MailReporter.putOff)
             return .inDoubt(
-                .tryLater("the mail server has the mail and did not say if it took it: \(why.withMaskedAddresses)"))
+                .tryLater(
+                    "the mail was transmitted, but the mail server did not confirm it: \(why.withMaskedAddresses)"))
         case .interrupted: return .inDoubt(.putBack)
         case .refused(.recipient(let reply)): return refused(notification, "recipient_refused", reply)
         case .refused(.content(let reply)): return refused(notification, "mail_refused", reply)

@@ -14,7 +14,8 @@ extension English: TripWording {
         return switch news {
         case .confirmed: "Your \(count) bookings are confirmed. Have a good trip!"
         case .rejected: "We could not confirm your \(count) bookings. \(cause(first))"
-        case .cancelled: "Your \(count) bookings\(to) are cancelled, and the points of their prices are withdrawn."
+        case .cancelled:
+            "Your \(count) bookings\(to) are cancelled, and the loyalty points for their prices are withdrawn."
         case .seatLost:
             "We are sorry: we had to cancel your flight\(flight)\(to), and could not give you seats on another one. "
                 + "Your \(count) bookings on that flight are cancelled."

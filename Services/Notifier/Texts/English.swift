@@ -43,7 +43,7 @@ struct English: Wording {
                 + "trip."
         case .confirmed: "Your booking\(to) is confirmed. Have a good trip!"
         case .rejected: "We could not confirm your booking\(to). \(cause(booking))"
-        case .cancelled: "Your booking\(to) is cancelled, and the points of its price are withdrawn."
+        case .cancelled: "Your booking\(to) is cancelled, and the loyalty points for its price are withdrawn."
         case .seatLost:
             "We are sorry: we had to cancel your flight\(flight)\(to), and could not give you a seat on another one. "
                 + "Your booking is cancelled."

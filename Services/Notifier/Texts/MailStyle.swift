@@ -95,7 +95,7 @@ struct MailStyle: Sendable {
         let isAddress = ["https://", "http://"].contains { address.hasPrefix($0) && address.count > $0.count }
         guard isAddress, address.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else {
             throw WrongSetting(
-                "MAIL_COMMENT_URL", "'\(address)' is no address like https://example.com/comment?booking={request_id}")
+                "MAIL_COMMENT_URL", "'\(address)' is not a URL like https://example.com/comment?booking={request_id}")
         }
         return address
     }

@@ -33,7 +33,7 @@ extension Notifications {
         if !delivery.mayHaveBeenSent, members.allSatisfy({ lastMails.covers($0, since: event.occurredAt) }) {
             // The other events of the transaction wait for a report.
             if event.kind != .followUp { reports.add(trip, reason: nil) }
-            verdict = done(trip, mail: "left out: another mail has told what is true now")
+            verdict = done(trip, mail: "left out: another mail already has the current state")
         } else {
             verdict = try await send(trip, for: event.id, of: delivery, by: mailer)
             if mailed.contains(event.id) { await cancelWhenGracefulShutdown { await confirm(trip, view, event) } }

@@ -35,7 +35,7 @@ extension Notifications {
             let isSuperseded = isCancelledSince || view.ownNews?.includedEventIDs?.contains(event.id) == true
             // Otherwise the database does not know the event, as after a restore.
             guard isSuperseded else { return nil }
-            return leaveOut(event, delivery, present, because: "the mail of a later event tells what is true now")
+            return leaveOut(event, delivery, present, because: "the mail for a later event has the current state")
         } else if case .change = event.kind, let checked = event.checked(against: present, at: askedAt),
             checked.withoutPastDeparture() == nil
         {

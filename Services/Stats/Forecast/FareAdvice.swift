@@ -54,9 +54,15 @@ struct FareAdvice {
     /// A sentence with the numbers behind the advice.
     var why: Phrase {
         if historyDays < Self.minHistoryDays {
-            return Phrase(
-                "There are only \(historyDays) days of history; advice needs \(Self.minHistoryDays).",
-                "Solo hay \(historyDays) días de historia; para aconsejar hacen falta \(Self.minHistoryDays).")
+            let only =
+                historyDays == 1
+                ? Phrase("There is only 1 day", "Solo hay 1 día")
+                : Phrase("There are only \(historyDays) days", "Solo hay \(historyDays) días")
+            return only
+                + Phrase(
+                    " of history; advice needs \(Self.minHistoryDays).",
+                    " de historia; para aconsejar hacen falta \(Self.minHistoryDays)."
+                )
         }
         func whole(_ number: Double) -> Int { Int(number.rounded()) }
         let low = whole(expected.low)

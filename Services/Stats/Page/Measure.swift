@@ -32,17 +32,17 @@ enum Measure: String, CaseIterable {
         switch self {
         case .takings:
             Phrase(
-                "The sales minus the refunds of this time, taxes included, as in the ledger.",
-                "Las ventas menos los reembolsos de este tiempo, con impuestos, como en el libro de ventas."
+                "The sales minus the refunds of this period, taxes included, as in the ledger.",
+                "Las ventas menos los reembolsos de este periodo, con impuestos, como en el libro de ventas."
             )
         case .bookings:
             Phrase(
-                "Bookings made in this time, without those that were cancelled or exchanged since.",
-                "Reservas hechas en este tiempo, sin las que se cancelaron o cambiaron después.")
+                "Bookings made in this period, without those that were cancelled or exchanged since.",
+                "Reservas hechas en este periodo, sin las que se cancelaron o cambiaron después.")
         case .cancellations:
             Phrase(
-                "Bookings that were cancelled or exchanged in this time, whenever they were made.",
-                "Reservas que se cancelaron o cambiaron en este tiempo, sin importar cuándo se hicieron.")
+                "Bookings that were cancelled or exchanged in this period, whenever they were made.",
+                "Reservas que se cancelaron o cambiaron en este periodo, sin importar cuándo se hicieron.")
         case .children: Phrase("Passengers younger than 12.", "Pasajeros menores de 12 años.")
         case .candies:
             Phrase("Candies for the children on board.", "Dulces para los niños a bordo.")

@@ -56,7 +56,7 @@ extension Pages {
     @HTMLBuilder private func titled(_ table: PageTable, _ visit: Visit) -> HTML {
         tag("h2") { table.sheet.title }
         if table.sheet.rows.isEmpty {
-            nothing(false, visit.say("None in this time.", "No hay en este tiempo."), visit)
+            nothing(false, visit.say("None in this period.", "No hay en este periodo."), visit)
         } else {
             table.html
         }
@@ -81,7 +81,7 @@ extension Pages {
         let rows: [[Spreadsheet.Cell]] = now.rejectionsByCount.map { line in
             let text =
                 line.reason == Report.unknownReason
-                ? visit.say("the reason was not counted", "no se registró el motivo")
+                ? visit.say("reason not recorded", "no se registró el motivo")
                 : words.reason(ofOutcome: line.reason)
             return [.text(text.prefix(1).uppercased() + text.dropFirst()), .number(line.count)]
         }

@@ -25,12 +25,13 @@ extension Pages {
                 tag("p") { summary(statistics, all?.complaints ?? [], visit) }
                 tag("p", ["class": "quiet"]) {
                     visit.say(
-                        "One comment in four is misread, so compare sums, and read the comments themselves.",
+                        "One comment in four is misclassified, so compare totals, and read the comments themselves.",
                         "Uno de cada cuatro comentarios se interpreta mal: compare las sumas y lea los comentarios.")
                 }
                 table.html
             } else {
-                nothing(all == nil, visit.say("No comments in this time.", "No hay comentarios en este tiempo."), visit)
+                nothing(
+                    all == nil, visit.say("No comments in this period.", "No hay comentarios en este periodo."), visit)
             }
             for comment in latest?.comments.prefix(20) ?? [] {
                 tag("blockquote") {
@@ -49,9 +50,7 @@ extension Pages {
         let why =
             topics.isEmpty
             ? "" : visit.say(" Complaints are mostly about: \(topics).", " Las quejas son sobre todo de: \(topics).")
-        return visit.say(
-            "\(visit.words.count(statistics.count)) comments, balance \(statistics.balance) %.",
-            "\(visit.words.count(statistics.count)) comentarios, balance \(statistics.balance) %.") + why
+        return "\(visit.words.count(statistics.count, "comment", "comentario")), balance \(statistics.balance) %." + why
     }
 
     /// The balance of each month or day; and of each destination, unless one is chosen.

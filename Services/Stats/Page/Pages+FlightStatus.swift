@@ -37,8 +37,9 @@ extension Pages {
     /// The text for an empty passenger list.
     func noPassengers(on flight: Flight, _ visit: Visit) -> String {
         switch flight.status {
-        case .cancelled: visit.say("No booking ended with this flight.", "Ninguna reserva se canceló con este vuelo.")
-        case .departed: visit.say("It has no passengers.", "No tiene pasajeros.")
+        case .cancelled:
+            visit.say("No booking was cancelled with this flight.", "Ninguna reserva se canceló con este vuelo.")
+        case .departed: visit.say("This flight has no passengers.", "No tiene pasajeros.")
         case .scheduled, nil: visit.say("Nobody has a seat yet.", "Todavía nadie tiene puesto.")
         }
     }

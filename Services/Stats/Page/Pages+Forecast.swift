@@ -25,10 +25,11 @@ extension Pages {
                         "Para un pronóstico hacen falta reservas de días anteriores.")
                 }
             } else {
+                let history = visit.words.count(forecast.historyDays, "day", "día")
                 tag("p", ["class": "quiet"]) {
                     visit.say(
-                        "In 8 of 10 cases the real number is within these limits. They are based on \(forecast.historyDays) days.",
-                        "En 8 de 10 casos la cifra real está entre estos límites. Se basan en \(forecast.historyDays) días."
+                        "In 8 of 10 cases the real number is within these limits. They are based on \(history).",
+                        "En 8 de 10 casos la cifra real está entre estos límites. Se basan en \(history)."
                     )
                 }
                 ranges(forecast, visit)
@@ -114,7 +115,7 @@ extension Pages {
             table.html
             tag("p", ["class": "quiet"]) {
                 visit.say(
-                    "Nothing changes by itself. This command shows how to change each fare: ",
+                    "No fare changes automatically. This command shows how to change each fare: ",
                     "Nada cambia por sí solo. Este comando muestra cómo cambiar cada tarifa: ")
                 tag("code") { "bookings advice" }
             }

@@ -74,7 +74,7 @@ private struct HealthView {
         let rows = report.waiting.map { name, waiting, requestID in
             [named(name(in: visit.language)), number(waiting.count), oldest(waiting, requestID)]
         }
-        return section(visit.say("What waits", "Lo que espera"), headings, rows, numbers: [1])
+        return section(visit.say("Waiting work", "Lo que espera"), headings, rows, numbers: [1])
     }
 
     /// - Parameter numbers: the columns that are right-aligned.

@@ -48,7 +48,7 @@ extension Pages {
             text = reply.answer
             understood = reply.understood
         case .failed(let reply):
-            text = reply.detail ?? visit.say("Nobody knows.", "Nadie lo sabe.")
+            text = reply.detail ?? visit.say("No answer is available.", "No hay respuesta.")
             suggestions = reply.suggestions ?? []
         case nil: break
         }

@@ -30,8 +30,8 @@ extension Pages {
     func tooLong(_ visit: Visit) -> HTML {
         tag("p", ["class": "empty"]) {
             visit.say(
-                "These are more than 100 months. Choose a shorter time to see them one by one.",
-                "Son más de 100 meses. Elija un tiempo más corto para verlos uno por uno.")
+                "The period has more than 100 months. Choose a shorter period to see each month.",
+                "Son más de 100 meses. Elija un periodo más corto para verlos uno por uno.")
         }
     }
 
@@ -80,7 +80,7 @@ extension Pages {
             tag("h2", ["id": "destinations"]) { visit.say("Destinations", "Destinos") }
             if now.destinations.isEmpty {
                 tag("p", ["class": "empty"]) {
-                    visit.say("No bookings in this time.", "No hay reservas en este tiempo.")
+                    visit.say("No bookings in this period.", "No hay reservas en este periodo.")
                 }
             } else {
                 destinationTable(now, before, choice, visit, limit: limit).html

@@ -25,7 +25,7 @@ public struct RebuildRequest: Codable, Sendable, Equatable {
     public static func read(_ body: [UInt8]) throws(Unreadable) -> RebuildRequest {
         let request = try JSON.decode(RebuildRequest.self, from: body)
         guard request.first >= 0, request.last >= request.first, request.last.isPosition else {
-            throw Unreadable(.unexpectedFields, "first and last are no range of parts")
+            throw Unreadable(.unexpectedFields, "first and last are not a valid range of parts")
         }
         return request
     }

@@ -236,7 +236,7 @@ struct JSONScanner {
         case let byte? where JSON.unescaped(byte) != nil:
             position += 1
         default:
-            throw failure("an escape that JSON knows")
+            throw failure("a valid escape sequence")
         }
     }
 

@@ -85,8 +85,8 @@ struct Fields {
         guard isValid("from"), isValid("to") else { return nil }
         switch (from, to) {
         case (nil, nil): return nil
-        case (nil, _): report("from", "is missing: from and to come together", .missing)
-        case (_, nil): report("to", "is missing: from and to come together", .missing)
+        case (nil, _): report("from", "is missing: from and to must be given together", .missing)
+        case (_, nil): report("to", "is missing: from and to must be given together", .missing)
         case (let from?, let to?) where from <= to: return from...to
         default: report("to", "must not be before from", .outOfRange)
         }
@@ -119,7 +119,7 @@ struct Fields {
     private mutating func take(_ field: String) -> Bool {
         found += 1
         guard spellings?.conflicts.contains(field) == true else { return true }
-        report(field, "is there in several spellings, with different values", .notAllowed)
+        report(field, "appears in several spellings, with different values", .notAllowed)
         return false
     }
 

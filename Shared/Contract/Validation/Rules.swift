@@ -160,14 +160,14 @@ enum Rules {
     static let day = Rule<Day>(expectation: "a date like 2026-11-21") { $0.string.flatMap { Day($0) } }
     static let forecastDays = Rule.integer(1...60)
     /// Where a page of a list begins; the first one at "".
-    static let page = Rule<String>(expectation: "the next of the page before") {
+    static let page = Rule<String>(expectation: "the value of next from the previous page") {
         guard let text = $0.string, text.isEmpty || Int(text).map((1...Contract.maxPosition).contains) == true else {
             return nil
         }
         return text
     }
     /// The same where lines are not numbered.
-    static let placeInList = Rule<String>(expectation: "the next of the page before") {
+    static let placeInList = Rule<String>(expectation: "the value of next from the previous page") {
         $0.string.flatMap { Text.fits($0, 0...200) ? $0 : nil }
     }
     static let amount = Rule.integer(Contract.amounts)

@@ -34,7 +34,7 @@ public struct AMQPAddress: Sendable, Equatable {
         }
         guard urls.dropFirst().allSatisfy({ $0.lowercased().hasPrefix("amqp") }) else {
             throw Invalid(
-                "after a comma there must be the next node's amqp:// URL (a , in user or password is written as %2C)")
+                "a comma must be followed by the next node's amqp:// URL (a , in user or password is written as %2C)")
         }
         return try urls.map { url throws(Invalid) in
             var address = try AMQPAddress(url: url)
@@ -49,7 +49,7 @@ public struct AMQPAddress: Sendable, Equatable {
     public init(url text: String) throws(Invalid) {
         let url = try ServerURL(text, schemes: ["amqp", "amqps"])
         guard url.options == nil else {
-            throw Invalid("there are no options after ? or # (write them as %3F and %23 in a password)")
+            throw Invalid("options after ? or # are not supported (write them as %3F and %23 in a password)")
         }
         isTLS = url.scheme == "amqps"
         host = url.host

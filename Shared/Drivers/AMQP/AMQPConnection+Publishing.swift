@@ -89,7 +89,7 @@ extension AMQPConnection {
     package mutating func flush() throws(AMQPError) {
         guard writeBuffer.used > 0 else { return }
         guard writeBuffer.empty(into: socket) else {
-            throw AMQPError(.connectionLost, "publishing: the connection takes nothing")
+            throw AMQPError(.connectionLost, "publishing: the connection does not accept data")
         }
     }
 

@@ -74,7 +74,7 @@ import Glibc
     private static func open(_ state: amqp_connection_state_t, to address: AMQPAddress) throws(AMQPError) {
         let place = address.authority
         guard let socket = unsafe address.isTLS ? amqp_ssl_socket_new(state) : amqp_tcp_socket_new(state)
-        else { throw AMQPError(.connectionLost, "cannot make a socket for \(place)") }
+        else { throw AMQPError(.connectionLost, "cannot create a socket for \(place)") }
         if address.isTLS { try unsafe secure(socket, with: address.files) }
         var limit = timeval(tv_sec: Limits.rpcSeconds, tv_usec: 0)
         unsafe amqp_set_handshake_timeout(state, &limit)
@@ -95,7 +95,7 @@ import Glibc
         guard unsafe amqp_ssl_socket_set_key(socket, certificate, key) == 0 else {
             throw AMQPError(
                 .connectionLost,
-                "TLS_CERT_FILE, TLS_KEY_FILE: '\(certificate)' and '\(key)' are no certificate and its key")
+                "TLS_CERT_FILE, TLS_KEY_FILE: '\(certificate)' and '\(key)' are not a matching certificate and key")
         }
     }
 

@@ -36,11 +36,11 @@ public struct AMQPError: Error, Sendable, CustomStringConvertible {
         let place = "the certificate of \(address.authority)"
         switch status {
         case AMQP_STATUS_SSL_HOSTNAME_VERIFY_FAILED.rawValue:
-            self.init(.connectionLost, "\(place) is for another host than AMQP_URL says")
+            self.init(.connectionLost, "\(place) does not match the host in AMQP_URL")
         case AMQP_STATUS_SSL_PEER_VERIFY_FAILED.rawValue:
             self.init(
                 .connectionLost,
-                "\(place) is out of date, or signed by no authority of TLS_CA_FILE ('\(address.files.trusted)')")
+                "\(place) has expired, or is not signed by a CA in TLS_CA_FILE ('\(address.files.trusted)')")
         default: return nil
         }
     }

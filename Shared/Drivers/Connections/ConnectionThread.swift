@@ -47,7 +47,7 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
     package init(name: String) {
         var ends: [Int32] = [-1, -1]
         let failedPipe = pipe(&ends)
-        precondition(failedPipe == 0, "cannot make a pipe (errno \(errno))")
+        precondition(failedPipe == 0, "cannot create a pipe (errno \(errno))")
         for end in ends {
             _ = fcntl(end, F_SETFL, O_NONBLOCK)
             _ = fcntl(end, F_SETFD, FD_CLOEXEC)

@@ -40,7 +40,7 @@ public struct ServerURL: Sendable {
         self.scheme = scheme
         let parts = try Login.takenOff(text.dropFirst(scheme.count + 3), usualPort: Self.usualPorts[scheme])
         guard text.unicodeScalars.allSatisfy({ $0.value >= 32 && $0.value != 127 }), !parts.rest.contains(" ") else {
-            throw Invalid("it must not contain blanks or control characters: write them as %20 and so on")
+            throw Invalid("it must not contain spaces or control characters: write them as %20 and so on")
         }
         user = try (parts.login?.user).map(Self.decoded)
         password = try (parts.login?.password).map(Self.decoded)
@@ -103,11 +103,11 @@ public struct ServerURL: Sendable {
         }
         let others = isAddress ? ".:%-_" : ".-_"
         guard !host.isEmpty, host.allSatisfy({ ($0.isASCII && ($0.isLetter || $0.isNumber)) || others.contains($0) })
-        else { throw Invalid("the host is missing, or has characters that no host has") }
+        else { throw Invalid("the host is missing, or contains invalid characters") }
         guard let port else { return (String(host), nil) }
         // Digits only: Swift would also take a sign.
         guard port.allSatisfy({ $0.isASCII && $0.isNumber }), let number = Int(port), 1...65_535 ~= number else {
-            throw Invalid("the port must be a number from 1 to 65535 (an IPv6 address stands in brackets)")
+            throw Invalid("the port must be a number from 1 to 65535 (put an IPv6 address in brackets)")
         }
         return (String(host), number)
     }

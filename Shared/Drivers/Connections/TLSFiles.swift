@@ -40,7 +40,7 @@ public struct TLSFiles: Sendable, Equatable {
         key = try file("TLS_KEY_FILE")
         guard (certificate == nil) == (key == nil) else {
             let missing = key == nil ? "TLS_KEY_FILE" : "TLS_CERT_FILE"
-            throw Wrong(variable: missing, problem: "TLS_CERT_FILE and TLS_KEY_FILE are needed together")
+            throw Wrong(variable: missing, problem: "TLS_CERT_FILE and TLS_KEY_FILE must be set together")
         }
     }
 
@@ -49,6 +49,8 @@ public struct TLSFiles: Sendable, Equatable {
 
     /// A hint for the error message when a server closes the connection right after the handshake.
     public var question: String {
-        certificate == nil ? "is it starting, or does it want a client certificate?" : "does it trust TLS_CERT_FILE?"
+        certificate == nil
+            ? "is the server starting, or does it require a client certificate?"
+            : "does the server trust TLS_CERT_FILE?"
     }
 }

@@ -92,7 +92,7 @@ package final class HTTPClient {
 
     private func expect(_ code: CURLcode) throws(Failure) {
         guard code == CURLE_OK else {
-            throw Failure(description: "a setting of libcurl: \(String(cString: curl_easy_strerror(code)))")
+            throw Failure(description: "can't set a libcurl option: \(String(cString: curl_easy_strerror(code)))")
         }
     }
 }

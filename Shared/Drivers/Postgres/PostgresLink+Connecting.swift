@@ -83,14 +83,15 @@ extension PostgresLink {
     /// The settings that may cause a failure of TLS, to be added to libpq's message.
     private static func hint(on message: String) -> String {
         if message.contains("certificate verify failed") {
-            return ": it is out of date, or signed by no authority of TLS_CA_FILE (or sslrootcert in DATABASE_URL)"
+            return
+                ": the certificate has expired, or is not signed by a CA in TLS_CA_FILE (or sslrootcert in DATABASE_URL)"
         }
-        if message.contains("does not match host name") { return " that DATABASE_URL says" }
+        if message.contains("does not match host name") { return " in DATABASE_URL" }
         let isAboutOurs = ["client certificate", "private key", "certificate required", "unknown ca"]
             .contains { message.contains($0) }
         if isAboutOurs { return " (TLS_CERT_FILE, TLS_KEY_FILE; or sslcert, sslkey in DATABASE_URL)" }
         if message.contains("does not support SSL") {
-            return " (TLS_CA_FILE asks for it; sslmode=disable in DATABASE_URL goes without)"
+            return " (TLS_CA_FILE requires TLS; sslmode=disable in DATABASE_URL turns it off)"
         }
         return message.contains("root certificate file") ? " (TLS_CA_FILE, or sslrootcert in DATABASE_URL)" : ""
     }

@@ -80,7 +80,7 @@ package final class PostgresPool: Sendable {
         }
         if let free { return free }
         let timer = Task.after(waitLimit) {
-            self.giveUp(id, PostgresError(.timedOut, "no connection of the pool became free"))
+            self.giveUp(id, PostgresError(.timedOut, "timed out waiting for a connection from the pool"))
         }
         defer { timer.cancel() }
         return try await withTaskCancellationHandler {

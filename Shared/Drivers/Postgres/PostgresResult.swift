@@ -65,7 +65,7 @@ import Glibc
         // An earlier result of the pipeline has the error.
         case PGRES_PIPELINE_SYNC, PGRES_PIPELINE_ABORTED: return nil
         case PGRES_FATAL_ERROR: break
-        default: return PostgresError(.unexpectedResult, "a statement that is not for this interface, such as COPY")
+        default: return PostgresError(.unexpectedResult, "an unsupported kind of statement, such as COPY")
         }
         let message = field(caramelo_pq_message)
         // Without a SQLSTATE the message is libpq's, not the server's.

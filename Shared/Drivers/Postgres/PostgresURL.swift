@@ -31,7 +31,7 @@ struct PostgresURL {
         // libpq would end the login at the first @, and show the rest of a password as the host.
         let (login, rest) = try Login.takenOff(url.dropFirst(scheme.count), usualPort: 5432, isPostgres: true)
         let isHost = rest.prefix { $0 != "/" && $0 != "?" }.utf8.allSatisfy(Self.isOfHosts)
-        guard isHost else { throw ServerURL.Invalid("the host has characters that no host has") }
+        guard isHost else { throw ServerURL.Invalid("the host contains invalid characters") }
         let marks = "@:/?#[],"
         var text = scheme
         if let login {

@@ -28,7 +28,7 @@ package struct RedisAddress: Sendable, Equatable, CustomStringConvertible {
     package init(url text: String, files: TLSFiles = TLSFiles()) throws(Invalid) {
         let url = try ServerURL(text, schemes: ["redis", "rediss"])
         guard url.options == nil else {
-            throw Invalid("there are no options after ? or # (write them as %3F and %23 in a password)")
+            throw Invalid("options after ? or # are not supported (write them as %3F and %23 in a password)")
         }
         host = url.host
         port = url.port ?? 6379
@@ -40,7 +40,7 @@ package struct RedisAddress: Sendable, Equatable, CustomStringConvertible {
             throw Invalid("before the @ there must be user:password or :password")
         }
         guard url.path.utf8.allSatisfy({ (48...57).contains($0) }), let number = Int("0" + url.path) else {
-            throw Invalid("the database after the / must be a number from 0")
+            throw Invalid("the database after the / must be a non-negative integer")
         }
         database = number
     }

@@ -143,7 +143,7 @@ package actor RedisConnection {
         let hello = try link.run(["HELLO", "2"])
         nextLook = .now + Self.lookInterval
         if hello.elements?.contains(.text("replica")) == true {
-            throw RedisError(.connectionLost, "it is a replica, and the primary is needed")
+            throw RedisError(.connectionLost, "the server is a replica, but the primary is required")
         }
     }
 }

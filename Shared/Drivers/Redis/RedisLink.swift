@@ -18,7 +18,7 @@ import Glibc
     /// Connects, without logging in.
     init(to address: RedisAddress, connectSeconds: Int, commandSeconds: Int) throws(RedisError) {
         caramelo_block_sigpipe()
-        handshakeHint = address.isTLS ? address.files.question : "does it want TLS, by rediss://?"
+        handshakeHint = address.isTLS ? address.files.question : "does the server require TLS (rediss://)?"
         let limit = timeval(tv_sec: connectSeconds, tv_usec: 0)
         guard let opened = unsafe redisConnectWithTimeout(address.host, Int32(address.port), limit) else {
             throw RedisError(.connectionLost, "out of memory")

@@ -12,16 +12,17 @@ import Glibc
     init(on socket: Int32, to address: RedisAddress) throws(RedisError) {
         let context = try unsafe Self.context(address.files)
         defer { unsafe SSL_CTX_free(context) }
-        guard let session = unsafe SSL_new(context) else { throw Self.setupFailure("no TLS session can be made") }
+        guard let session = unsafe SSL_new(context) else { throw Self.setupFailure("can't create a TLS session") }
         unsafe self.session = unsafe session
         // IP addresses are compared with those of the certificate, and may not be sent as the server's name.
         let isName = !address.host.contains(":") && address.host.contains(where: \.isLetter)
         guard unsafe SSL_set_fd(session, socket) == 1, unsafe SSL_set1_host(session, address.host) == 1,
             unsafe !isName || caramelo_ssl_name_host(session, address.host) == 1
-        else { throw Self.setupFailure("no TLS session can be made") }
+        else { throw Self.setupFailure("can't create a TLS session") }
         do throws(RedisError) { _ = try call { unsafe SSL_connect(session) } } catch {
             if let distrust = distrust() { throw distrust }
-            throw error.code == .timedOut ? RedisError(.timedOut, "no answer in TLS, which rediss:// asks for") : error
+            throw error.code == .timedOut
+                ? RedisError(.timedOut, "no reply to the TLS handshake, which rediss:// requires") : error
         }
     }
 
@@ -73,7 +74,7 @@ import Glibc
                 unsafe SSL_CTX_use_PrivateKey_file(context, key, SSL_FILETYPE_PEM) == 1
             else {
                 throw setupFailure(
-                    "TLS_CERT_FILE, TLS_KEY_FILE: '\(certificate)' and '\(key)' are no certificate and its key")
+                    "TLS_CERT_FILE, TLS_KEY_FILE: '\(certificate)' and '\(key)' are not a matching certificate and key")
             }
             return unsafe context
         } catch {
@@ -90,12 +91,12 @@ import Glibc
         switch result {
         case X509_V_OK: return nil
         case X509_V_ERR_HOSTNAME_MISMATCH, X509_V_ERR_IP_ADDRESS_MISMATCH:
-            return RedisError(.connectionLost, "its certificate is for another host than REDIS_URL says")
+            return RedisError(.connectionLost, "its certificate does not match the host in REDIS_URL")
         default:
             let reason = unsafe String(cString: X509_verify_cert_error_string(Int(result)))
             return RedisError(
                 .connectionLost,
-                "its certificate is out of date, or signed by no authority of TLS_CA_FILE (\(reason))")
+                "its certificate has expired, or is not signed by a CA in TLS_CA_FILE (\(reason))")
         }
     }
 
@@ -106,7 +107,7 @@ import Glibc
         let text = unsafe ERR_reason_error_string(code).map { unsafe String(cString: $0) } ?? "TLS failed"
         if text.contains("unexpected eof") { return .hungUp }
         // A server that misses or distrusts our certificate sends an alert, often after the handshake.
-        if text.contains("alert") { return RedisError(.connectionLost, "it refuses us: \(text)") }
-        return RedisError(.connectionLost, "it does not speak TLS, which rediss:// asks for (\(text))")
+        if text.contains("alert") { return RedisError(.connectionLost, "the server refused the connection: \(text)") }
+        return RedisError(.connectionLost, "the server does not support TLS, which rediss:// requires (\(text))")
     }
 }

@@ -71,7 +71,7 @@ actor SMTPConnection {
         if timeouts.isOver { return .interrupted }
         let recipient = mail.to.address
         if recipient.isBeyondASCII, try !hasUTF8() {
-            return .refused(.recipient("the address is not ASCII, and the server does not understand SMTPUTF8"))
+            return .refused(.recipient("the address is not ASCII, and the server does not support SMTPUTF8"))
         }
         let bytes = mail.bytes
         return try again { link throws(SMTPUnavailable) in

@@ -241,7 +241,7 @@ import CarameloCCurl
     /// An option that has no effect, as in a libcurl without TLS, must be an error.
     private func expect(_ code: CURLcode) throws(SMTPUnavailable) {
         guard code == CURLE_OK else {
-            throw SMTPUnavailable("a setting of libcurl: \(unsafe String(cString: curl_easy_strerror(code)))")
+            throw SMTPUnavailable("can't set a libcurl option: \(unsafe String(cString: curl_easy_strerror(code)))")
         }
     }
 }

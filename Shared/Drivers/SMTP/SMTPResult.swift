@@ -40,7 +40,7 @@ package struct SMTPUnavailable: Error, Sendable, CustomStringConvertible {
     /// Whether the whole mail had been sent, so that the server may have taken it.
     package internal(set) var mayHaveArrived = false
 
-    static let silent = SMTPUnavailable("it says nothing, on any connection")
+    static let silent = SMTPUnavailable("the server does not respond on any connection")
 
     init(_ description: String, isClosed: Bool = false) {
         self.description = description

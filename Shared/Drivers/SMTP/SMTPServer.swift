@@ -56,7 +56,7 @@ package struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
     ) throws(Invalid) {
         let url = try ServerURL(text, schemes: ["smtp", "smtps"])
         let isImplicit = url.scheme == "smtps"
-        guard url.path.isEmpty else { throw Invalid("after host and port there must be nothing but ?starttls=…") }
+        guard url.path.isEmpty else { throw Invalid("only ?starttls=… may follow the host and port") }
         host = url.host
         port = url.port ?? (isImplicit ? 465 : 25)
         user = url.user
@@ -64,12 +64,12 @@ package struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
         try Self.checkLogin(url, hasToken: tokenFile != nil)
         let option = try url.options.map(Self.option)
         guard !isImplicit || option == nil else {
-            throw Invalid("smtps:// is encrypted from the start: leave ?starttls= out, or use smtp://")
+            throw Invalid("smtps:// is encrypted from the start: omit ?starttls=, or use smtp://")
         }
         guard user == nil || option != .opportunistic else {
             throw Invalid(
-                "with starttls=opportunistic the password may travel in clear: leave it out, which requires STARTTLS, "
-                    + "or say starttls=never where clear text is meant")
+                "with starttls=opportunistic the password may be sent unencrypted: omit the option to require STARTTLS, "
+                    + "or set starttls=never to allow plain text")
         }
         encryption = isImplicit ? .implicit : option ?? (user == nil ? .opportunistic : .required)
         self.authorities = authorities
@@ -81,7 +81,8 @@ package struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
         let hasUser = url.user?.isEmpty == false
         if hasToken {
             if hasUser, url.password == nil { return }
-            throw Invalid("with a token file it must have a user and no password: smtp://me%40example.com@host:587")
+            throw Invalid(
+                "with a token file, the URL must have a user and no password: smtp://me%40example.com@host:587")
         }
         guard url.user == nil || (hasUser && url.password?.isEmpty == false) else {
             throw Invalid("before the @ there must be user:password (an @ in the user is written as %40)")

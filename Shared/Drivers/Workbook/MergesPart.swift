@@ -25,7 +25,7 @@ final class MergesPart: XMLPart {
         guard name == "mergeCell", let range = attributes["ref"] else { return }
         let corners = range.split(separator: ":").compactMap(CellReference.init)
         guard corners.count == 2, corners[1].row > corners[0].row else { return }
-        if lastRows.count >= Self.limit { throw WorkbookError("it has more merged cells than any list") }
+        if lastRows.count >= Self.limit { throw WorkbookError("it has too many merged cells") }
         lastRows[corners[0]] = corners[1].row
     }
 }

@@ -40,7 +40,7 @@ package final class Workbook {
         try package.read(from: archive)
         guard let main = package.first(ofType: "/officeDocument"), main.hasSuffix(".xml") else {
             throw WorkbookError(
-                "it is no Excel workbook of the kind .xlsx: open it in a spreadsheet and save it as one")
+                "it is not an .xlsx workbook: open it in a spreadsheet program and save it as .xlsx")
         }
         let contents = try ContentsPart(main)
         try contents.read(from: archive)
@@ -64,7 +64,7 @@ package final class Workbook {
     package func open(_ name: String) throws(WorkbookError) {
         guard visibleSheets.contains(name) || hiddenSheets.contains(name) else {
             let names = visibleSheets.map { "'\($0)'" }.joined(separator: ", ")
-            throw WorkbookError("it has no sheet '\(name)', but \(names)")
+            throw WorkbookError("it has no sheet '\(name)', only \(names)")
         }
         guard let path = paths[name] else { throw .damaged("the sheet '\(name)'") }
         let merges = try MergesPart.lastRows(of: path, in: archive)
@@ -99,6 +99,6 @@ package struct WorkbookError: Error, Equatable {
     }
 
     static func damaged(_ part: String) -> WorkbookError {
-        WorkbookError("the workbook is damaged (\(part)): open it in a spreadsheet and save it anew")
+        WorkbookError("the workbook is damaged (\(part)): open it in a spreadsheet program and save it again")
     }
 }

@@ -23,7 +23,7 @@ import Glibc
     final var isDone = false
 
     init(_ name: String) throws(WorkbookError) {
-        guard let parser = unsafe caramelo_xml_parser() else { throw WorkbookError("no memory is left", isLocal: true) }
+        guard let parser = unsafe caramelo_xml_parser() else { throw WorkbookError("out of memory", isLocal: true) }
         unsafe self.parser = parser
         self.name = name
         unsafe XML_SetUserData(parser, Unmanaged.passUnretained(self).toOpaque())
@@ -43,7 +43,7 @@ import Glibc
         }
         unsafe XML_SetStartDoctypeDeclHandler(parser) { context, _, _, _, _ in
             guard let part = unsafe XMLPart.of(context) else { return }
-            part.stop(WorkbookError("\(part.name) in it has a document type declaration, as no spreadsheet writes"))
+            part.stop(WorkbookError("its part \(part.name) has a document type declaration, which is not allowed"))
         }
     }
 
@@ -71,7 +71,7 @@ import Glibc
         repeat {
             let piece = try archive.next()
             size += piece.count
-            if size > limit { throw WorkbookError("\(name) in it is larger than that of any spreadsheet") }
+            if size > limit { throw WorkbookError("its part \(name) is too large") }
             try read(piece)
             if piece.isEmpty { return }
         } while !isDone

@@ -55,7 +55,8 @@ import CarameloCWorkbook
         if isDamaged { throw .damaged(name) }
         unpacked += piece.count
         if unpacked > Self.suspicious && unpacked / 100 > packed || unpacked > Self.largest {
-            throw WorkbookError("\(name) in it is more than 100 times as large as packed, or than 4 GiB: no list is")
+            throw WorkbookError(
+                "its part \(name) expands to more than 100 times its compressed size, or to more than 4 GiB")
         }
         return piece
     }

@@ -60,8 +60,8 @@ package struct BrokerOptions: ParsableArguments, Sendable {
             if case .blocked = error {
                 Output.error.line(
                     """
-                    An alarm of RabbitMQ stops all publishers. Make room on its disk or in its memory, or lower the limit for a \
-                    moment (rabbitmqctl set_disk_free_limit 50MB), and try again.
+                    A RabbitMQ alarm blocks all publishers. Free disk space or memory, or temporarily lower the limit \
+                    (rabbitmqctl set_disk_free_limit 50MB), and try again.
                     """)
             }
             status = ExitCode(error.exitCode)

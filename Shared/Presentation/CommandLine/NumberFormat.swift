@@ -11,6 +11,11 @@ package enum NumberFormat {
         return text
     }
 
+    /// A count with a noun whose plural ends in s: `1 letter`, `1,234 letters`.
+    package static func count(_ number: Int, _ noun: String) -> String {
+        "\(count(number)) \(noun)\(number == 1 ? "" : "s")"
+    }
+
     /// A bar for `value` where `maximum` takes `width` columns. It is empty for 0 only.
     package static func bar(_ value: Int, of maximum: Int, width: Int) -> String {
         guard value > 0, maximum > 0 else { return "" }

@@ -32,16 +32,16 @@ extension Report {
         if let customers { counts.append(("Customers", customers)) }
         var sums: [(String, String)] = [
             ("Still booked, in \(currency)", amount(totalCollected)),
-            ("Taxes among it", amount(taxCollected)),
+            ("Taxes included", amount(taxCollected)),
             ("Discounts", amount(discounts)), ("Cost of candies", amount(candies.cost)),
             ("Loyalty points", NumberFormat.count(loyaltyPoints)),
         ]
         if let sold {
-            sums.append(("Sold, \(NumberFormat.count(sold.count)) bookings", amount(sold.amount)))
+            sums.append(("Sold, \(NumberFormat.count(sold.count, "booking"))", amount(sold.amount)))
         }
         if let refunded {
             sums.append(
-                ("Refunded or exchanged, \(NumberFormat.count(refunded.count)) bookings", amount(refunded.amount)))
+                ("Refunded or exchanged, \(NumberFormat.count(refunded.count, "booking"))", amount(refunded.amount)))
         }
         sums.append(("Revenue", amount(revenue)))
         var table = Table([.text(""), .number(""), .text(""), .text(""), .number("")])
@@ -84,7 +84,7 @@ extension Report {
         guard !rejectionsByCount.isEmpty else { return }
         var table = Table([.text("REJECTED FOR"), .number("REQUESTS"), .text("")])
         for (reason, count) in rejectionsByCount {
-            let note = reason == Self.unknownReason ? "counted without a reason; stats rebuild finds it" : ""
+            let note = reason == Self.unknownReason ? "reason not recorded; stats rebuild restores it" : ""
             table.add([.init(reason.cut(to: 40), .bold), .init(NumberFormat.count(count)), .init(note, .dim)])
         }
         output.line()
@@ -143,6 +143,6 @@ extension Report {
 extension Output {
     /// Warns that the statistics are incomplete, if a reply says that they are being rebuilt.
     package func noteRebuilding(_ rebuilding: Bool?) {
-        if rebuilding == true { line(styled("The figures are being rebuilt, and not complete yet.", .yellow)) }
+        if rebuilding == true { line(styled("The statistics are being rebuilt, and are not complete yet.", .yellow)) }
     }
 }

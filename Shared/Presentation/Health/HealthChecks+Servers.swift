@@ -69,11 +69,11 @@ extension HealthChecks {
         return Finding(
             level: .problem, code: "nobody_replies", service: nil,
             text: say(
-                "the broker works, but no service replies: they are stopped, or wait for a server at their start",
+                "the broker works, but no service replies: they are stopped, or waiting for a server at startup",
                 "el broker funciona, pero ningún servicio responde: están detenidos "
                     + "o esperan un servidor al arrancar"),
             fix: say(
-                "start the services; if they run, their `/readyz` and logs tell what they wait for. "
+                "start the services; if they are running, their `/readyz` and logs show what they wait for. "
                     + "`dead-letter doctor` finds missing queues and bindings, and `bookings broker setup` creates them",
                 "inicie los servicios; si ya corren, su `/readyz` y sus registros dicen qué esperan. "
                     + "`dead-letter doctor` detecta colas y enlaces faltantes, y `bookings broker setup` los crea"))
@@ -95,15 +95,15 @@ extension HealthChecks {
         case .blocked(let why):
             return problem(
                 "broker_blocked",
-                say("the broker takes no messages: \(why)", "el broker no acepta mensajes: \(why)"),
+                say("the broker is not accepting messages: \(why)", "el broker no acepta mensajes: \(why)"),
                 say(
-                    "`rabbitmq-diagnostics alarms` names the alarm. Give it disk space or memory, and delete no queue",
+                    "`rabbitmq-diagnostics alarms` names the alarm. Free disk space or memory, but do not delete queues",
                     "`rabbitmq-diagnostics alarms` nombra la alarma. Dele disco o memoria, y no borre ninguna cola"))
         case .refused(let why):
             return problem(
                 "refused", say("the broker refuses: \(why)", "el broker no lo permite: \(why)"),
                 say(
-                    "check the password and the vhost. Only the users `operator` and `stats` may ask, "
+                    "check the password and the vhost. Only the users `operator` and `stats` may query health, "
                         + "and `bookings broker setup` updates their permissions",
                     "revise la contraseña y el vhost. Solo los usuarios `operator` y `stats` pueden preguntar, "
                         + "y `bookings broker setup` actualiza sus permisos"))

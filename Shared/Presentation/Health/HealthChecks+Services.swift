@@ -40,10 +40,10 @@ extension HealthChecks {
         let hasServer = reporter == .bookingIntake || reporter == .stats
         let server = reporter.flatMap { hasServer ? $0.server(in: words.language) : nil } ?? "RabbitMQ"
         let text = say(
-            "\(service) consumes nothing\(backlog(in: idle)). It is stopped, or waits for \(server) at its start",
+            "\(service) is not consuming\(backlog(in: idle)). It is stopped, or waiting for \(server) at startup",
             "\(service) no consume nada\(backlog(in: idle)). Está detenido, o espera a \(server) al arrancar")
         let fix = say(
-            "start \(service); if it runs, its `/readyz` and its log tell what it waits for",
+            "start \(service); if it is running, its `/readyz` and log show what it waits for",
             "inicie \(service); si ya corre, su `/readyz` y su registro dicen qué espera")
         return Finding(level: .problem, code: "stopped", service: service, text: text, fix: fix)
     }
@@ -67,7 +67,7 @@ extension HealthChecks {
             "\(service) runs, but does not consume \(names)\(backlog(in: idle))",
             "\(service) corre, pero no consume \(names)\(backlog(in: idle))")
         let fix = say(
-            "its `/readyz` and its log tell why; if they don't, restart \(service)",
+            "check its `/readyz` and its log; if they show no cause, restart \(service)",
             "su `/readyz` y su registro dicen por qué; si no, reinicie \(service)")
         return Finding(level: .problem, code: "no_consumer", service: service, text: text, fix: fix)
     }
@@ -91,7 +91,7 @@ extension HealthChecks {
             "the step \(name) has a backlog of \(words.count(messages)) messages",
             "el paso \(name) tiene \(words.count(messages)) mensajes acumulados")
         let fix = say(
-            "nothing, if it shrinks; otherwise run more replicas of \(step.service)",
+            "none if the backlog is shrinking; otherwise run more replicas of \(step.service)",
             "nada, si disminuyen; si no, agregue réplicas de \(step.service)")
         return Finding(level: .note, code: "backlog", service: step.service, text: text, fix: fix)
     }

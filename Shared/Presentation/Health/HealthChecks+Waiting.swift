@@ -41,7 +41,7 @@ extension HealthChecks {
     }
 
     private var workedOff: String {
-        say("nothing: the backlog is being processed", "nada: lo acumulado se está procesando")
+        say("none: the backlog is being processed", "nada: lo acumulado se está procesando")
     }
 
     private var overdueBooking: Finding? {
@@ -59,7 +59,7 @@ extension HealthChecks {
                     "resuelva primero precios y confirmación; luego continúa sola")
             } else {
                 say(
-                    "`bookings status \(id)` tells what it waits for. Replay its dead letter, if it has one. "
+                    "`bookings status \(id)` shows what it waits for. Replay its dead letter, if it has one. "
                         + "A lost message is sent again after two minutes",
                     "`bookings status \(id)` dice qué espera. Si tiene un mensaje fallido, reenvíelo. "
                         + "Un mensaje perdido se envía de nuevo a los dos minutos")
@@ -94,7 +94,7 @@ extension HealthChecks {
             ? say("1 dead letter is open", "hay 1 mensaje fallido abierto")
             : say("\(words.count(count)) dead letters are open", "hay \(words.count(count)) mensajes fallidos abiertos")
         let fix = say(
-            "`dead-letter summary` tells what has failed and why; replay or discard each",
+            "`dead-letter summary` shows what failed and why; replay or discard the letters",
             "`dead-letter summary` dice qué falló y por qué; reenvíe o descarte cada uno")
         return Finding(level: .note, code: "open_letters", service: nil, text: text, fix: fix)
     }
@@ -112,7 +112,7 @@ extension HealthChecks {
         guard let filled = filled(retryQueues) else { return nil }
         let text = say("messages wait for a retry: \(filled)", "hay mensajes por reintentar: \(filled)")
         let fix = say(
-            "they are retried automatically; `message failed` in the services' logs has the error",
+            "they are retried automatically; `message failed` in the services' logs shows the error",
             "se reintentan solos; `message failed` en los registros de los servicios indica el error")
         return Finding(level: .note, code: "retries", service: nil, text: text, fix: fix)
     }

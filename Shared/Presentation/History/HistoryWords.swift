@@ -71,7 +71,7 @@ package struct HistoryWords {
         case nil: return say("It has been waiting\(time).", "Está en espera\(time).")
         case "price":
             return say(
-                "It has been waiting\(time) for its price, from the service pricing.",
+                "It has been waiting\(time) for its price from the pricing service.",
                 "Espera su precio, del servicio pricing,\(time).")
         case let other?: return say("It has been waiting\(time) for \(other).", "Espera \(other)\(time).")
         }

@@ -20,6 +20,11 @@ package struct Words: Sendable {
         return isSpanish ? text.replacing(",", with: ".") : text
     }
 
+    /// A count with a noun whose plural ends in s in both languages: `1 booking`, in Spanish `2 reservas`.
+    package func count(_ number: Int, _ english: String, _ spanish: String) -> String {
+        "\(count(number)) \(isSpanish ? spanish : english)\(number == 1 ? "" : "s")"
+    }
+
     /// `EUR 1,234.50`, in Spanish `EUR 1.234,50`. Colombian pesos are rounded: `$1,234`, in Spanish `$ 1.234`.
     package func amount(_ hundredths: Int) -> String {
         currency.write(hundredths, isSpanish ? .spanish : .english, isShort: true, space: "\u{a0}", minus: "−")

@@ -19,7 +19,7 @@ extension WebSite {
             return logInPage(
                 visit,
                 problem: visit.say(
-                    "Say who you are, in at most 100 characters.", "Diga quién es, en 100 caracteres o menos."),
+                    "Enter your name, in at most 100 characters.", "Diga quién es, en 100 caracteres o menos."),
                 status: .badRequest)
         }
         do throws(Gatekeeper.Refusal) {
@@ -31,9 +31,9 @@ extension WebSite {
             return response
         } catch {
             guard case .wrongToken = error else { throw error }
-            service.logger.warning("a wrong token", metadata: ["address": "\(visit.address)"])
+            service.logger.warning("login with a wrong token", metadata: ["address": "\(visit.address)"])
             return logInPage(
-                visit, problem: visit.say("That is not the token.", "Esa no es la clave."), status: .unauthorized)
+                visit, problem: visit.say("The token is incorrect.", "Esa no es la clave."), status: .unauthorized)
         }
     }
 
@@ -49,7 +49,7 @@ extension WebSite {
         guard gatekeeper.hasToken else {
             return visit.notice(
                 "HTTP_ADMIN_TOKEN is not set", .forbidden,
-                ["There is nothing to log in with: set HTTP_ADMIN_TOKEN in the environment of \(service.name)."])
+                ["Login is disabled: set HTTP_ADMIN_TOKEN in the environment of \(service.name)."])
         }
         let title = visit.say("Log in", "Iniciar sesión")
         return visit.page(title, status) {
@@ -57,7 +57,7 @@ extension WebSite {
                 tag("h1") { title }
                 tag("p", ["class": "quiet"]) {
                     visit.say(
-                        "What you do is put on record under your name.", "Lo que haga queda registrado con su nombre.")
+                        "Your actions are recorded under your name.", "Lo que haga queda registrado con su nombre.")
                 }
                 if let problem { alert(problem) }
                 tag("form", ["method": "post", "action": "/login", "class": "stack"]) {

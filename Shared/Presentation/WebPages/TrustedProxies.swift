@@ -11,7 +11,7 @@ struct TrustedProxies: Sendable {
         let header = settings.text("HTTP_USER_HEADER", default: "").trimmed.lowercased()
         userHeader = header.isEmpty ? nil : header
         guard header.isEmpty || !settings.text(variable, default: "").isEmpty else {
-            throw WrongSetting("HTTP_USER_HEADER", "it counts from \(variable) only, and there are none")
+            throw WrongSetting("HTTP_USER_HEADER", "requires \(variable), which is not set")
         }
         networks = try settings.text(variable, default: "").split(separator: ",").map { text throws(WrongSetting) in
             let parts = String(text).trimmed.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)

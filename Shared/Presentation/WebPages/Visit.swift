@@ -111,7 +111,7 @@ package struct Visit: Sendable {
                     "span",
                     [
                         "title": say(
-                            "What you do is put on record under this name",
+                            "Your actions are recorded under this name",
                             "Lo que haga queda registrado con este nombre")
                     ]
                 ) { name }
@@ -144,7 +144,7 @@ package struct Visit: Sendable {
                 tag("h1") { title }
                 for paragraph in paragraphs { tag("p") { paragraph } }
                 if !list.isEmpty { tag("ul") { for item in list { tag("li") { item } } } }
-                tag("p") { link(say("To the start", "Al inicio"), "/") }
+                tag("p") { link(say("Home page", "Al inicio"), "/") }
             }
         }
     }

@@ -92,7 +92,9 @@ package struct WebSite: Sendable {
             try check(visit.visitor, need)
             if request.method == "POST" {
                 visit.form = try await form(of: request, visit.visitor, need)
-                if need == .change, visit.author == nil { throw CommandReply.wrong("by", "is missing: who does it?") }
+                if need == .change, visit.author == nil {
+                    throw CommandReply.wrong("by", "is missing: the action is recorded under this name")
+                }
             }
             response = try await answer(visit, route.handler)
         } catch Gatekeeper.Refusal.noSession where route.isDownload {
@@ -176,7 +178,7 @@ package struct WebSite: Sendable {
             service.logger.error("a page failed", metadata: ["page": "\(request.path)", "error": "\(error)"])
             return visit.notice(
                 visit.say("Something went wrong", "Algo salió mal"), .internalServerError,
-                [visit.say("The service's log says what.", "El registro del servicio dice qué.")])
+                [visit.say("See the service's log for details.", "Consulte los detalles en el registro del servicio.")])
         }
     }
 
@@ -184,12 +186,13 @@ package struct WebSite: Sendable {
         let (title, status): (String, Response.Status) =
             switch reply.code {
             case .notFound: ("Not found", .notFound)
-            case .wrongState: ("That can't be done", .conflict)
-            default: ("That can't be done", .badRequest)
+            case .wrongState: ("The action is not possible", .conflict)
+            default: ("The action is not possible", .badRequest)
             }
         let problems = reply.problems?.map(\.inWords) ?? []
         return visit.notice(
-            title, status, problems.isEmpty ? [reply.detail?.sentence ?? "It was refused."] : [], list: problems)
+            title, status, problems.isEmpty ? [reply.detail?.sentence ?? "The request was refused."] : [],
+            list: problems)
     }
 
     private func explain(_ refusal: Gatekeeper.Refusal, _ visit: Visit, _ request: Request) -> Response {

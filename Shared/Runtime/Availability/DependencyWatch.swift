@@ -62,7 +62,7 @@ struct DependencyWatch: Sendable {
         guard consumer.workload.isWithdrawn, consumer.workload.batches.isEmpty else { return }
         consumer.workload.isWithdrawn = false
         service.health.report(consumer.queue, nil)
-        service.logger.info("consuming again", metadata: ["queue": "\(consumer.queue)"])
+        service.logger.info("consuming resumed", metadata: ["queue": "\(consumer.queue)"])
         consumer.connection.performLater { role, connection throws(AMQPError) in try role.start(on: &connection) }
     }
 }

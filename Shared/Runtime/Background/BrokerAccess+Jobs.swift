@@ -56,8 +56,8 @@ extension BrokerAccess {
         if hidden.isEmpty { return }
         service.logger.warning(
             """
-            the broker does not let this user look for some queues, so nobody notices here when one is missing \
-            or full, and reconciliation pauses: run `bookings broker setup`
+            this broker user may not check some queues, so missing or full queues are not detected and \
+            reconciliation is paused: run `bookings broker setup`
             """, metadata: ["queues": "\(hidden.joined(separator: " "))"])
     }
 }

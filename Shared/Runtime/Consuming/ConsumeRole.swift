@@ -180,7 +180,7 @@ struct ConsumeRole: ConnectionRole {
                 channelClosed()
             case .reconnect:
                 try acknowledge(on: &connection)
-                throw AMQPError(.connectionLost, "fewer messages of '\(queue)' are taken ahead, since they are large")
+                throw AMQPError(.connectionLost, "reduced the prefetch of '\(queue)', because its messages are large")
             }
         }
     }

@@ -126,7 +126,7 @@ struct Consumers: Service, CustomStringConvertible {
         try await gracefulShutdown()
         try await Task.sleep(for: Self.drainTimeout)
         // Nothing is lost: the broker requeues unacknowledged messages when the connection closes.
-        service.logger.warning("stopped with work in hand, which goes back to its queues")
+        service.logger.warning("stopped with unfinished messages, which return to their queues")
         _exit(0)
     }
 }

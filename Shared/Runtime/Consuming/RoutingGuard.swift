@@ -38,11 +38,12 @@ extension TopologyDeclaration {
             return .deadLetter(
                 reason: DeadLetterReason.wrongRoutingKey,
                 detail:
-                    "it is no command: the broker has moved an answer or an event here from a queue of somebody's own")
+                    "not a command: the broker has dead-lettered a reply or an event here from another application's queue"
+            )
         }
         let detail = """
-            the queue is not bound for the routing key '\(delivery.routingKey)': it came by the header CC or BCC, or by a \
-            binding that is none of ours
+            the queue is not bound for the routing key '\(delivery.routingKey)': the message was routed by a \
+            CC or BCC header, or by a binding that Caramelo does not declare
             """
         return .deadLetter(reason: DeadLetterReason.wrongRoutingKey, detail: detail)
     }

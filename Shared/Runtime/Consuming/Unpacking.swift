@@ -40,17 +40,17 @@ package enum Unpacking {
             } else {
                 // The largest window is 15; 32 more lets zlib tell gzip from deflate by the first bytes.
                 guard let contents = try inflate(body, windowBits: 15 + 32) else {
-                    throw Failure(description: "it \(layer.kind), and damaged or cut off")
+                    throw Failure(description: "the body \(layer.kind), but is damaged or truncated")
                 }
                 body = contents
             }
             guard body.count <= Contract.maximumBodySize else { throw tooLarge }
         }
-        throw Failure(description: "it was wrapped more than \(maxLayers) times")
+        throw Failure(description: "the body is wrapped more than \(maxLayers) times")
     }
 
     private static let tooLarge = Failure(
-        description: "the message in it is larger than \(Contract.maximumBodySize) bytes")
+        description: "the unpacked message is larger than \(Contract.maximumBodySize) bytes")
 
     /// Decompresses raw deflate, which has no header to recognise it by.
     private static func bare(_ body: [UInt8]) -> [UInt8]? {

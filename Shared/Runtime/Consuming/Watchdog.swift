@@ -29,7 +29,7 @@ final class Watchdog: Sendable {
 extension ServiceContext {
     /// Ends the process with status 70, for the supervisor to restart it.
     func giveUp(_ why: String) -> Never {
-        logger.critical("ending, to be started anew: \(why)")
+        logger.critical("exiting so that the service is restarted: \(why)")
         _exit(70)
     }
 }

@@ -37,12 +37,12 @@ final class Quarantine: Sendable {
     func admit(_ deliveries: [Delivery]) -> [OutgoingMessage] {
         guard Topology.isGuarded(deliveries[0].queue) else {
             service.logger.info(
-                "messages that came back \(Self.maxReturns) times and more are published anew",
+                "republishing messages that were requeued at least \(Self.maxReturns) times",
                 metadata: ["queue": "\(deliveries[0].queue)", "count": "\(deliveries.count)"])
             return deliveries.map(\.renewed)
         }
         service.logger.warning(
-            "messages that came back \(Self.maxReturns) times and more are handled apart",
+            "quarantining messages that were requeued at least \(Self.maxReturns) times",
             metadata: ["queue": "\(deliveries[0].queue)", "count": "\(deliveries.count)"])
         service.telemetry.quarantined(deliveries[0].queue, deliveries.count)
         wake()

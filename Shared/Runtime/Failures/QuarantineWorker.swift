@@ -162,7 +162,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
     private func startAgain(_ delivery: Delivery) -> OutgoingMessage {
         guard delivery.starts < Self.maxStarts else {
             let detail = """
-                its consumer died, hung or lost its connection over it \(delivery.starts) times in quarantine, after \
+                the consumer crashed, hung or lost its connection \(delivery.starts) times in quarantine, after \
                 \(Quarantine.maxReturns) returns to its queue
                 """
             let verdict = Verdict.deadLetter(reason: DeadLetterReason.killedConsumer, detail: detail)

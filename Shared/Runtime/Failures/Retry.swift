@@ -18,7 +18,7 @@ extension Delivery {
     /// The copy of a redelivered message would look like a new one, although an earlier consumer may have stored its
     /// effect without publishing the events. Only an attempt can record that, so such a message is given one, once.
     func setAside(for delay: RetryLadder.Rung) -> OutgoingMessage {
-        let next = isRedelivered && attempts == 0 ? failed("set aside after a redelivery") : copy
+        let next = isRedelivered && attempts == 0 ? failed("delayed after a redelivery") : copy
         return OutgoingMessage(to: delay.name, routingKey: queue, message: next.fitting)
     }
 

@@ -22,7 +22,7 @@ package struct Received<Message: Sendable>: Sendable {
 
     /// The same, with `not_found` for nil.
     package func reply(ifFound body: (some Encodable)?) -> Verdict {
-        body.map { reply($0) } ?? reply(CommandReply.failed(.notFound, "there is none of that name"))
+        body.map { reply($0) } ?? reply(CommandReply.failed(.notFound, "nothing matches the query"))
     }
 }
 

@@ -91,7 +91,7 @@ final class HTTPServer: Service {
             defer { answered.withLock { $0 -= 1 } }
             let response =
                 if !isReadable {
-                    Response(.badRequest, text: "this is no HTTP, or its headers are too large\n")
+                    Response(.badRequest, text: "the request is not valid HTTP, or its headers are too large\n")
                 } else if let refusal = request.head.refusal {
                     refusal
                 } else if isOneTooMany, !Self.probes.contains(request.path) {

@@ -21,16 +21,18 @@ extension HTTPRequestHead {
     ///
     /// A request without `Host` is served, for scripts that write their requests by hand.
     var refusal: Response? {
-        if headers["host"].count > 1 { return Response(.badRequest, text: "there is more than one Host\n") }
+        if headers["host"].count > 1 {
+            return Response(.badRequest, text: "the request has more than one Host header\n")
+        }
         let codings = members(of: "transfer-encoding")
         if !codings.isEmpty, !isAtLeastHTTP11 {
-            return Response(.badRequest, text: "HTTP/1.0 has no Transfer-Encoding\n")
+            return Response(.badRequest, text: "HTTP/1.0 does not support Transfer-Encoding\n")
         }
         if codings.contains(where: { $0 != "chunked" }) {
-            return Response(.notImplemented, text: "the only Transfer-Encoding here is chunked\n")
+            return Response(.notImplemented, text: "the only supported Transfer-Encoding is chunked\n")
         }
         if expectations.contains(where: { $0 != "100-continue" }) {
-            return Response(.expectationFailed, text: "the only Expect here is 100-continue\n")
+            return Response(.expectationFailed, text: "the only supported Expect value is 100-continue\n")
         }
         return nil
     }

@@ -45,7 +45,7 @@ package struct Response: Sendable {
     /// Refuses a method at a path that has others.
     package static func methodNotAllowed(allowed: [String]) -> Response {
         let list = allowed.joined(separator: ", ")
-        return Response(.methodNotAllowed, ["Allow": list], text: "the methods here are \(list)\n")
+        return Response(.methodNotAllowed, ["Allow": list], text: "allowed methods: \(list)\n")
     }
 
     /// Sends it in the form that the request's version and method need. For HEAD no piece is made.

@@ -127,7 +127,7 @@ package struct Publisher: Sendable {
     private func declareAgain(after message: Publication, _ why: String) async throws {
         let topology = service.topology
         service.logger.error(
-            "unroutable: \(topology.topology.isOperators ? "a binding is missing" : "the topology is declared again")",
+            "unroutable: \(topology.topology.isOperators ? "a binding is missing" : "redeclaring the topology")",
             metadata: ["exchange": "\(message.exchange)", "routing_key": "\(message.routingKey)", "error": "\(why)"])
         try await Task.sleep(for: TopologyDeclaration.redeclareDelay)
         await connection.perform { _, connection throws(AMQPError) in

@@ -29,7 +29,7 @@ final class RefusalLog: Sendable {
             .increment()
         guard isNew else { return }
         logger.warning(
-            "the broker refuses messages: a queue that is bound for them is full or has no leader",
+            "the broker refuses messages: a destination queue is full or has no leader",
             metadata: ["exchange": "\(exchange)", "routing_key": "\(message.routingKey)"])
     }
 

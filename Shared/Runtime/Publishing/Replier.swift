@@ -27,9 +27,9 @@ package final class Replier: Sendable {
     package func send(_ replies: [Reply]) {
         for reply in replies {
             if service.topology.topology.owns(queue: reply.address) {
-                drop(to: reply.address, "it names a queue of ours")
+                drop(to: reply.address, "reply_to names one of Caramelo's queues")
             } else if reply.address.utf8.count > 255 {
-                drop(to: reply.address, "it is longer than 255 bytes")
+                drop(to: reply.address, "reply_to is longer than 255 bytes")
             } else {
                 enqueue(reply.publication(by: service.name))
             }

@@ -27,7 +27,7 @@ extension ServiceContext {
                 health.report("\(name) blocked", "the broker has an alarm: \(reason)")
                 telemetry.blocked(name, true)
             case .unblocked:
-                logger.info("the broker's alarm is over")
+                logger.info("the broker's alarm has cleared")
                 health.report("\(name) blocked", nil)
                 telemetry.blocked(name, false)
             }

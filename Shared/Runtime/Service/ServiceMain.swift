@@ -41,7 +41,7 @@ package struct ServiceContext: Sendable {
             Topology(ladder: retrySchedule, isOperators: settings.checksTopology), missing: missing)
         // The main process has logged this already.
         for wrong in tracing.ignored where !QuarantineWorker.isThisProcess {
-            logger.warning("a setting of tracing can't be used", metadata: ["setting": "\(wrong)"])
+            logger.warning("invalid tracing setting", metadata: ["setting": "\(wrong)"])
         }
         // The child process traces nothing itself: messages keep the context that they came with.
         let collector = QuarantineWorker.isThisProcess ? nil : tracing.collector
@@ -141,7 +141,7 @@ package func runService(
         } catch {
             // Only the operations port can fail: the consumers don't throw.
             let isPort = [EADDRINUSE, EACCES].contains((error as? IOError)?.errnoCode)
-            throw WrongSetting(isPort ? "HTTP_PORT" : "HTTP_HOST", "can't listen there: \(error)")
+            throw WrongSetting(isPort ? "HTTP_PORT" : "HTTP_HOST", "can't listen on this address: \(error)")
         }
         context.logger.info("stopped")
         // Use `_exit`, here and elsewhere: `exit` runs the libraries' clean-up while other threads still use them.

@@ -65,7 +65,7 @@ package struct Settings: Sendable {
         let level = Self.read(environment, "LOG_LEVEL") ?? "info"
         guard let logLevel = Logger.Level(rawValue: level.lowercased()) else {
             let known = Logger.Level.allCases.map(\.rawValue).joined(separator: ", ")
-            throw WrongSetting("LOG_LEVEL", "'\(level)' is none of \(known)")
+            throw WrongSetting("LOG_LEVEL", "'\(level)' is not one of \(known)")
         }
         self.logLevel = logLevel
         logsJSON = try Self.choice(environment, "LOG_FORMAT", ["text", "json"]) == 1

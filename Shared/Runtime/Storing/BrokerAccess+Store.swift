@@ -75,7 +75,7 @@ extension BrokerConnection<ConsumeRole> {
             guard role.machine.isSubscribed else { return false }
             let counts = try connection.look(at: role.queue, channel: role.machine.channel)
             if counts?.consumers == 0, role.machine.term == nil {
-                throw AMQPError(.connectionLost, "the node does not reach '\(role.queue)'")
+                throw AMQPError(.connectionLost, "the broker node can't reach '\(role.queue)'")
             }
             return counts?.consumers ?? 0 > 0
         } ?? false

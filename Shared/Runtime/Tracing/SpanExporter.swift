@@ -77,7 +77,8 @@ final class SpanExporter: Service {
                 refused.increment(by: rejected)
                 if rejected > 0 || !message.isEmpty {
                     logger.warning(
-                        rejected > 0 ? "the collector rejects spans" : "the collector has taken all spans, and says",
+                        rejected > 0
+                            ? "the collector rejects spans" : "the collector accepted all spans with a warning",
                         metadata: ["rejected": "\(rejected)", "message": "\(message.prefix(500))"])
                 }
             case .refused(let why):

@@ -36,11 +36,11 @@ struct TracingVariables {
         if text.isEmpty { return nil }
         do throws(ServerURL.Invalid) {
             if text.lowercased().hasPrefix("https://") {
-                throw ServerURL.Invalid("TLS is not supported: send to a collector on this node, which passes it on")
+                throw ServerURL.Invalid("TLS is not supported: use a local collector that forwards the spans")
             }
             let url = try ServerURL(text, schemes: ["http"])
             guard url.user == nil, url.options == nil else {
-                throw ServerURL.Invalid("it must have neither a login nor options")
+                throw ServerURL.Invalid("the URL must not contain credentials or a query")
             }
             let needsSlash = !path.isEmpty && !url.path.isEmpty && !url.path.hasSuffix("/")
             return Collector(
@@ -60,7 +60,7 @@ struct TracingVariables {
             name.utf8.allSatisfy(Self.isOfToken) && value.utf8.allSatisfy { (0x20...0x7E).contains($0) }
         }
         if areRight { return pairs }
-        ignore(variable, "a name or value has characters that no header has")
+        ignore(variable, "a name or value contains characters that are not allowed in a header")
         return nil
     }
 
@@ -83,7 +83,7 @@ struct TracingVariables {
         for pair in text.split(separator: ",") {
             let parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             guard parts.count == 2, !parts[0].isEmpty, let value = try? ServerURL.decoded(parts[1]) else {
-                ignore(variable, "\(isSecret ? "a part of it" : "'\(pair)'") is not of the form name=value")
+                ignore(variable, "\(isSecret ? "an entry" : "'\(pair)'") is not of the form name=value")
                 return nil
             }
             pairs.append((String(parts[0]), value))

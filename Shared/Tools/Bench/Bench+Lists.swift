@@ -15,7 +15,7 @@ extension Bench {
         init(list text: String) throws {
             list = try text.split(separator: ",", omittingEmptySubsequences: false).map { part in
                 guard let kind = LoadKind(rawValue: String(part)) else {
-                    throw ValidationError("'\(part)' is no kind; there are \(Self.names)")
+                    throw ValidationError("'\(part)' is not a kind; valid kinds: \(Self.names)")
                 }
                 return kind
             }
@@ -30,7 +30,7 @@ extension Bench.Rates {
         perSecond = try parts.map { part in
             guard let rate = Int(part), 1...100_000 ~= rate else {
                 throw ValidationError(
-                    "'\(part)' is no rate; it takes whole numbers from 1 to 100000, such as 100,500, or none")
+                    "'\(part)' is not a rate; use whole numbers from 1 to 100000, such as 100,500, or none")
             }
             return rate
         }

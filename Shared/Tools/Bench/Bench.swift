@@ -13,7 +13,7 @@ struct Bench: LongRun {
         abstract: "Measures the throughput and latency of bookings, and the resources they need.",
         discussion: """
             It starts its own services with their default settings on private servers. First it sends several rounds of commands \
-            as fast as the broker confirms them, then commands at the given --rates. At last it measures how fast each service \
+            as fast as the broker confirms them, then commands at the given --rates. Finally it measures how fast each service \
             starts while messages wait for it.
 
             By default it sends a shop's day: seats on flights, families, changes and cancellations, all of them answered \
@@ -101,10 +101,10 @@ struct Bench: LongRun {
     var cores: Double?
     @Option(
         help: ArgumentHelp(
-            "The broker of services that already run (- reads the URL from standard input). All its flights and bookings are cancelled at the end.",
+            "The broker of a running installation (- reads the URL from standard input). All its flights and bookings are cancelled at the end.",
             valueName: "url"))
     var against: String?
-    @Flag(help: "With --against: confirm that it may make bookings there.")
+    @Flag(help: "With --against: confirm that the run may create bookings there.")
     var yes = false
     @Flag(help: "Print the results as JSON; progress goes to standard error.")
     var json = false
@@ -149,13 +149,13 @@ struct Bench: LongRun {
         let isPrivate = raw || why || hasExtras || stored > 0 || replicas > 1
         guard against == nil || !isPrivate else {
             throw ValidationError(
-                "--against only sends load: leave --raw, --why, --backlog, --mails, --flights, --stored and --replicas out."
+                "--against only sends load: omit --raw, --why, --backlog, --mails, --flights, --stored and --replicas."
             )
         }
-        guard against != nil || !yes else { throw ValidationError("--yes belongs to --against.") }
+        guard against != nil || !yes else { throw ValidationError("--yes requires --against.") }
         guard !why || !rates.perSecond.isEmpty else { throw ValidationError("--why needs one rate in --rates.") }
         guard !why || kinds == nil && !allKinds && mails == nil && flights == nil else {
-            throw ValidationError("--why sends plain requests: leave --kinds, --all-kinds, --mails and --flights out.")
+            throw ValidationError("--why sends plain requests: omit --kinds, --all-kinds, --mails and --flights.")
         }
         let hasWork = rounds > 0 || !rates.perSecond.isEmpty || against == nil && (hasExtras || starts > 0)
         guard hasWork else { throw ValidationError("--rounds 0 and --rates none leave nothing to do.") }

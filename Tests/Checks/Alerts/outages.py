@@ -40,7 +40,7 @@ def broker_down(system):
 
 def scaled_to_zero(system):
     system.remove("pricing")
-    yield 'alertname="CarameloServiceMissing",service="pricing"', "pricing consumes nothing"
+    yield 'alertname="CarameloServiceMissing",service="pricing"', "pricing is not consuming"
     system.deploy("pricing")
 
 

@@ -73,7 +73,7 @@ def test_is_silent_on_a_busy_broker_and_finds_faults_that_setup_repairs(broker, 
     wait_for_findings(broker, {})
 
     broker.publish("retry.5s", "missing")
-    wait_for_findings(broker, {"queue retry.5s": "can't leave"})
+    wait_for_findings(broker, {"queue retry.5s": "can't be dead-lettered"})
 
 
 def test_shared_broker_fails_only_for_what_the_operator_can_repair(broker, traffic):
@@ -85,12 +85,12 @@ def test_shared_broker_fails_only_for_what_the_operator_can_repair(broker, traff
     for name in "retry.invoices", "pricing.competitors", "invoices.outcomes":
         broker.api("PUT", "queues", VHOST, name, durable=True, arguments={"x-dead-letter-exchange": "nowhere"})
     broker.api("PUT", "policies", VHOST, "provider", pattern=".*", priority=1, definition={"max-length-bytes": 1000})
-    eventually(lambda: "queue shop-8.outcomes is under policy provider" in doctor(broker).stdout, "the outcomes' limit is found")
+    eventually(lambda: "queue shop-8.outcomes is affected by policy provider" in doctor(broker).stdout, "the outcomes' limit is found")
 
     broker.bookings(*SETUP, "--policy-priority", "2")
     broker.bookings("publisher", "add", "shop-9")
     broker.api("PUT", "operator-policies", VHOST, "plan", pattern=".*", definition={"max-length": 500_000})
-    eventually(lambda: "Warning: The queue pricing.accepted is under" in doctor(broker).stdout, "the provider's limit is named")
+    eventually(lambda: "Warning: The queue pricing.accepted is affected by" in doctor(broker).stdout, "the provider's limit is named")
     wait_for_findings(broker, {})
     eventually(lambda: {queue["name"] for queue in broker.api("GET", "queues", VHOST) if not str(queue.get("policy")).startswith("caramelo-")}
                <= {"theirs", "retry.invoices", "pricing.competitors", "invoices.outcomes"},

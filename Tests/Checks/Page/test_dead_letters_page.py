@@ -56,7 +56,7 @@ def test_login_and_logout(browser, token):
     browser.fill("Your name", "Ana")
     browser.fill("Token", "not the token")
     browser.press("Log in")
-    assert "not the token" in browser.text()
+    assert "The token is incorrect." in browser.text()
     browser.fill("Token", token)
     browser.press("Log in")
     assert browser.path() == "/" and "Ana" in browser.text()
@@ -82,10 +82,10 @@ def test_edit_and_replay(browser, letters, confirming):
     browser.type(text.replace('"nine"', "9"))
     browser.press("Check")
     assert browser.run(DIFF) == CORRECTION
-    assert "It is a valid booking.request" in browser.text()
+    assert "The body is a valid booking.request" in browser.text()
     browser.assert_readable("diff")
     browser.fill("Why", "a number was meant")
-    browser.press("Keep it")
+    browser.press("Save")
     assert "edited by Ana" in browser.text() and "a number was meant" in browser.text()
     browser.assert_readable("edited")
     set_field(browser, letters, 1)
@@ -103,7 +103,7 @@ def set_field(browser, letters, number: int) -> None:
     browser.fill("Or set a field", "passenger_age=9")
     browser.press("Check")
     assert browser.run(DIFF) == CORRECTION
-    browser.press("Keep it")
+    browser.press("Save")
     assert "edited by Ana" in browser.text()
 
 
@@ -113,7 +113,7 @@ def edit_all(browser, letters, count: int) -> None:
     assert f"Edit {BROKEN} letters" in browser.text()
     browser.assert_readable("change")
     browser.press("Preview")
-    assert "Say what is to be changed." in browser.text()
+    assert "Specify a change." in browser.text()
     for value, outcome in (("nobody", "Nothing would be changed"), ("9", f"{count} letters would be changed, {count} of them valid")):
         browser.fill("Set", f"passenger_age={value}")
         browser.press("Preview")
@@ -131,7 +131,7 @@ def edit_all(browser, letters, count: int) -> None:
     assert f"{count} letters restored" in browser.text()
     letters.find("passenger_age")
     browser.press("Edit these…")
-    browser.tab_to("A program in jq")
+    browser.tab_to("jq program")
     browser.key("Enter")
     browser.fill("Program", ".passenger_age = ")
     browser.press("Preview")
@@ -186,7 +186,7 @@ def test_letters_that_fail_again_stop_a_replay_and_can_be_discarded(browser, let
     browser.press("Replay these…")
     browser.press(f"Replay {USELESS} letters")
     browser.until("document.querySelector('h1 .badge').innerText == 'stopped'")
-    assert f"1 failed again. {USELESS - 1} letters were not sent." in browser.text()
+    assert f"1 failed again. {USELESS - 1} letters not sent." in browser.text()
     browser.assert_readable("stopped")
     browser.press("Resume")
     browser.until("document.querySelector('h1 .badge').innerText == 'stopped'")
@@ -194,7 +194,7 @@ def test_letters_that_fail_again_stop_a_replay_and_can_be_discarded(browser, let
     letters.find("<script>")
     browser.tab_to(browser.run("document.querySelector('td.tick input').getAttribute('aria-label')"))
     browser.key(" ")
-    browser.press("Discard the ticked…")
+    browser.press("Discard selected…")
     assert "Discard 1 letter" in browser.text()
     browser.assert_readable("discard")
     browser.tab_to("Why")
@@ -212,9 +212,9 @@ def test_import_refuses_what_is_no_letter(browser, letters):
     browser.expected_complaints.append(f"status of 400 (Bad Request) {browser.url}/import")
     browser.open("/import")
     browser.assert_readable("import")
-    browser.fill("Or lines", "no letter")
+    browser.fill("Or paste lines", "no letter")
     browser.press("Import")
-    assert "none was imported" in browser.text()
+    assert "nothing was imported" in browser.text()
 
 
 @pytest.mark.parametrize("source", ["clipboard", "file"])
@@ -225,7 +225,7 @@ def test_import_of_an_export(browser, letters, tmp_path, source):
     browser.open("/letters")
     browser.press("Import…")
     if source == "clipboard":
-        browser.fill("Or lines", json.dumps(letter))
+        browser.fill("Or paste lines", json.dumps(letter))
     else:
         (tmp_path / "letters.jsonl").write_text(json.dumps(letter) + "\n")
         browser.choose("#f-file", tmp_path / "letters.jsonl")

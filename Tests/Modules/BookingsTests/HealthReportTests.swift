@@ -90,7 +90,8 @@ private let cases: [Case] = [
         $0.set(QueueName.accepted, messages: 4, consumers: 0)
         $0.pend("night1", seconds: 200)
     },
-    Case("booking-intake consumes nothing", .problem, ["stopped booking-intake"], "stopped, or waits for PostgreSQL") {
+    Case("booking-intake consumes nothing", .problem, ["stopped booking-intake"], "stopped, or waiting for PostgreSQL")
+    {
         $0.silence(.bookingIntake)
         $0.set("booking-intake.", consumers: 0)
     },

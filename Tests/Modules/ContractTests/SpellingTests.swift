@@ -27,7 +27,7 @@ struct SpellingTests {
         let error = #expect(throws: Unreadable.self) {
             try BookingCancel.read(body(#"{"requestId": "a", "RequestID": "b"}"#))
         }
-        #expect(error?.detail == "request_id is there in several spellings, with different values")
+        #expect(error?.detail == "request_id appears in several spellings, with different values")
     }
 
     @Test("a wrong value in another spelling is a problem of the field")

@@ -205,7 +205,7 @@ import Testing
         #expect(try book.write(lost(before: 2)).affected == 0)
         #expect(letters.map { book.status($0.id) } == [.replayed, .open, .open, .open])
         #expect(book.state.replays[0].report.state == .stopped)
-        #expect(book.state.replays[0].report.note == "3 were not heard of: silence")
+        #expect(book.state.replays[0].report.note == "3 had no result: silence")
         #expect(book.state.history(1).last?.why == "silence")
         #expect(book.state.groups[0].unresolved == 3)
         // They were only late.

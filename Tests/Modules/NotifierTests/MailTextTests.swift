@@ -81,7 +81,7 @@ struct MailTextTests {
             mail.text == """
                 Hello Juan Pérez,
 
-                Your booking to San Andrés is cancelled, and the points of its price are withdrawn.
+                Your booking to San Andrés is cancelled, and the loyalty points for its price are withdrawn.
 
                 Booking number: 1042
                 Passenger: Juan Pérez (18 years)

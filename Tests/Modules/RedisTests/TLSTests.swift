@@ -59,13 +59,13 @@ struct TLSTests {
             }
             _ = try await Authority(in: folder + "/stranger")
             let stranger = try await refusal(connect(server, folder, authorities: "stranger/ca.pem"))
-            #expect(stranger.contains("signed by no authority of TLS_CA_FILE"))
+            #expect(stranger.contains("not signed by a CA in TLS_CA_FILE"))
             let missing = try await refusal(connect(server, folder, authorities: "client.key"))
             #expect(missing.contains("TLS_CA_FILE: there are no certificates in"))
             let elsewhere = try await refusal(connect(server, folder, host: "127.0.0.1"))
-            #expect(elsewhere.contains("another host than REDIS_URL says"))
+            #expect(elsewhere.contains("does not match the host in REDIS_URL"))
             let unknown = try await refusal(connect(server, folder, isKnown: false))
-            #expect(unknown.contains("want a client certificate") && !unknown.contains("TLS_CERT_FILE"))
+            #expect(unknown.contains("require a client certificate") && !unknown.contains("TLS_CERT_FILE"))
             let plain = try await refusal(connect(server, folder, scheme: "redis"))
             #expect(plain.contains("rediss://"))
 
@@ -74,7 +74,7 @@ struct TLSTests {
             let error = await #expect(throws: RedisError.self) {
                 try await connect(expired, folder).command("PING")
             }
-            #expect(error?.description.contains("out of date") == true)
+            #expect(error?.description.contains("has expired") == true)
         }
     }
 

@@ -48,7 +48,7 @@ struct ConnectionLimitTests {
             ("GET /one HTTP/1.1\r\n\r\nGET /two HTTP/1.1\r\n\r\n", "200", "GET /one  - 0"),
             ("GET /one HTTP/1.0\r\n\r\nnonsense", "200", "GET /one  - 0"),
             ("HEAD / HTTP/1.1\r\n\r\n", "200", ""),
-            ("nonsense\r\n\r\n", "400", "this is no HTTP, or its headers are too large\n"),
+            ("nonsense\r\n\r\n", "400", "the request is not valid HTTP, or its headers are too large\n"),
         ])
     func requests(request: String, status: String, body: String) async throws {
         let port = UInt16(try FreePort.take())

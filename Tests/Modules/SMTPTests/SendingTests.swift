@@ -92,7 +92,7 @@ struct SendingTests {
                 #expect(
                     result
                         == .refused(
-                            .recipient("the address is not ASCII, and the server does not understand SMTPUTF8")))
+                            .recipient("the address is not ASCII, and the server does not support SMTPUTF8")))
             }
         }
         #expect(try await connection.send(try mail()) == .sent)

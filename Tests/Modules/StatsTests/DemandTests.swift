@@ -111,5 +111,6 @@ import Testing
         #expect(advice { Double(20 + $0 % 7) }.kind == .keep)
         #expect(
             advice({ Double($0) }, days: 55).why(in: .english) == "There are only 55 days of history; advice needs 56.")
+        #expect(advice({ Double($0) }, days: 1).why(in: .english) == "There is only 1 day of history; advice needs 56.")
     }
 }

@@ -62,7 +62,7 @@ import Testing
 
     @Test func aPendingBookingSaysSinceWhenAndForWhat() {
         let text = english.wait(for: "price", since: time)
-        #expect(text == "It has been waiting since 2026-12-31 21:00 for its price, from the service pricing.")
+        #expect(text == "It has been waiting since 2026-12-31 21:00 for its price from the pricing service.")
         #expect(spanish.wait(for: nil, since: nil) == "Está en espera.")
         #expect(english.waitingCommands(["booking.cancel"]) == "These commands wait for it: booking.cancel.")
         #expect(english.waitingCommands([]) == nil)

@@ -43,7 +43,7 @@ struct ReportTests {
             ]
         }
         let start = "10:00 minutes of load at 300 commands a second, 2 faults of 1 kind; all faults repaired at 10:04, "
-        let end = " 1 of 2 gaps between two steps of a service’s work had a kill."
+        let end = " 1 of 2 gaps between two steps of a service’s work were hit by a kill."
         #expect(run.course == start + "but the work never ended." + end)
         var quiet = run
         quiet.timeline.quiet = 606.5
@@ -148,7 +148,7 @@ struct ReportTests {
                 1:05 minutes of load at 300 commands a second; all faults repaired at 1:05, all work done 1.0 s later. \
                 3 replicas ended by SIGTERM and replaced, switching between two versions. Half of the outcomes arrived \
                 within 1.0 s, 99 % within 2.0 s (2.0 s in the worst ten seconds), all within 2.0 s. \
-                These are times of debug builds.
+                These times were measured with debug builds.
                 """)
         #expect(run.setup.commandLine.hasSuffix(" --replicas 2 --rollout sigterm --rounds 2 --from 'a b'"))
         let cells = Report.handovers(run.handovers).markup.text.matches(of: /<td class="number">([^<]*)</).map {

@@ -36,8 +36,9 @@ struct ScheduleTests {
         #expect(cuts.first?.hasPrefix("booking-intake") == true)
         #expect(
             cuts.sorted() == [
-                "booking-intake – postgres, cut for 5.0 s", "booking-intake – postgres, nothing either way for 5.0 s",
-                "stats – redis, cut for 5.0 s", "stats – redis, nothing either way for 5.0 s",
+                "booking-intake – postgres, cut for 5.0 s",
+                "booking-intake – postgres, no traffic in either direction for 5.0 s",
+                "stats – redis, cut for 5.0 s", "stats – redis, no traffic in either direction for 5.0 s",
             ])
         #expect(steps.count { $0.contains("postgres-failover") } >= 2)
     }

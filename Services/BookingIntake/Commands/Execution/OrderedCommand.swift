@@ -47,7 +47,7 @@ extension OrderedCommand {
         guard isConflict, delivery.message.replyTo?.isEmpty != false else {
             return .reply(.superseded.ignoring(received.ignored))
         }
-        let detail = "this revision is stored with other values: a change needs a greater revision, or none"
+        let detail = "this revision is stored with different values: use a higher revision, or omit it"
         return .done(CommandResult(failure: "revision_reused", detail))
     }
 }

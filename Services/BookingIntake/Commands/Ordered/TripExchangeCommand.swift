@@ -9,7 +9,7 @@ struct TripExchangeCommand: OrderedCommand {
     let received: Received<TripExchange>
 
     private static let reused = CommandReply.failed(
-        .requestIDReused, "a request_id is twice in the exchange, or was used before")
+        .requestIDReused, "a request_id is repeated in the exchange, or is already in use")
 
     private var requests: [ReceivedRequest] { message.requests.map(\.request) }
 

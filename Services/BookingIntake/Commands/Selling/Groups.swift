@@ -24,7 +24,7 @@ struct Groups: Sendable {
             return .answer(delivery, .failed(.requestIDReused, "another group has used this group_id before"))
         case .knownRequest:
             return .answer(
-                delivery, .failed(.requestIDReused, "a request_id is twice in the group, or was used before"))
+                delivery, .failed(.requestIDReused, "a request_id is repeated in the group, or is already in use"))
         case .stored(let stored, let areNew):
             bookings = stored
             isNew = areNew

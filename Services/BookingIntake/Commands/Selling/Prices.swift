@@ -25,13 +25,13 @@ struct Prices: Sendable {
         return batch.map { event -> Verdict in
             let (priced, delivery) = (event.message, event.delivery)
             if gaps.contains(where: { ($0.first...$0.last).contains(priced.bookingNumber) }) {
-                logger.warning("a lost booking was priced", metadata: ["request_id": "\(priced.requestID)"])
+                logger.warning("received a price for a lost booking", metadata: ["request_id": "\(priced.requestID)"])
                 return .done()
             }
             guard let booking = settled.bookings[priced.bookingNumber], booking.requestID == priced.requestID
             else { return .tryLater("no booking \(priced.bookingNumber) of request \(priced.requestID) is stored") }
             // The price arrived before its request was inserted. Retry.
-            if booking.status == .pending { return .tryLater("the booking is stored just now") }
+            if booking.status == .pending { return .tryLater("the booking is still being stored") }
             logger.debug(
                 "booking settled",
                 metadata: [

@@ -30,7 +30,7 @@ struct Requests: Sendable {
         let delivery = entry.delivery
         if acceptances.conflicts.contains(delivery.id) {
             logger.warning(
-                "request_id used again for another request", metadata: ["request_id": "\(booking.requestID)"])
+                "request_id reused for a different request", metadata: ["request_id": "\(booking.requestID)"])
             return .answer(delivery, .failed(.requestIDReused, "another request has used this request_id before"))
         }
         let isNew = acceptances.creators.contains(delivery.id)

@@ -51,7 +51,7 @@ enum BookingState: Equatable, Sendable {
         switch (self, action) {
         // It is remembered, and carried out with the confirmation.
         case (.pending, .cancel), (.pending, .cancelUnflown): .allowed
-        case (.pending, .resend): .refused(.failed(.notConfirmed, "the booking is not decided yet"))
+        case (.pending, .resend): .refused(.failed(.notConfirmed, "the booking is still pending"))
         case (.pending, _): .later
 
         case (.confirmed, _): .allowed
@@ -85,7 +85,7 @@ enum BookingState: Equatable, Sendable {
     }
 
     static let wasRejected = CommandReply.failed(.notConfirmed, "the booking was rejected")
-    private static let departed = Permission.refused(.failed(.flightDeparted, "the booking's flight has left"))
+    private static let departed = Permission.refused(.failed(.flightDeparted, "the booking's flight has departed"))
 }
 
 extension Booking {

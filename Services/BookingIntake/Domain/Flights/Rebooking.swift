@@ -13,7 +13,7 @@ struct Rebooking {
         _ command: FlightCancel, of flight: SeatedFlight, passengers: [Booking], seats: SeatInventory
     ) throws(CommandReply) {
         if flight.hasDeparted, command.force != true {
-            throw .failed(.flightDeparted, "\(command.flightID) has left: only force cancels it")
+            throw .failed(.flightDeparted, "\(command.flightID) has departed: cancelling it requires force")
         }
         let demand = SeatDemand(
             destination: flight.stored.destination, origin: flight.stored.origin, seats: 0, isByAirline: true)

@@ -10,7 +10,9 @@ extension FlightSchedule {
         guard let flight else { return nil }
         let taken = flight.taken + flight.held
         let state = flight.held > 0 ? "taken or held" : "taken"
-        if seats < taken { return .failed(.seatsBelowTaken, "\(taken) seats are \(state)") }
+        if seats < taken {
+            return .failed(.seatsBelowTaken, "\(taken) \(taken == 1 ? "seat is" : "seats are") \(state)")
+        }
         if taken > 0, flight.stored.destination != destination {
             return .failed(.seatsTaken, "seats to '\(flight.stored.destination)' are \(state): \(taken)")
         }
@@ -19,7 +21,9 @@ extension FlightSchedule {
         }
         guard flight.taken > 0, force != true else { return nil }
         guard needsForce(from: flight.departsAt, now: now) else { return nil }
-        let move = flight.hasDeparted ? "has left: only force moves it" : "has not left: only force moves it back"
+        let move =
+            flight.hasDeparted
+            ? "has departed: force is required to move it" : "has not departed: force is required to move it back"
         return .failed(.flightDeparted, "\(flightID) has passengers and \(move) by more than a day")
     }
 

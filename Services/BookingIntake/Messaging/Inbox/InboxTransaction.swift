@@ -105,7 +105,7 @@ struct InboxTransaction: Sendable {
         case .unknown: return .waits(.newerReplica)
         case .refused: return .done(CommandResult())
         case .poison:
-            let detail = "its consumer died or hung over it \(InboxEntry.maxStarts) times"
+            let detail = "the consumer crashed or hung \(InboxEntry.maxStarts) times while processing the command"
             return .done(CommandResult(failure: DeadLetterReason.killedConsumer, detail))
         }
     }

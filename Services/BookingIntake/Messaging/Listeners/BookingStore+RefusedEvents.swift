@@ -119,7 +119,7 @@ extension BookingStore {
                 for name: StaticString in ["exchange", "routing_key", "count"] {
                     metadata[name.description] = .string(try row.string(name))
                 }
-                logger.error("events that a listener has refused for a week are deleted", metadata: metadata)
+                logger.error("deleted events that a listener has refused for a week", metadata: metadata)
             }
         }
     }

@@ -17,7 +17,7 @@ extension BookingStore {
                 WHERE first_number = ANY(\(published)::bigint[]) AND numbers <@ \(published)::bigint[]
                 """)
         } catch {
-            logger.debug("published outcomes stay in the outbox", metadata: ["error": "\(error)"])
+            logger.debug("could not delete published outcomes from the outbox", metadata: ["error": "\(error)"])
         }
     }
 

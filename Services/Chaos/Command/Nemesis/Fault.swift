@@ -65,11 +65,12 @@ enum Fault: String, CaseIterable, Sendable {
         case .postgresLocked: "the table of bookings is locked"
         case .postgresFrozen: "SIGSTOP of PostgreSQL"
         case .postgresFailover:
-            "SIGKILL of PostgreSQL for good; its synchronous standby is promoted, and gets a new one"
+            "SIGKILL of PostgreSQL without a restart; its synchronous standby is promoted, and gets a new standby"
         case .redisKilled: "SIGKILL of Redis"
         case .redisRestarted: "Redis is stopped, and started again at once"
         case .redisWiped: "Redis loses all its data (FLUSHALL)"
-        case .powerCut: "all servers lose their power at once, and what is not on their disks (needs root and FUSE)"
+        case .powerCut:
+            "all servers lose power at once, and with it all data that is not yet on disk (needs root and FUSE)"
         case .listenerRefuses: "a listener's queue is full, and rejects every event of one exchange"
         case .postgresDumped: "pg_dump runs, and its snapshot and locks are kept for a while"
         case .postgresPublished: "all tables are published for logical replication, and PostgreSQL is restarted"

@@ -32,11 +32,11 @@ final class Proxy: @unchecked Sendable {
             case .fine: "fine"
             case .slow(let milliseconds): "\(milliseconds) ms slower"
             case .cut: "cut"
-            case .refusing: "nothing new, refused"
-            case .swallowing: "nothing new, unanswered"
-            case .blocked([.toServer]): "nothing to the server"
-            case .blocked([.toService]): "nothing to the service"
-            case .blocked: "nothing either way"
+            case .refusing: "new connections refused"
+            case .swallowing: "new connections unanswered"
+            case .blocked([.toServer]): "no traffic to the server"
+            case .blocked([.toService]): "no traffic to the service"
+            case .blocked: "no traffic in either direction"
             case .halfOpen: "half-open"
             }
         }

@@ -29,7 +29,7 @@ struct Rollout: ParsableArguments, Sendable {
 
     func validate() throws {
         guard 1...100 ~= rounds else { throw ValidationError("--rounds must be from 1 to 100.") }
-        guard way != nil || from == nil else { throw ValidationError("--from belongs to --rollout.") }
+        guard way != nil || from == nil else { throw ValidationError("--from requires --rollout.") }
         for path in binaries.values where !FileManager.default.isExecutableFile(atPath: path) {
             throw ValidationError("--from: there is no \(path).")
         }

@@ -71,7 +71,7 @@ actor Supervisor {
                 let status = await process.ended()
                 states[replica]?.ended = .now
                 if !isStopping, !isExplained(status, by: states[replica]?.signal) {
-                    uncausedEnds.append("\(replica) ended by itself with \(status): \(process.lastLines)")
+                    uncausedEnds.append("\(replica) exited unexpectedly with \(status): \(process.lastLines)")
                     if status < 0 { crashes.append("\(replica) was ended by signal \(-status): \(process.lastLines)") }
                     delay = .seconds(2)
                 }

@@ -43,11 +43,13 @@ extension Verdict {
             text += " (\(Words.brief(latency.worstP99)) in the worst ten seconds),"
             text += " all within \(Words.brief(latency.longest))."
             #if DEBUG
-                if setup.deployment == nil { text += " These are times of debug builds." }
+                if setup.deployment == nil { text += " These times were measured with debug builds." }
             #endif
         }
         let hit = gaps.count { $0.hits > 0 }
-        if !gaps.isEmpty { text += " \(hit) of \(gaps.count) gaps between two steps of a service’s work had a kill." }
+        if !gaps.isEmpty {
+            text += " \(hit) of \(gaps.count) gaps between two steps of a service’s work were hit by a kill."
+        }
         return text
     }
 }
@@ -55,9 +57,7 @@ extension Verdict {
 /// Numbers and times for people.
 enum Words {
     /// `1 kill`, `1,234 kills`.
-    static func count(_ number: Int, _ noun: String) -> String {
-        "\(NumberFormat.count(number)) \(noun)\(number == 1 ? "" : "s")"
-    }
+    static func count(_ number: Int, _ noun: String) -> String { NumberFormat.count(number, noun) }
 
     /// Minutes and seconds, such as `10:07`.
     static func clock(_ seconds: Double) -> String {

@@ -113,9 +113,12 @@ extension Verdict.Counts {
             ("recovered", recovered, "Unknown commands that took effect.", false),
             ("lost", lost, "Confirmed commands without effect.", true),
             ("duplicated", duplicated, "Commands with more than one effect: booked, counted or paid twice.", true),
-            ("unexpected", unexpected, "Effects that nothing asked for, or that the rules forbid.", true),
+            ("unexpected", unexpected, "Effects that no command requested, or that the rules forbid.", true),
             ("chains", chains, "Commands about one booking, flight or fare, sent without waiting for answers.", false),
-            ("chains sent again", chainsResent, "Their channel was lost, so its copies may have come late.", false),
+            (
+                "chains sent again", chainsResent,
+                "Chains whose channel was lost, so that duplicates may have arrived late.", false
+            ),
             ("out of order", misordered, "Chains and cancellations that took effect in another order.", true),
             (
                 "dead letters", deadLetters,
@@ -129,7 +132,7 @@ extension Verdict.Counts {
                 "discards", lettersDiscarded,
                 "Dead letters that were discarded and opened again, as their history says.", false
             ),
-            ("bystanders", bystanders, "Good messages that became dead letters.", true),
+            ("bystanders", bystanders, "Valid messages that became dead letters.", true),
             (
                 "announced again", announcedAgain,
                 "Events published again after a fault with the same bytes, which is allowed.", false

@@ -35,7 +35,7 @@ struct BookingView {
         tag("p", ["class": "note"]) {
             words.wait(for: story.history?.waitsFor, since: request?.at) + " "
             if let commands = words.waitingCommands(story.history?.waitingCommands) { commands + " " }
-            link(visit.say("See how the services are", "Ver el estado de los servicios"), "/health")
+            link(visit.say("See the status of the services", "Ver el estado de los servicios"), "/health")
         }
         tag("dl", ["class": "facts"]) {
             fact(visit.say("Passenger", "Pasajero"), request?.after?.passengerName.map(words.orErased))

@@ -77,7 +77,7 @@ extension Pages {
             }
         if reply?.ok == true {
             let author = visit.recordedAuthor ?? ""
-            logger.info("a confirmation is sent again", metadata: ["request_id": "\(id)", "by": "\(author)"])
+            logger.info("resending a confirmation", metadata: ["request_id": "\(id)", "by": "\(author)"])
             return .redirect(to: (["id": id, "resent": "1"] as Form).link("/booking"))
         }
         let title =

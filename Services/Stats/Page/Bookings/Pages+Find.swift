@@ -31,7 +31,7 @@ extension Pages {
             return searchPage(text, visit) { results(found, of: query, visit) }
         case .failure(let failure) where failure.code == .invalidRequest:
             return searchPage(text, visit, .badRequest) {
-                alert(visit.say("That can't be searched for.", "Eso no se puede buscar."))
+                alert(visit.say("This search text is not valid.", "Eso no se puede buscar."))
                 searchHint(visit)
             }
         case .failure:

@@ -7,7 +7,7 @@ extension Bench {
     /// Refuses options that do not fit `--scaling`, and options that need it.
     func validateScaling() throws {
         guard scaling else {
-            guard cores == nil else { throw ValidationError("--cores belongs to --scaling.") }
+            guard cores == nil else { throw ValidationError("--cores requires --scaling.") }
             return
         }
         // The kernel's smallest quota is 1 ms per period.

@@ -36,6 +36,8 @@ struct AftersalesPageTests {
             let comments = try await stats.get("comments")
             #expect(comments.body.contains("Perdieron mi &lt;i&gt;maleta") && comments.body.contains("-100"))
             #expect(comments.body.contains("href=\"/booking?id=\(request.id)\""))
+            #expect(try await stats.get("comments?lang=en").body.contains("1 comment, balance -100 %"))
+            #expect(try await stats.get("comments?lang=es").body.contains("1 comentario, balance -100 %"))
             #expect(try await stats.get("comments?time=today").body.contains("San Andrés"))
             #expect(try await stats.get("flights?id=none").status == 404)
             system.replicas(of: "booking-intake").first?.signal(SIGKILL)

@@ -41,7 +41,7 @@ struct AssistantTests {
             #expect(answer.text.contains(Self.price) && answer.by == "rules" && answer.queries == ["query.quote"])
             let next = try await ask(system, "¿y sin mascota?", before: [Self.question])
             #expect(next.text.contains("208.000 pesos"), "\(next)")
-            #expect(try await ask(system, "How many bookings today?").text.contains(": 1 bookings"))
+            #expect(try await ask(system, "How many bookings today?").text.contains(#/: 1 booking\b/#))
             let points = try await ask(system, "points of ana@example.com?").text
             #expect(points.contains("\(outcome.loyaltyPoints ?? 0) points"), "\(points)")
             #expect(try await ask(system, "Is booking web-1 confirmed?").text.contains("is confirmed"))

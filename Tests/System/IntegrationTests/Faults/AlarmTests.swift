@@ -52,7 +52,7 @@ struct AlarmTests {
                 environment: system.environment.merging([
                     "ADMIN_URL": system.adminURL, "AMQP_URL": system.amqpURL(of: "monitor"),
                 ]) { $1 })
-            return doctor.status == 1 && doctor.output.contains("alarm: nobody can publish")
+            return doctor.status == 1 && doctor.output.contains("alarm: publishers are blocked")
         }
         try await eventually("the broker's statistics show what pricing holds") {
             try await messages(in: "pricing.accepted", system, "messages_unacknowledged") > 0

@@ -96,7 +96,7 @@ struct DatabaseFailoverTests {
         try await TestSystem.with([]) { system in
             let stats = try system.start("stats", environment: ["REDIS_URL": "redis://127.0.0.1:\(node.port)"])
             try await eventually("stats reports it: \(stats.lastLines)") {
-                try await stats.get("readyz").body.contains("needs a Redis that is not a cluster")
+                try await stats.get("readyz").body.contains("requires a non-clustered Redis")
             }
         }
     }

@@ -125,31 +125,32 @@ struct ServiceTLSTests {
                 #expect(await process.end() == 0)
             }
             let stranger = place.settings(authority: "stranger")
-            try await refuses(stranger, "pricing", "localhost:\(amqp)", "signed by no authority of TLS_CA_FILE")
-            try await refuses(stranger, "booking-intake", "localhost", sql, "signed by no authority of TLS_CA_FILE")
-            try await refuses(stranger, "stats", redis, "signed by no authority of TLS_CA_FILE")
+            try await refuses(stranger, "pricing", "localhost:\(amqp)", "not signed by a CA in TLS_CA_FILE")
+            try await refuses(stranger, "booking-intake", "localhost", sql, "not signed by a CA in TLS_CA_FILE")
+            try await refuses(stranger, "stats", redis, "not signed by a CA in TLS_CA_FILE")
             let elsewhere = place.settings(host: "127.0.0.1")
-            try await refuses(elsewhere, "pricing", "127.0.0.1:\(amqp)", "another host than AMQP_URL says")
+            try await refuses(elsewhere, "pricing", "127.0.0.1:\(amqp)", "does not match the host in AMQP_URL")
             try await refuses(elsewhere, "booking-intake", "127.0.0.1", "does not match host name", "DATABASE_URL")
-            try await refuses(elsewhere, "stats", "127.0.0.1:\(place.redis.port)", "another host than REDIS_URL says")
+            try await refuses(
+                elsewhere, "stats", "127.0.0.1:\(place.redis.port)", "does not match the host in REDIS_URL")
             let clear = ["DATABASE_URL": TestEnvironment.shared.databaseURL("postgres")]
             try await refuses(
                 place.settings().merging(clear) { $1 }, "booking-intake", "does not support SSL", "sslmode=disable")
             let unknown = place.settings(certificate: nil)
-            try await refuses(unknown, "pricing", "localhost:\(amqp)", "want a client certificate")
+            try await refuses(unknown, "pricing", "localhost:\(amqp)", "require a client certificate")
             try await refuses(unknown, "booking-intake", "localhost", sql, "TLS_CERT_FILE")
-            try await refuses(unknown, "stats", redis, "want a client certificate")
+            try await refuses(unknown, "stats", redis, "require a client certificate")
 
             try await place.authority.certify("server", in: place.machines.folder + "/tls", isExpired: true)
             for server in ["rabbitmq", "postgres"] {
                 try await place.machines.act("stop", server)
                 try await place.machines.act("start", server)
             }
-            try await refuses(place.settings(), "pricing", "localhost:\(amqp)", "out of date", "TLS_CA_FILE")
-            try await refuses(place.settings(), "booking-intake", "localhost", sql, "out of date", "TLS_CA_FILE")
+            try await refuses(place.settings(), "pricing", "localhost:\(amqp)", "has expired", "TLS_CA_FILE")
+            try await refuses(place.settings(), "booking-intake", "localhost", sql, "has expired", "TLS_CA_FILE")
             let expired = try await ExtraServer.redis(tls: place.machines.folder + "/tls")
             let settings = place.settings().merging(["REDIS_URL": "rediss://localhost:\(expired.port)"]) { $1 }
-            try await refuses(settings, "stats", "localhost:\(expired.port)", "out of date", "TLS_CA_FILE")
+            try await refuses(settings, "stats", "localhost:\(expired.port)", "has expired", "TLS_CA_FILE")
         }
     }
 }

@@ -38,7 +38,7 @@ struct SickReplicaTests {
             // This answer needs every consumer of requests to confirm that it holds none.
             #expect(try await shop.answers(to: [cancellation]).map(\.code) == [.notFound])
             for replica in [sick, healthy] {
-                #expect(!replica.logged.contains("message failed") && !replica.logged.contains("handled apart"))
+                #expect(!replica.logged.contains("message failed") && !replica.logged.contains("quarantining messages"))
             }
             guard outage == .silent else { return }
 

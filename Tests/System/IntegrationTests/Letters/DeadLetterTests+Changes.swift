@@ -45,11 +45,11 @@ extension DeadLetterTests {
 
             let fix = ["--reason=no_request_id", "--unpack", "--rename=order=request_id"]
             let plan = try await command(system, "edit", fix[0], fix[1], fix[2], "--dry-run")
-            #expect(plan.contains("600 letters would be changed, 600 of them valid then"), "\(plan)")
+            #expect(plan.contains("600 letters would be changed, 600 of them valid afterwards"), "\(plan)")
             #expect(plan.contains(#"+   "request_id": ""#))
             #expect(try await bodies(system) == before)
             let refused = try await command(system, "edit", "--reason", "no_request_id", "--set", "x=1", status: 1)
-            #expect(refused.contains("600 letters left") && refused.contains("not valid"))
+            #expect(refused.contains("600 letters skipped") && refused.contains("not valid"))
 
             let edited = try await command(
                 system, "edit", fix[0], fix[1], fix[2], "--as", "Ana", "--why", "an envelope")
@@ -61,7 +61,7 @@ extension DeadLetterTests {
             #expect(shown.components(separatedBy: event).count == 2, "\(shown)")
             #expect(try await command(system, "undo", action).contains("600 letters restored"))
             #expect(try await bodies(system) == before)
-            #expect(try await command(system, "undo", action, status: 1).contains("undone already"))
+            #expect(try await command(system, "undo", action, status: 1).contains("already undone"))
 
             _ = try await command(system, "edit", fix[0], fix[1], fix[2])
             let replayed = try await command(system, "replay", "--reason", "no_request_id")

@@ -131,9 +131,9 @@ extension DeadLetterTests {
             try await system.declareTopology()
             try await eventually("they are open") { try await count(system, "was_away", "open") == 3 }
             let replay = try await latest(system)
-            #expect(replay.line.contains("stopped") && replay.line.contains("not heard of"))
+            #expect(replay.line.contains("stopped") && replay.line.contains("had no result"))
             let id = try await letters(system).first?["id"] as? String ?? ""
-            #expect(try await command(system, "show", id).contains("nothing was heard of it for 1 min"))
+            #expect(try await command(system, "show", id).contains("timed out after 1 min"))
             // Now somebody is there.
             try system.start("booking-intake")
             try await system.ready()

@@ -71,7 +71,7 @@ extension DeadLetterTests {
             try await eventually("all are handled") { try await count(system) == 2 }
             await system.endServices()
             let service = try system.start("dead-letter")
-            try await eventually("the store is read") { service.logged.contains("the store is read") }
+            try await eventually("the store is read") { service.logged.contains("the store has been loaded") }
             let entries = try #require(service.logged.firstMatch(of: /entries\D+(\d+)/).flatMap { Int($0.1) })
             #expect(entries < 100)
         }

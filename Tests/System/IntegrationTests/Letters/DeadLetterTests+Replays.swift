@@ -95,7 +95,7 @@ extension DeadLetterTests {
             #expect(Set(listed.compactMap { $0["id"] as? String }).count == 3)
             #expect((listed[0]["body_base64"] as? String).flatMap { Data(base64Encoded: $0) }?.count == 100_003)
             let refused = try await command(system, "replay", "--queue", "elsewhere", status: 1)
-            #expect(refused.contains("no queue of Caramelo's"))
+            #expect(refused.contains("does not belong to Caramelo"))
             let lines = try await command(system, "export")
             #expect(lines.split(separator: "\n").count == 3)
             let first = try JSONSerialization.jsonObject(with: Data(lines.split(separator: "\n")[0].utf8))

@@ -121,7 +121,7 @@ extension DeadLetterTests {
             let process = try system.start("dead-letter")
             try await process.isReady()
             try await eventually("the letter") { try await count(system) == 1 }
-            #expect(process.logged.contains("published anew"))
+            #expect(process.logged.contains("republishing messages"))
             let letter = try #require(try await letters(system).first)
             #expect(letter["queue"] as? String == "elsewhere")
             #expect(try await command(system, "show", "\(letter["id"] ?? "")").contains("theirs"))

@@ -55,7 +55,7 @@ struct DoctorTests {
         try await TestSystem.with(isLong: true) { system in
             let well = try await doctor(system)
             #expect(well.status == 0)
-            #expect(well.output.hasPrefix("All well: "))
+            #expect(well.output.hasPrefix("No problems found: "))
 
             let vhost = system.name
             let policy = Self.policy
@@ -84,8 +84,8 @@ struct DoctorTests {
                     ("queue pricing.accepted", "delivery-limit 3"), ("queue pricing.accepted", "max-length 9"),
                     ("queue pricing.accepted", "message-ttl 99999"),
                     ("exchange bookings", "alternate exchange amq.fanout"),
-                    ("binding booking_notifications → pricing.accepted", "none of ours"),
-                    ("binding booking_notifications → bookings", "none of ours"),
+                    ("binding booking_notifications → pricing.accepted", "not declared by Caramelo"),
+                    ("binding booking_notifications → bookings", "not declared by Caramelo"),
                     ("queue retry.1min", "has a consumer"),
                 ], system)
             #expect(try await !findings(system).contains { $0.subject.contains(/theirs|stats\.old/) })
@@ -139,11 +139,11 @@ struct DoctorTests {
                     ("queue stats.settled", "does not exist"), ("exchange customer_events", "does not exist"),
                     ("exchange dead-letters", "is fanout, where topic and durable is declared"),
                     ("queue pricing.quotes", "x-message-ttl is 5, declared 30000"),
-                    ("queue notifier.settled", "it is not durable"),
+                    ("queue notifier.settled", "it is transient"),
                     // RabbitMQ 4 says "classic" where nobody has set it.
                     ("queue notifier.settled", "x-queue-type is"), ("queue notifier.settled", "declared quorum"),
                     ("queue booking-intake.requests", "has no consumer"),
-                    ("queue retry.3s", "1 messages are past their time"),
+                    ("queue retry.3s", "1 expired message can't be dead-lettered"),
                 ], system)
         }
     }
@@ -178,7 +178,8 @@ struct DoctorTests {
                     "application:set_env(rabbitmq_management, disable_management_stats, true).", in: own.folder)
                 let told = try await doctor(system)
                 #expect(told.status == 0, "\(told)")
-                #expect(told.output.contains("All well: ") && told.output.contains("Consumers are not checked"))
+                #expect(
+                    told.output.contains("No problems found: ") && told.output.contains("Consumers are not checked"))
             }
         }
     }

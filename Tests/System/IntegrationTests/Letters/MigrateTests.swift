@@ -51,9 +51,9 @@ extension DeadLetterTests {
                             environment: settings.merging(url) { $1 })
                     }
                     let done = try await migrate(url)
-                    #expect(done.status == 0 && done.text.contains("701 letters are there"), "\(done)")
+                    #expect(done.status == 0 && done.text.contains("701 letters at the new broker"), "\(done)")
                     let again = try await migrate(url)
-                    #expect(again.text.contains("701 letters are there, 0 of them new"), "\(again)")
+                    #expect(again.text.contains("701 letters at the new broker, 0 of them new"), "\(again)")
                     let same = try await migrate(["OLD_AMQP_URL": new.amqpURL])
                     #expect(same.status == 1)
 

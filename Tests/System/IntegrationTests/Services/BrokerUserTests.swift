@@ -129,7 +129,7 @@ struct BrokerUserTests {
             }
             let pricing = try system.start("pricing")
             try await eventually("the booking is confirmed") { try await system.bookings("status = 'confirmed'") == 1 }
-            #expect(pricing.logged.contains("came back 3 times and more are handled apart"))
+            #expect(pricing.logged.contains("quarantining messages that were requeued at least 3 times"))
             #expect(pricing.logged.contains("connection=quarantine-publish"))
         }
     }
@@ -164,11 +164,11 @@ struct BrokerUserTests {
             let version = try await system.brokerVersion()
             let isHidden = !version.lexicographicallyPrecedes([4, 2, 7]) && version != [4, 3, 0]
             let pricing = try #require(system.replicas(of: "pricing").first)
-            #expect(pricing.logged.contains("does not let this user look for some queues") == isHidden)
+            #expect(pricing.logged.contains("may not check some queues") == isHidden)
             // A checkpoint needs a look at the queues of stats.
             let intake = try #require(system.replicas(of: "booking-intake").first)
             try await eventually(isHidden ? "booking-intake warns" : "a checkpoint is made") {
-                if isHidden { return intake.logged.contains("reconciliation pauses") }
+                if isHidden { return intake.logged.contains("reconciliation is paused") }
                 return try await system.stored("SELECT number FROM checkpoints") > 0
             }
             #expect(try await system.book().status == .confirmed)

@@ -22,7 +22,7 @@ struct HealthCommandTests {
                 var request = SampleRequest()
                 request.id = "night1"
                 try await system.client.publish(ClientMessage(RoutingKey.bookingRequest, request.body), timeout: .hang)
-                try await expect(system, status: 1, "night1", "pricing consumes nothing", "fix: start pricing")
+                try await expect(system, status: 1, "night1", "pricing is not consuming", "fix: start pricing")
                 try await eventually("the page links to the booking") {
                     let page = try await stats.get("health?lang=en").body
                     return page.contains(#"href="/booking?id=night1""#) && page.contains("start pricing")

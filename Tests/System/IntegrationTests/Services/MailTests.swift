@@ -37,7 +37,7 @@ struct MailTests {
             let first = system.replicas(of: "notifier")[0]
             first.signal(SIGTERM)
             #expect(await first.end() == 0)
-            #expect(!first.logged.contains("stopped with work in hand"))
+            #expect(!first.logged.contains("stopped with unfinished messages"))
             try system.start("notifier")
             try await eventually("the slow mail arrives") { try server.report().mails.count > 6 }
             #expect(
@@ -61,7 +61,7 @@ struct MailTests {
             try await Task.sleep(for: .seconds(5))
             let notifier = try system.start("notifier")
             try await eventually("both confirmations and welcomes are handled") {
-                try notifier.logged.ranges(of: "forgotten person").count + server.report().mails.count >= 4
+                try notifier.logged.ranges(of: "has been erased").count + server.report().mails.count >= 4
             }
             #expect(try server.report().mails.map(\.to) == ["luis@example.com", "luis@example.com"])
         }

@@ -47,7 +47,7 @@ struct MissingQueueTests {
             try await system.declareTopology()
             intake.signal(SIGCONT)
             try await eventually("the confirmation is in the queue") {
-                try await system.health().text.contains("candy-accounting consumes nothing; ")
+                try await system.health().text.contains("candy-accounting is not consuming; ")
             }
             try await system.ready()
         }
