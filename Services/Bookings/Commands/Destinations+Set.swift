@@ -69,7 +69,7 @@ extension Destinations {
             if let timeZone, timeZone != before?.timeZone, let clock = LocalClock.named(timeZone) {
                 let change = ZoneChange(place: name, clock: clock)
                 let warnings = try await broker.lookUp { await change.warnings($0) }
-                try consent.require("Set the time zone?", despite: warnings, broker)
+                try consent.confirm("Set the time zone?", despite: warnings, broker)
             }
             var command = DestinationSet(
                 destination: name, baseFare: baseFare, tax: tax, petTax: petTax, revision: revision)

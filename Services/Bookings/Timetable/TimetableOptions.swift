@@ -2,7 +2,9 @@ import ArgumentParser
 
 /// The options of `flight schedule --file`.
 struct TimetableOptions: ParsableArguments {
-    @Option(help: ArgumentHelp("A timetable in CSV or Excel format; - reads standard input.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp("A timetable in CSV or Excel format; - reads standard input.", valueName: "file"),
+        transform: singleValue())
     var file: String?
     @Flag(help: "Allow the file to change the departure of flights that have passengers or held seats.")
     var movePassengers = false

@@ -21,7 +21,7 @@ struct TimetableRun {
             throw ExitCode(error.status)
         }
         // Only --yes applies a file, so it can't also mean that the warnings have been read.
-        let asks = isConfirmed && !force && broker.canAsk && plan.isDoubtful && plan.count(.problem) == 0
+        let asks = isConfirmed && !force && broker.isInteractive && plan.isDoubtful && plan.count(.problem) == 0
         if asks {
             plan.writePreview()
             guard Consent.isAffirmed("Apply the timetable anyway?") else {
