@@ -48,7 +48,7 @@ struct AddressTests {
             ("redis://:hidden@db/x", "the database after the / must be"),
             ("redis://:hidden@db/-1", "the database after the / must be"),
             ("redis://:hidden@db/1/2", "the database after the / must be"),
-            ("redis://:hidden@db?timeout=1", "are not supported"),
+            ("redis://:hidden@db?timeout=1", "options after ? or # are not supported"),
             ("redis://:hid/den@db", "a / in user or password is written as %2F"),
             ("redis://hidden@db", "before the @ there must be"),
             ("redis://user:@db", "before the @ there must be"),
