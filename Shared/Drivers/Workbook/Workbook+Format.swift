@@ -29,6 +29,9 @@ extension Workbook.Format {
     init(code: String) {
         self.init()
         var rest = Substring(code)
+        // Beside the digits of a number, a letter is text even without quotes, as in `0.00 zł`.
+        let bare = code.replacing(/"[^"]*"|\[[^\]]*\]|[\\*_]./, with: "").prefix { $0 != ";" }
+        let isNumber = bare.contains { "0#?".contains($0) } && !bare.contains(":")
         // The sections after the first are for negative numbers, zero and texts.
         while let character = rest.popFirst(), character != ";" {
             switch character {
@@ -45,6 +48,8 @@ extension Workbook.Format {
                 rest = rest.dropFirst()
             // The next character only fills space.
             case "*", "_": rest = rest.dropFirst()
+            case _ where character.lowercased() == "e" && (rest.first == "+" || rest.first == "-"): break
+            case _ where isNumber && character.isLetter: unit.append(character)
             case "d", "D", "y", "Y": isDate = true
             case "h", "H": showsTime = true
             default: if character == "%" || character.isCurrencySymbol { unit.append(character) }

@@ -55,7 +55,7 @@ import Testing
         ("0%", "percentage"), ("[$USD]\\ #,##0.00", "in USD"), ("#,##0.00\\ &quot;€&quot;", "in €"),
         ("[$$-240A]#,##0", nil), ("0\\ &quot;kr&quot;", "in kr"), ("0\\ [$zł-415]", "in zł"),
         ("[$Fr.-807]\\ 0", "formatted as 'Fr.'"), ("$0&quot; pesos&quot;", nil), ("$0&quot; M/CTE&quot;", nil),
-        ("\\$#\\ ##0&quot;,-&quot;", nil),
+        ("\\$#\\ ##0&quot;,-&quot;", nil), ("0.00 zł", "in zł"), ("#,##0 DKK", "in DKK"), ("0.00E+00", nil),
     ])
     func formatsOfAmounts(code: String, problem: String?) async throws {
         let list = rows("Fecha;\(SampleList.header);Tarifa;Impuesto", "2025-11-03;\(SampleList.ana);250000;1:19")
