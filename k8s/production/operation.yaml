@@ -663,7 +663,7 @@ spec:
             severity: warning
           annotations:
             summary: '{{ $labels.service }} has reconnected {{ $value | humanize }} times in 10 minutes'
-            description: Connections are lost again and again. Messages in hand are handled twice (which is harmless) and late.
+            description: Connections are lost repeatedly. Unacknowledged messages are delayed and processed again, which is harmless.
             runbook_url: helm/README.md#carameloreconnects
         - alert: CarameloPoolExhausted
           expr: min_over_time(db_client_connection_pending_requests[1m]) > 0
@@ -1338,7 +1338,7 @@ data:
           "id": 5,
           "gridPos": {"x": 0, "y": 16, "w": 8, "h": 8},
           "type": "timeseries",
-          "title": "In hand",
+          "title": "In progress",
           "description": "Messages that are being handled.",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
           "fieldConfig": {
@@ -1456,7 +1456,7 @@ data:
           "gridPos": {"x": 0, "y": 32, "w": 12, "h": 8},
           "type": "timeseries",
           "title": "Oldest message",
-          "description": "Age of the oldest message that waits or is in hand, by its publisher's clock.",
+          "description": "Age of the oldest message that is waiting or being processed, by its publisher's clock.",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
           "fieldConfig": {"defaults": {"unit": "s", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
           "targets": [
@@ -1991,7 +1991,7 @@ data:
           "gridPos": {"x": 0, "y": 8, "w": 8, "h": 8},
           "type": "timeseries",
           "title": "New dead letters a second",
-          "description": "By the service that gave up.",
+          "description": "By the service that dead-lettered the message.",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
           "fieldConfig": {"defaults": {"unit": "ops", "min": 0, "custom": {"fillOpacity": 10, "showPoints": "never"}}, "overrides": []},
           "targets": [

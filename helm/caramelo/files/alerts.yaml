@@ -322,7 +322,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.service }} has reconnected {{ $value | humanize }} times in 10 minutes'
-          description: Connections are lost again and again. Messages in hand are handled twice (which is harmless) and late.
+          description: Connections are lost repeatedly. Unacknowledged messages are delayed and processed again, which is harmless.
           runbook_url: helm/README.md#carameloreconnects
       - alert: CarameloPoolExhausted
         expr: min_over_time(db_client_connection_pending_requests[1m]) > 0
