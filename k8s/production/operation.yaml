@@ -806,7 +806,7 @@ data:
           "gridPos": {"x": 12, "y": 0, "w": 6, "h": 5},
           "type": "stat",
           "title": "Stuck",
-          "description": "Bookings that stay pending although nothing waits for them.",
+          "description": "Bookings that stay pending although no queued message will settle them.",
           "datasource": {"type": "prometheus", "uid": "${datasource}"},
           "fieldConfig": {"defaults": {"unit": "short", "min": 0}, "overrides": []},
           "targets": [

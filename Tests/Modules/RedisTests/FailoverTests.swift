@@ -42,7 +42,7 @@ struct FailoverTests {
         let redis = try connect(replica.port)
         let error = await #expect(throws: RedisError.self) { try await redis.command("GET", "key") }
         #expect(error?.isUnavailable == true)
-        #expect(error?.description.contains("\(replica.port): it is a replica") == true)
+        #expect(error?.description.contains("\(replica.port): the server is a replica") == true)
         // As an operator promotes it.
         _ = try await run("/usr/bin/redis-cli", ["-p", "\(replica.port)", "REPLICAOF", "NO", "ONE"])
         #expect(try await redis.command("GET", "key") == .null)
