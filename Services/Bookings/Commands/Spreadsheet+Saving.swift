@@ -2,7 +2,6 @@ import ArgumentParser
 import CarameloCommandLine
 import CarameloContract
 import CarameloWorkbook
-import Glibc
 
 extension Spreadsheet {
     /// Checks the value of an option `--output`.
@@ -13,19 +12,14 @@ extension Spreadsheet {
         }
     }
 
-    /// Writes it into a file, or as CSV to standard output for `-`.
-    /// - Throws: the exit status if it fails.
+    /// Writes the spreadsheet to a file, or as CSV to standard output for `-`.
+    /// - Throws: the exit status if it fails. An earlier file of that name is then unchanged.
     func save(to path: String) throws {
         if path == "-" { return Output.standard.write(csv) }
-        let bytes = path.lowercased().hasSuffix(".xlsx") ? workbook : Self.byteOrderMark + csv
-        if let file = fopen(path, "we") {
-            let isWritten = fwrite(bytes, 1, bytes.count, file) == bytes.count
-            if fclose(file) == 0, isWritten {
-                return Output.standard.line("\(rows.count.counted("row")) written to \(path.printable)")
-            }
-        }
-        Output.error.line("bookings: --output \(path.printable): \(String(cString: strerror(errno)))")
-        throw ExitCode(73)
+        let file = try AtomicFile(path)
+        try file.write(path.lowercased().hasSuffix(".xlsx") ? workbook : Self.byteOrderMark + csv)
+        try file.commit()
+        Output.standard.line("\(rows.count.counted("row")) written to \(path.printable)")
     }
 }
 

@@ -130,8 +130,10 @@ struct ImportReportFile: Sendable {
         if fwrite(bytes, 1, bytes.count, file) < bytes.count { fail() }
     }
 
+    /// Removes the incomplete report, which would look complete, and would keep the repeated command from starting.
     private func fail() -> Never {
         let reason = String(cString: strerror(errno))
+        unlink(path)
         Output.error.line("bookings: --report \(path.printable): \(reason); repeat the command to resume")
         exit(74)
     }
