@@ -1,5 +1,5 @@
 # The whole system in containers:
-#   docker compose up --wait                                 # the image is built the first time, which takes minutes
+#   docker compose up --wait                                 # in a checkout, this first builds the image
 #   docker compose exec pricing bookings --help              # docs/integrating/first-booking.md books a seat
 #   docker compose up --wait --scale pricing=3
 #   docker compose --profile assistant up --wait             # answers questions: docker compose exec assistant bookings ask "…"
@@ -11,7 +11,7 @@
 # It needs Docker Compose 2.23.1 or newer. Variables in .env replace images. docs/operating/servers.md lists the
 # supported versions, and docs/operating/move-servers.md explains how to move the data of older servers.
 x-service: &service
-  image: ${CARAMELO_IMAGE:-caramelo:0.6.0}
+  image: ${CARAMELO_IMAGE:-caramelo:1.0.0}
   restart: unless-stopped
   read_only: true
   cap_drop: [ALL]

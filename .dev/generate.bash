@@ -19,6 +19,7 @@ generate_command() {
         fi
     done
     # The order matters: the definitions and the lists are derived from the AsyncAPI documents, and the chart renders both.
+    .dev/generate/version.py
     .dev/generate/asyncapi.py
     .dev/generate/definitions.py
     .dev/generate/lists.py
@@ -37,7 +38,7 @@ check_generated() {
             status=1
         fi
     done
-    for generator in asyncapi definitions lists messages schema; do
+    for generator in version asyncapi definitions lists messages schema; do
         ".dev/generate/$generator.py" --check || status=1
     done
     ((status == 0)) || say "Error: generated files are stale; run ./dev generate"

@@ -1,7 +1,5 @@
 /// Limits that belong to no single message.
 public enum Contract {
-    /// The release, which every program, the chart and the package have.
-    public static let version = "0.6.0"
     /// The largest body of a message, in bytes.
     public static let maximumBodySize = 65_536
     /// The default currency, ISO 4217. An installation can have another: use the `currency` of a reply or event.
