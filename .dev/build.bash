@@ -1,4 +1,4 @@
-# Compiles, and makes the Debian package.
+# Compiles.
 
 # These flags only shorten the build. Backtraces still have lines; for a debugger use `swift build`.
 readonly QUICKLY=(
@@ -85,16 +85,4 @@ build_command() {
     step "Building ($configuration)"
     CARAMELO_TARGETS=$targets run compile -c "$configuration"
     step "Built: .build/$configuration"
-}
-
-# The package contains Swift's runtime, so its programs are linked apart from the others, in a folder of their own.
-package_command() {
-    local debug='' configuration=release folder=$root/.build/package
-    read_flags package debug "$@"
-    if [[ -n $debug ]]; then configuration=debug; fi
-    setup dpkg-dev python3
-    step "Building ($configuration; several minutes the first time)"
-    CARAMELO_TARGETS=products run compile -c "$configuration" --static-swift-stdlib --scratch-path "$folder"
-    step "Packing"
-    run "$root/Services/Package/build" "$folder/$configuration" "$local/package"
 }

@@ -10,40 +10,31 @@ FROM ${SWIFT_IMAGE} AS build
 RUN apt-get update \
     && apt-get install -y --no-install-recommends \
         libcurl4-openssl-dev libexpat1-dev libhiredis-dev libminizip-dev libpq-dev librabbitmq-dev \
-        libssl-dev pkg-config zlib1g-dev \
+        libssl-dev patchelf pkg-config zlib1g-dev \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
 COPY . .
-# The programs share Swift's runtime (25 MB), so it is not linked into each. ./dev generate writes their list.
 RUN --mount=type=cache,target=/source/.build,sharing=locked \
-    set -eu; mkdir -p /stage/bin /stage/lib; \
-    CARAMELO_TARGETS=products swift build --build-system native -c release -debug-info-format none -Xlinker -s; \
-    for product in booking-intake pricing candy-accounting stats notifier dead-letter assistant bookings caramelo-chaos; do \
-        cp ".build/release/$product" /stage/bin/; \
-    done; \
-    sh Services/check-exports /stage/bin/*; \
-    ldd /stage/bin/* | awk '$3 ~ "/swift/linux/" { print $3 }' | sort -u | xargs cp -t /stage/lib/; \
-    swift --version | head -n 1 > /stage/swift-version; \
-    sh Services/notices . .build/checkouts > /stage/copyright
+    CARAMELO_TARGETS=products swift build --build-system native -c release -debug-info-format none \
+    && Services/Package/stage .build/release /stage
+
+# ./dev release replaces this stage with the programs that it has compiled, so that Swift's image is not needed.
+FROM scratch AS stage
+COPY --from=build /stage/ /
 
 FROM ${DEBIAN_IMAGE}
 # Since Debian 13, older names of time zones are in a separate package.
 RUN apt-get update \
     && apt-get install -y --no-install-recommends \
-        ca-certificates jq libcurl4 libexpat1 libhiredis0.14 libminizip1 libpq5 librabbitmq4 libssl3 tzdata \
-        zlib1g \
+        ca-certificates jq libcurl4 libexpat1 libminizip1 libpq5 librabbitmq4 libssl3 tzdata zlib1g \
     && { [ -e /usr/share/zoneinfo/Asia/Calcutta ] || apt-get install -y --no-install-recommends tzdata-legacy; } \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt /var/cache/debconf /var/log/*
-COPY --from=build /stage/lib/ /usr/local/lib/
-COPY --from=build /stage/bin/ /usr/local/bin/
-COPY --from=build /stage/copyright /usr/share/doc/caramelo/
-ARG VERSION=0.6.0
-RUN --mount=type=bind,from=build,source=/source,target=/source \
-    --mount=type=bind,from=build,source=/stage,target=/stage \
-    ldconfig \
-    && mkdir /usr/share/caramelo \
-    && sh /source/Services/sbom "$VERSION" /source/Package.resolved /stage/swift-version \
-        > /usr/share/caramelo/sbom.cdx.json
+COPY --from=stage /lib/ /usr/local/lib/
+COPY --from=stage /bin/ /usr/local/bin/
+COPY --from=stage /copyright /usr/share/doc/caramelo/
+ARG VERSION=1.0.0
+RUN --mount=type=bind,from=stage,target=/stage \
+    mkdir /usr/share/caramelo && sh /stage/sbom "$VERSION" /stage > /usr/share/caramelo/sbom.cdx.json
 ARG REVISION=unknown
 ARG CREATED=unknown
 ARG DEBIAN_IMAGE

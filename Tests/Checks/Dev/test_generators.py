@@ -20,7 +20,7 @@ SERVICE = "luggage:\n  queues: [luggage.checked]\n  servers: []\n  publishes: []
 
 @pytest.fixture
 def sources(checkout):
-    output_of("cp", "-r", "--parents", "k8s", "docker-compose.yml", "Services/Dockerfile", "Services/Package", "Shared/AsyncAPI",
+    output_of("cp", "-r", "--parents", "k8s", "docker-compose.yml", "Services/Package", "Shared/AsyncAPI",
               "Shared/Drivers/Management", checkout, cwd=ROOT)
     return checkout
 
