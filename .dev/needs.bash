@@ -14,7 +14,8 @@ declare -rA PACKAGES_OF=(
     [browser]='chromium python3-websocket'
     [chart]="$PYTEST prometheus python3-pika python3-venv"
     [kubernetes]='iproute2 iptables openssl python3-pika'
-    [packaging]='debootstrap patchelf'
+    [artifacts]="$PACKAGING $IMAGE_BUILDING"
+    [registry]='docker-registry gh skopeo'
     [examples]="$PYTEST amqp-tools openssl python3-pika python3-aio-pika python3-psycopg2
         golang-go golang-github-rabbitmq-amqp091-go-dev golang-github-lib-pq-dev
         default-jdk-headless $JAVA_CLIENT libslf4j-java libgoogle-gson-java libpostgresql-jdbc-java"
@@ -32,7 +33,7 @@ setup_for() {
 
 # Installs and builds what the selected parts need.
 prepare_parts() {
-    local needs builds
+    local needs builds configuration
     mapfile -t needs < <(for_each_part print_needs | sort -u)
     builds=$(for_each_part print_builds | xargs)
     # Docker builds the image with its own Swift.
@@ -40,16 +41,22 @@ prepare_parts() {
     # Root is asked for no password, so what the compiler doesn't need can be installed while it runs.
     if ((EUID == 0)); then install_missing "${LIBRARIES[@]}"; else setup_for "${needs[@]}"; fi
     run install_and_compile " $builds " "${needs[@]}"
+    # The files that ./dev release has built from this commit are tested as they are.
+    if [[ $builds =~ artifacts:([a-z]+) ]] && ((EUID == 0)); then
+        configuration=${BASH_REMATCH[1]}
+        has_current_release "$configuration" || pack_release "$configuration"
+    fi
 }
 
 print_needs() { say "${part_needs//,/$'\n'}"; }
 
 # Prints the builds of a part as CONFIGURATION:TARGETS, where TARGETS is a value of CARAMELO_TARGETS in Package.swift.
-# The Swift tests themselves are always a debug build.
+# The Swift tests themselves are always a debug build. artifacts:CONFIGURATION stands for the files of a release.
 print_builds() {
     if part_has modules; then say debug:edit && return; fi
     # Another cluster runs the image in CARAMELO_IMAGE.
     if [[ -n $kubeconfig ]] && part_has kubernetes; then return; fi
+    if part_has artifacts; then say "artifacts:$part_programs"; fi
     if part_has broken; then say debug:all; fi
     if part_has tests; then say debug:usual; fi
     if part_has bench; then say "$part_programs:bench"; fi

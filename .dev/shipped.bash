@@ -1,5 +1,6 @@
 # Tests the programs as they are shipped.
 
+readonly DEBIAN_RELEASES='bookworm trixie forky'
 readonly BAD_INPUT_TESTS='^IntegrationTests\.(BadInputTests|MessagePropertyTests|ExtremeValueTests)/'
 readonly SHORT_CHAOS=(
     --seconds 20 --rate 100 --faults 'kill,kill-all,connections-closed,postgres-restarted,redis-restarted,listener-refuses'
@@ -7,40 +8,33 @@ readonly SHORT_CHAOS=(
 
 this_debian() { (. /etc/os-release && echo "$VERSION_CODENAME"); }
 
-build_package() {
-    rm -rf "$local/package"
-    "$root/dev" package
+# Fails, with the reason, if the programs were built on a later release of Debian than $1.
+runs_on() {
+    if [[ ${DEBIAN_RELEASES%"$1"*}$1 == *"$(this_debian)"* ]]; then return; fi
+    say "unsupported: the programs on $1: they were built on $(this_debian)"
+    return 1
 }
 
+# Installs the files of the release in an empty system of Debian release $1.
 test_package() {
     # Not in memory: a root folder needs devices and programs.
-    local debian=$local/debian mirror status=0
+    local debian=$local/debian status=0
+    runs_on "$1" || return 0
     rm -rf --one-file-system "$debian"
-    # shellcheck disable=SC2016 # apt reads it.
-    mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' | grep -m1 '/debian/*$')
-    build_package && debootstrap --variant=minbase "$(this_debian)" "$debian" "$mirror" &&
-        Tests/Checks/Package/check "$debian" "$local"/package/*.deb || status=1
+    mmdebstrap --variant=apt "$1" "$debian" && Tests/Checks/Package/check "$debian" "$release_files" || status=1
     rm -rf --one-file-system "$debian"
     return "$status"
 }
 
-# Sends bad input to programs that use the C libraries of a Debian release, and injects faults:
-# test_shipped release|packaged RELEASE
+# Makes the packaged programs use the C libraries of Debian release $1, sends them bad input, and injects faults.
 test_shipped() {
     # Not in memory, where programs may not be executable.
-    local folder=$local/shipped programs
-    if [[ $2 == bookworm && $(this_debian) != bookworm ]]; then
-        say "unsupported: the C libraries of bookworm: programs must be built on bookworm"
-        return
-    fi
+    local folder=$local/shipped
+    local -x CARAMELO_TEST_BINARIES=$folder/usr/programs
+    runs_on "$1" || return 0
     rm -rf "$folder"
-    if [[ $1 == packaged ]]; then
-        build_package && dpkg-deb --extract "$local"/package/*.deb "$folder" || return
-        programs=("$folder"/usr/{bin/{bookings,caramelo-chaos},libexec/caramelo/*})
-    else
-        programs=("${SERVICES[@]/#/$CARAMELO_TEST_BINARIES/}" "$CARAMELO_TEST_BINARIES"/{bookings,caramelo-chaos})
-    fi
-    Shared/Tools/Servers/with-libraries "$2" "$folder/programs" "${programs[@]}" || return
-    local -x CARAMELO_TEST_BINARIES=$folder/programs
-    with_servers swift_tests "$BAD_INPUT_TESTS" && chaos "${SHORT_CHAOS[@]}" && rm -rf "$folder"
+    dpkg-deb --extract "$release_files"/*.deb "$folder" &&
+        Shared/Tools/Servers/with-libraries "$1" "$CARAMELO_TEST_BINARIES" \
+            "$folder"/usr/{bin/{bookings,caramelo-chaos},libexec/caramelo/*} &&
+        with_servers swift_tests "$BAD_INPUT_TESTS" && chaos "${SHORT_CHAOS[@]}" && rm -rf "$folder"
 }

@@ -73,24 +73,29 @@ declare_parts() {
         part release servers release root,tests,integration,power,pika "All integration tests with the servers of $debian" \
             with CARAMELO_SERVERS_RELEASE=$debian with_servers swift_tests '^IntegrationTests\.'
     done
-    for debian in bookworm trixie forky; do
+    for debian in $DEBIAN_RELEASES; do
         part release servers release root,pika "Broker setup with the broker of $debian" \
-            with CARAMELO_SERVERS_RELEASE=$debian python_tests Broker
+            with "CARAMELO_SERVERS_RELEASE=$debian" python_tests Broker
     done
-    part release kubernetes release kubernetes "The chart in a cluster" test_kubernetes
+    part release kubernetes release kubernetes,artifacts "The chart in a cluster" test_kubernetes
     part release kubernetes-long none chart "The chart's security policies" long_python_tests Chart
-    part release kubernetes-long release kubernetes "Drains, lost nodes and rollbacks" test_kubernetes --all
-    part release kubernetes-ha release kubernetes "A lost broker node in Kubernetes" test_kubernetes --brokers
-    part release kubernetes-ipv6 release kubernetes "An IPv6-only cluster" test_kubernetes --ipv6
-    part release kubernetes-ipv6 release kubernetes "A dual-stack cluster" test_kubernetes --dual-stack
-    part release kubernetes-prod release kubernetes "The manual's steps to production" test_kubernetes --production
+    part release kubernetes-long release kubernetes,artifacts "Drains, lost nodes and rollbacks" test_kubernetes --all
+    part release kubernetes-ha release kubernetes,artifacts "A lost broker node in Kubernetes" test_kubernetes --brokers
+    part release kubernetes-ipv6 release kubernetes,artifacts "An IPv6-only cluster" test_kubernetes --ipv6
+    part release kubernetes-ipv6 release kubernetes,artifacts "A dual-stack cluster" test_kubernetes --dual-stack
+    part release kubernetes-prod release kubernetes,artifacts "The manual's steps to production" test_kubernetes --production
     part release kubernetes-keda none kubernetes "Scaling by KEDA" test_kubernetes --keda
-    part release package none root,packaging "The Debian package in an empty Debian" test_package
-    for debian in bookworm forky; do
-        part release shipped release root,tests,packaging "The release build with the C libraries of $debian" \
-            test_shipped release $debian
-        part release shipped none root,tests,packaging "The packaged programs with the C libraries of $debian" \
-            test_shipped packaged $debian
+    part release package release root,artifacts,chart,registry "The files of the release, and publishing them" \
+        python_tests Artifacts
+    for debian in $DEBIAN_RELEASES; do
+        part release package release root,artifacts "The Debian package and the commands in an empty $debian" \
+            test_package "$debian"
     done
-    part release containers none - "The image and docker-compose.yml" Tests/Checks/Containers/check
+    for debian in bookworm forky; do
+        part release shipped release root,artifacts,tests "The packaged programs with the C libraries of $debian" \
+            test_shipped $debian
+    done
+    part release compose release root,artifacts "The release's image and Compose project" \
+        Tests/Checks/Containers/check "$release_files"
+    part release containers none - "The image built by Docker, and docker-compose.yml" Tests/Checks/Containers/check
 }

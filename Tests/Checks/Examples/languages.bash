@@ -104,6 +104,8 @@ build_swift() (
         cd "$root" && git add --all || exit
         git diff --cached --quiet || git -c user.name=check -c user.email=check@localhost -c commit.gpgsign=false \
             commit --quiet --no-verify --message "The files as they are now"
+        # Each commit is a version of its own, because SwiftPM remembers the commit of a version.
+        git -c tag.gpgsign=false tag --force "1.0.$(git log -1 --format=%ct)" >/dev/null
     ) || return
     for module in Client Contract Redis; do
         mkdir -p "$work/neighbour/Sources/$module"

@@ -6,14 +6,16 @@ code_in() {
         !code && /^#/ { wanted = $0 ~ heading } wanted && code && language' "docs/operating/$1.md"
 }
 
-# follow PAGE HEADING: in a folder that stands for the operator's checkout.
+# follow PAGE HEADING: in a folder that stands for the operator's downloads.
 follow() (
     commands=$(code_in "$@" | sed -E "s/PASSWORD/secret/; s/(-n|namespace) caramelo /\1 $namespace /
         s/create namespace caramelo\$/create namespace $namespace/
         s/rabbitmq\.example\.com/broker-1.$own_namespace/; s/(postgresql|redis)\.example\.com/servers.$own_namespace/
         s/mail\.example\.com/mail.$own_namespace/; s|^  repository: .*|  repository: ${image%:*}\n  tag: '${image##*:}'|")
     [[ -n $commands ]]
-    cd "$scratch/checkout" || exit
+    cd "$scratch/operator" || exit
+    # shellcheck disable=SC2034 # The page sets it in its first step, and uses it in later steps.
+    version=$release_version
     eval "$commands"
 )
 
@@ -32,8 +34,13 @@ provide_servers() {
     accept_objects keda.sh v1alpha1 ScaledObject TriggerAuthentication
     accept_objects monitoring.coreos.com v1 PodMonitor PrometheusRule
     accept_objects monitoring.coreos.com v1alpha1 ScrapeConfig
-    mkdir "$scratch/checkout"
-    ln -s "$PWD/helm" "$scratch/ca.crt" "$scratch/checkout"
+    mkdir "$scratch/operator"
+    ln -s "$scratch/ca.crt" "$scratch/operator"
+    if [[ -n $own ]]; then
+        cp "$release_files/caramelo-$release_version.tgz" "$scratch/operator"
+    else
+        helm package helm/caramelo --destination "$scratch/operator"
+    fi
 }
 
 # accept_objects GROUP VERSION KIND...: a cluster without their operator only stores such objects.
@@ -57,8 +64,8 @@ END
 }
 
 follow_page() {
-    follow production '[34]'
-    echo 'chaos: {seconds: 40}' >>"$scratch/checkout/your-values.yaml"
+    follow production '[134]'
+    echo 'chaos: {seconds: 40}' >>"$scratch/operator/your-values.yaml"
     restrict_namespace
     in_cluster apply -f - <<END
 apiVersion: networking.k8s.io/v1
@@ -117,7 +124,7 @@ pod_templates() { in_cluster get deployments -o json | jq -c '[.items[].spec.tem
 stops_at_failed_setup() {
     local before
     before=$(pod_templates)
-    code_in kubernetes Labels >>"$scratch/checkout/your-values.yaml"
+    code_in kubernetes Labels >>"$scratch/operator/your-values.yaml"
     control change_password admin other
     if follow production 5; then return 1; fi
     control change_password admin secret

@@ -3,6 +3,8 @@
 import collections
 import re
 
+from harness import ROOT
+
 from .declarations import declarations_of, is_callable, split_parameters
 from .releases import HERE, assert_intended, lines_of
 
@@ -57,3 +59,9 @@ def additions(released, today):
 def test_interface_is_compatible(binaries):
     released, today = lines_of(HERE / "interface.txt"), declarations_of(binaries / "Modules")
     assert_intended("interface", {"all": [*removals(released, today), *additions(released, today)]})
+
+
+def test_stability_page_names_released_types():
+    section = (ROOT / "docs/reference/stability.md").read_text().partition("## The Swift library")[2]
+    names, released = set(re.findall(r"`(\w+)`", section)), {line.split(" | ")[0] for line in lines_of(HERE / "interface.txt")}
+    assert names - released == {"Reply"}

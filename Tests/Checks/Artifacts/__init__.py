@@ -1,0 +1,1 @@
+"""Checks the files that `./dev release` has built."""
