@@ -1,5 +1,6 @@
 # Each push runs the first two tiers of `./dev test` in one job, which builds once. The release tier runs at night or on
 # request, with one job for each group. The Kubernetes checks run in kind, because their own cluster needs cgroups v1.
+# The group `compose` is left out, because it needs Swift and a Docker Engine on one machine.
 name: Test
 
 on:
@@ -28,7 +29,7 @@ jobs:
         run: |
           names=ci
           if [[ $GITHUB_EVENT_NAME == schedule || $GITHUB_EVENT_NAME == workflow_dispatch ]]; then
-            names+=" $(./dev test release --list | awk '$1 !~ /^kubernetes/ && !seen[$1]++ { print $1 }' | xargs)"
+            names+=" $(./dev test release --list | awk '$1 !~ /^(kubernetes|compose)/ && !seen[$1]++ { print $1 }' | xargs)"
           fi
           echo "names=$(jq -cR 'split(" ")' <<<"$names")" >>"$GITHUB_OUTPUT"
 
@@ -52,12 +53,29 @@ jobs:
           # The checks of the releases read their commits.
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
+      # The jobs of the release tier use the build that the latest push has saved.
+      - if: matrix.group != 'containers'
+        id: cache
+        uses: actions/cache/restore@v4
+        with:
+          path: |
+            .build
+            Package.resolved
+          key: swift-6.3-${{ hashFiles('Package.swift') }}-${{ github.sha }}
+          restore-keys: swift-6.3-${{ hashFiles('Package.swift') }}-
       - if: matrix.group == 'ci'
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - if: matrix.group == 'ci'
         run: .ci/run
+      - if: matrix.group == 'ci' && github.event_name == 'push'
+        uses: actions/cache/save@v4
+        with:
+          path: |
+            .build
+            Package.resolved
+          key: ${{ steps.cache.outputs.cache-primary-key }}
       - if: matrix.group != 'ci'
         env:
           GROUP: ${{ matrix.group }}
@@ -70,6 +88,24 @@ jobs:
           name: logs-${{ matrix.group }}
           path: .local/*-logs
           include-hidden-files: true
+
+  oldest-swift:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container:
+      image: swift:6.2-bookworm
+      options: --init
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/cache@v4
+        with:
+          path: |
+            .build
+            Package.resolved
+          key: swift-6.2-${{ hashFiles('Package.swift') }}
+      - run: ./dev demo
+      # Compiles all programs and tests. Lint is left out, because the formatter's rules depend on its version.
+      - run: ./dev test --filter '^(Contract|Runtime|Smoke)Tests\.'
 
   kubernetes:
     name: kubernetes ${{ matrix.option }}
