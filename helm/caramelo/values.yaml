@@ -17,7 +17,7 @@ sampleDestinations: true
 # loyaltyPointAmount: 100
 
 image:
-  # One image contains all services; Services/Dockerfile builds it.
+  # One image contains all services. Each release has it as a file, and in a registry.
   repository: caramelo
   # Empty: the chart's appVersion.
   tag: ""
