@@ -8,7 +8,7 @@ final class SharedTextsPart: XMLPart {
 
     /// The text with a number, from 0 on; empty where there is none.
     func text(_ index: Int) throws(WorkbookError) -> String {
-        guard index >= 0, index * 8 + 8 <= ends.count else { return "" }
+        guard (0..<ends.count / 8).contains(index) else { return "" }
         let places = try ends.read(max(0, index * 8 - 8)..<index * 8 + 8)
         let end = Self.number(places.suffix(8))
         let start = index == 0 ? 0 : Self.number(places.prefix(8))

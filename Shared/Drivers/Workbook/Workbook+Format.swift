@@ -28,7 +28,9 @@ extension Workbook.Format {
     /// A number format such as `#,##0.00 [$€-407]`. It is a date if it has a day or a year; hours alone are none.
     init(code: String) {
         self.init()
-        var rest = Substring(code)
+        // Excel's limit. The time of the regular expression can grow with the square of the length.
+        let code = code.prefix(255)
+        var rest = code
         // Beside the digits of a number, a letter is text even without quotes, as in `0.00 zł`.
         let bare = code.replacing(/"[^"]*"|\[[^\]]*\]|[\\*_]./, with: "").prefix { $0 != ";" }
         let isNumber = bare.contains { "0#?".contains($0) } && !bare.contains(":")

@@ -98,6 +98,21 @@ import Testing
         #expect(others == ["B", "C"])
     }
 
+    @Test(arguments: [-1, 1, 1 << 60, Int.max]) func aTextThatDoesNotExistIsEmpty(index: Int) throws {
+        var sample = SampleWorkbook(sheets: [("A", "<row><c t=\"s\"><v>\(index)</v></c><c t=\"s\"><v>0</v></c></row>")])
+        sample.sharedStrings = "<si><t>Ana</t></si>"
+        #expect(try rows(sample) == [["", "Ana"]])
+    }
+
+    /// A format of many open brackets would take hours.
+    @Test(arguments: [(254, "1992-04-12"), (255, "33706")])
+    func aNumberFormatEndsAfter255Characters(blanks: Int, cell: String) throws {
+        var sample = SampleWorkbook(sheets: [("A", "<row><c s=\"1\"><v>33706</v></c></row>")])
+        sample.formats = "<numFmt numFmtId=\"164\" formatCode=\"\(String(repeating: " ", count: blanks))d\"/>"
+        sample.styles = [0, 164]
+        #expect(try rows(sample) == [[cell]])
+    }
+
     /// More texts than are kept in memory.
     @Test func readsManyTexts() throws {
         let count = 60_000
