@@ -106,5 +106,9 @@ import Testing
         #expect(ImportTime(text) == nil)
     }
 
+    @Test(arguments: [2, 30_000]) func aTimeWithSeveralZonesIsRefused(count: Int) {
+        #expect(ImportTime("2025-12-01 03:30" + String(repeating: " Z", count: count)) == nil)
+    }
+
     @Test func datesMayHaveNoMarks() { #expect(ImportDate("19850412") == Day("1985-04-12").map(ImportDate.day)) }
 }

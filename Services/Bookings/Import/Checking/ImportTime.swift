@@ -16,7 +16,7 @@ enum ImportTime: Equatable {
         }
         // `2025-12-01 03:30:00 +0000`
         if let (local, seconds) = Self.offset(text) {
-            guard case .time(let time) = ImportTime(local, order: order) else { return nil }
+            guard !Self.hasZone(local), case .time(let time) = ImportTime(local, order: order) else { return nil }
             self = .time(Timestamp(milliseconds: time.milliseconds - Int64(seconds - Day.colombianOffset) * 1000))
             return
         }
