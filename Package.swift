@@ -315,6 +315,15 @@ func brokenServices() -> [Target] {
     return [intake, tool("broken-stats", in: "Tests/Fakes/Broken/Stats", runtime + ["CarameloRedis"])]
 }
 
+/// The program of `.dev/fuzz.bash`. It has links to source files, because SwiftPM can't link one program into another,
+/// and the runtime would add SwiftNIO to the build.
+@MainActor func fuzzer() -> Target {
+    let bookings = package.targets.filter { $0.name == "CarameloBookings" }.flatMap(\.dependencies)
+    return .executableTarget(
+        name: "caramelo-fuzz", dependencies: bookings + ["CarameloCWorkbook", "CarameloCZlib"], path: "Tests/Fuzz",
+        exclude: ["Linked/Bookings/Bookings.swift", "words.dict"], swiftSettings: strict)
+}
+
 // SwiftPM builds either one product or all targets, and links all tests into one program. `./dev` therefore selects the
 // targets that a command needs besides the services and `bookings`.
 let usualTargets = [harness, demo, bench] + chaos + editTests + otherTests
@@ -324,6 +333,7 @@ case "demo": package.targets += [demo]
 case "products": package.targets += [harness] + chaos
 case "bench": package.targets += [harness, bench] + chaos
 case "edit": package.targets += [harness] + editTests
+case "fuzz": package.targets += [fuzzer()]
 case "all": package.targets += usualTargets + brokenServices()
 default: package.targets += usualTargets
 }

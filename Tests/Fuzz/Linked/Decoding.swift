@@ -1,0 +1,1 @@
+../../../Services/DeadLetter/Erasure/Decoding.swift

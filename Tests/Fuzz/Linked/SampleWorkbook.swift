@@ -1,0 +1,1 @@
+../../Modules/BookingsTests/SampleWorkbook.swift

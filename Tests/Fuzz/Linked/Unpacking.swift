@@ -1,0 +1,1 @@
+../../../Shared/Runtime/Consuming/Unpacking.swift
