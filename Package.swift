@@ -334,6 +334,13 @@ case "products": package.targets += [harness] + chaos
 case "bench": package.targets += [harness, bench] + chaos
 case "edit": package.targets += [harness] + editTests
 case "fuzz": package.targets += [fuzzer()]
+case "drivers":
+    let names = ["Connections", "AMQP", "Postgres", "Redis", "SMTP", "Runtime", "Smoke"].map { $0 + "Tests" }
+    package.targets += [harness] + (editTests + otherTests).filter { $0.type == .regular || names.contains($0.name) }
+    // The other tests of that folder would need `bookings` and its modules.
+    let workbook = tests("Bookings", of: "CarameloWorkbook", ["CarameloCWorkbook", "CarameloContract"])
+    workbook.sources = ["SampleWorkbook.swift", "WorkbookTests.swift"]
+    package.targets += [workbook]
 case "all": package.targets += usualTargets + brokenServices()
 default: package.targets += usualTargets
 }
