@@ -96,7 +96,8 @@ import Testing
         "times keep their offset",
         arguments: [
             "2025-12-01 03:30:00 +0000", "2025-12-01 03:30 UTC", "2025-12-01T03:30:00Z", "1/12/2025 04:30 +01:00",
-            "2025-11-30 22:30", "30/11/2025 10:30 p. m.", "2025-11-30 22:30:00 GMT-5",
+            "2025-11-30 22:30", "30/11/2025 10:30 p. m.", "2025-11-30 22:30:00 GMT-5", "2025-12-01 03:30:00 +0000 UTC",
+            "2025-11-30 22:30:00 -0500 -05",
         ])
     func offsets(text: String) throws {
         #expect(ImportTime(text, order: .dmy) == .time(try #require(Timestamp("2025-12-01T03:30:00Z"))))
@@ -106,8 +107,8 @@ import Testing
         #expect(ImportTime(text) == nil)
     }
 
-    @Test(arguments: [2, 30_000]) func aTimeWithSeveralZonesIsRefused(count: Int) {
-        #expect(ImportTime("2025-12-01 03:30" + String(repeating: " Z", count: count)) == nil)
+    @Test(arguments: [1, 30_000]) func aTimeWithDifferentZonesIsRefused(count: Int) {
+        #expect(ImportTime("2025-12-01 03:30 +0100" + String(repeating: " Z", count: count)) == nil)
     }
 
     @Test func datesMayHaveNoMarks() { #expect(ImportDate("19850412") == Day("1985-04-12").map(ImportDate.day)) }

@@ -15,7 +15,9 @@ enum ImportTime: Equatable {
             return
         }
         // `2025-12-01 03:30:00 +0000`
-        if let (local, seconds) = Self.offset(text) {
+        if case (var local, let seconds)? = Self.offset(text) {
+            // Go writes the zone twice: `+0000 UTC`, `-0500 -05`.
+            if let repeated = Self.offset(local), repeated.seconds == seconds { local = repeated.local }
             guard !Self.hasZone(local), case .time(let time) = ImportTime(local, order: order) else { return nil }
             self = .time(Timestamp(milliseconds: time.milliseconds - Int64(seconds - Day.colombianOffset) * 1000))
             return
