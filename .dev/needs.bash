@@ -4,6 +4,7 @@ readonly MAIL='python3-aiosmtpd openssl' POWER_CUTS='fuse3 libfuse3-dev' PYTEST=
 # The Debian packages of each need, besides the libraries and servers.
 declare -rA PACKAGES_OF=(
     [lint]="shellcheck mypy pyflakes3 $PYTEST"
+    [libraries]=${LIBRARIES[*]}
     [mail]=$MAIL
     [power]=$POWER_CUTS
     [chaos]="faketime iproute2 iptables $POWER_CUTS"
