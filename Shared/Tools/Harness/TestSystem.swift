@@ -71,8 +71,9 @@ package final class TestSystem: Sendable {
         environment.merge(more) { $1 }
         // Release builds have neither fakes nor crash points.
         let needsDebugBuild = isFake || environment["CARAMELO_CRASH_POINTS"] != nil
+        let isDebugBuild = TestEnvironment.binaries.hasSuffix("/debug")
         let process = try ServiceProcess(
-            service, binary: needsDebugBuild ? projectFile(".build/debug/" + service).path : nil,
+            service, binary: needsDebugBuild && !isDebugBuild ? projectFile(".build/debug/" + service).path : nil,
             environment: environment, in: TestEnvironment.folder + "/services/" + name)
         running.withLock { $0[service, default: []].append(process) }
         return process
