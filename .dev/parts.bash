@@ -42,8 +42,8 @@ sustainable_rate() {
 
 # --- Tests in Swift --------------------------------------------------------------------------------------------------
 
-# Not `swift test`, which first reads all packages again.
-readonly SWIFT_TESTS=("$root/.build/debug/carameloPackageTests.xctest" --testing-library swift-testing)
+# Not `swift test`, which first reads all packages again. A local variable of this name selects another build.
+SWIFT_TESTS=("$root/.build/debug/carameloPackageTests.xctest" --testing-library swift-testing)
 
 # Runs a command with the servers that tests in Swift share, and stops them.
 with_servers() {
