@@ -1,11 +1,11 @@
-import FoundationEssentials
+import Glibc
 
 /// An OAuth access token in a file. Such tokens last about an hour, and another program replaces them.
 enum AccessToken {
     /// The token that the file has now.
     /// - Throws: ``SMTPUnavailable``, whose text has nothing of the file's contents.
     static func read(from path: String) throws(SMTPUnavailable) -> String {
-        guard let text = try? String(contentsOfFile: path, encoding: .utf8) else {
+        guard let text = contents(of: path) else {
             throw SMTPUnavailable("the token file \(path) can't be read")
         }
         let words = text.split(whereSeparator: \.isWhitespace)
@@ -13,5 +13,16 @@ enum AccessToken {
             throw SMTPUnavailable("the token file \(path) must contain the access token and nothing else")
         }
         return String(words[0])
+    }
+
+    /// Nil if the file can't be read, or is far longer than any token. Foundation would leak a buffer for an empty file.
+    private static func contents(of path: String) -> Substring? {
+        let file = unsafe open(path, O_RDONLY | O_CLOEXEC)
+        guard file >= 0 else { return nil }
+        defer { close(file) }
+        var bytes = [UInt8](repeating: 0, count: 1 << 16)
+        let count = unsafe Glibc.read(file, &bytes, bytes.count)
+        guard bytes.indices.contains(count) else { return nil }
+        return String(decoding: bytes[..<count], as: UTF8.self).drop { $0 == "\u{FEFF}" }
     }
 }
