@@ -53,8 +53,8 @@ declare_parts() {
     part release faults release alerts "The alerts with Prometheus" python_tests Alerts
     part release optimised release tests,mail "Bad input and 10,000 random commands" \
         with CARAMELO_TEST_ALL=1 with_servers swift_tests "$BAD_INPUT_TESTS" WholeSystemTests
-    part release sanitizers none mail "The drivers and the runtime under the thread sanitizer" test_sanitized thread
-    part release sanitizers none mail "The drivers and the runtime under the address sanitizer" test_sanitized address
+    part release sanitizers none integration "The drivers and the runtime under the thread sanitizer" test_sanitized thread
+    part release sanitizers none integration "The drivers and the runtime under the address sanitizer" test_sanitized address
     part release fuzz none libraries "The readers of outside data under a fuzzer" test_fuzzed
     part release tools debug tests,mail "swift test without servers" test_without_servers
     part release tools release tests,bench "The benchmark" with_servers swift_tests '^BenchTests\.'
