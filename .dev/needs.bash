@@ -16,7 +16,7 @@ declare -rA PACKAGES_OF=(
     [chart]="$PYTEST prometheus python3-pika python3-venv"
     [kubernetes]='iproute2 iptables openssl python3-pika'
     [artifacts]="$PACKAGING $IMAGE_BUILDING"
-    [registry]='docker-registry gh skopeo'
+    [registry]='docker-registry gh openssl skopeo'
     [examples]="$PYTEST amqp-tools openssl python3-pika python3-aio-pika python3-psycopg2
         golang-go golang-github-rabbitmq-amqp091-go-dev golang-github-lib-pq-dev
         default-jdk-headless $JAVA_CLIENT libslf4j-java libgoogle-gson-java libpostgresql-jdbc-java"

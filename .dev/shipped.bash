@@ -18,10 +18,13 @@ runs_on() {
 # Installs the files of the release in an empty system of Debian release $1.
 test_package() {
     # Not in memory: a root folder needs devices and programs.
-    local debian=$local/debian status=0
+    local debian=$local/debian status=0 valid=true
     runs_on "$1" || return 0
     rm -rf --one-file-system "$debian"
-    mmdebstrap --variant=apt "$1" "$debian" && Tests/Checks/Package/check "$debian" "$release_files" || status=1
+    # A machine that uses a snapshot of Debian accepts expired lists of packages, and so must the new system.
+    eval "$(apt-config shell valid Acquire::Check-Valid-Until)"
+    mmdebstrap --variant=apt --aptopt="Acquire::Check-Valid-Until $valid" "$1" "$debian" &&
+        Tests/Checks/Package/check "$debian" "$release_files" || status=1
     rm -rf --one-file-system "$debian"
     return "$status"
 }

@@ -7,7 +7,7 @@ import subprocess
 
 import pytest
 
-from harness import ROOT, WEB, eventually, output_of, run
+from harness import ROOT, eventually, output_of, run
 
 GIT = ["git", "-c", "user.name=check", "-c", "user.email=check@localhost", "-c", "commit.gpgsign=false", "-c", "tag.gpgsign=false"]
 
@@ -15,8 +15,11 @@ GIT = ["git", "-c", "user.name=check", "-c", "user.email=check@localhost", "-c",
 @pytest.fixture
 def registry(tmp_path):
     """The address of an empty registry."""
-    settings, log = tmp_path / "registry.yml", tmp_path / "registry.log"
-    settings.write_text(json.dumps({"version": "0.1", "http": {"addr": "127.0.0.1:0"},
+    settings, log, certificate, key = (tmp_path / f"registry.{suffix}" for suffix in ("yml", "log", "crt", "key"))
+    output_of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-noenc", "-subj", "/CN=registry",
+              "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", certificate)
+    settings.write_text(json.dumps({"version": "0.1",
+                                    "http": {"addr": "127.0.0.1:0", "tls": {"certificate": str(certificate), "key": str(key)}},
                                     "storage": {"filesystem": {"rootdirectory": str(tmp_path / "images")}}}))
     with log.open("w") as output, subprocess.Popen(["docker-registry", "serve", settings], stdout=output, stderr=output) as process:
         try:
@@ -42,15 +45,13 @@ def checkout(tmp_path, files, version):
 def publish(tmp_path, checkout, registry):
     (tmp_path / "gh").write_text(f"#!/bin/sh\nprintf '%s\\n' \"$@\" >{tmp_path}/gh-arguments\n")
     (tmp_path / "gh").chmod(0o755)
-    (tmp_path / "registries.conf").write_text(f'[[registry]]\nlocation = "{registry}"\ninsecure = true\n')
-    env = os.environ | {"PATH": f"{tmp_path}:{os.environ['PATH']}", "CONTAINERS_REGISTRIES_CONF": str(tmp_path / "registries.conf"),
+    env = os.environ | {"PATH": f"{tmp_path}:{os.environ['PATH']}", "SSL_CERT_FILE": str(tmp_path / "registry.crt"),
                         "REGISTRY_AUTH_FILE": str(tmp_path / "auth.json"), "REGISTRY_USER": "check", "REGISTRY_PASSWORD": "secret"}
     return lambda tag: run(checkout / "dev", "publish", tag, f"{registry}/Owner/Caramelo", env=env)
 
 
 def get(registry, path):
-    with WEB.open(f"http://{registry}/v2/{path}") as reply:
-        return json.load(reply)
+    return json.loads(output_of("curl", "-fsS", "--insecure", "--noproxy", "*", f"https://{registry}/v2/{path}"))
 
 
 def test_image_and_files_are_published(publish, registry, files, version, tmp_path):
