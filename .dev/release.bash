@@ -76,9 +76,11 @@ publish_command() {
     if [[ -n ${REGISTRY_PASSWORD:-} ]]; then
         skopeo login --username "${REGISTRY_USER:?}" --password-stdin "${image%%/*}" <<<"$REGISTRY_PASSWORD"
     fi
-    skopeo copy --digestfile "$local/release-digest" "docker-archive:$(echo "$release_files"/caramelo-image-*)" \
-        "docker://$image:$version"
-    digest=$(<"$local/release-digest")
+    # The skopeo of Debian 12 can't read a compressed archive.
+    gunzip --stdout "$release_files"/caramelo-image-* >"$local/image.tar"
+    skopeo copy --digestfile "$local/image-digest" "docker-archive:$local/image.tar" "docker://$image:$version"
+    digest=$(<"$local/image-digest")
+    rm "$local"/image{.tar,-digest}
 
     step "Creating the release $tag"
     if [[ $version == *-* ]]; then options=(--prerelease); fi
