@@ -28,8 +28,12 @@ struct CountsTwice {
 }
 
 /// The events in a Redis list.
-private struct Events: Sendable {
-    let redis: RedisConnection
+private actor Events {
+    private let redis: RedisConnection
+    /// The start of the list. Decoding all events for each query would be slower than the queries arrive.
+    private var decoded: [BookingOutcome?] = []
+
+    init(redis: RedisConnection) { self.redis = redis }
 
     func keep(_ events: [String]) async throws {
         do { _ = try await redis.command(["RPUSH", "events"] + events) } catch {
@@ -41,7 +45,10 @@ private struct Events: Sendable {
     func outcomes() async throws -> [BookingOutcome] {
         do {
             let list = try await redis.command("LRANGE", "events", "0", "-1").elements ?? []
-            return list.compactMap { try? JSON.decode(BookingOutcome.self, from: Array(($0.string ?? "").utf8)) }
+            decoded += list.dropFirst(decoded.count).map {
+                try? JSON.decode(BookingOutcome.self, from: Array(($0.string ?? "").utf8))
+            }
+            return decoded.compactMap { $0 }
         } catch { throw DependencyUnavailable("Redis", error) }
     }
 }
