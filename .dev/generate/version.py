@@ -17,6 +17,7 @@ PLACES = {
     "docker-compose.yml": r"caramelo:",
     "k8s/README.md": r"caramelo:",
     "docs/operating/move-servers.md": r"caramelo:",
+    "docs/operating/compose.md": r"^version=",
     "docs/operating/production.md": r"^version=",
     "helm/README.md": r"^version=",
 }
