@@ -2,64 +2,89 @@ import ArgumentParser
 import CarameloCommandLine
 import Glibc
 
-/// A file that gets its name only when it is complete. Until then, an earlier file of that name is unchanged.
+/// A file that changes only when its new content is complete.
 ///
-/// The content goes to `NAME.XXXXXX.partial` in the same folder. That file is removed unless ``commit()`` succeeds, and
-/// remains only if a signal ends the program. A named pipe or a device is written directly.
+/// The content goes to `NAME.XXXXXX.partial` in the same folder, which ``commit()`` renames. That file is removed after a
+/// failure, and remains only if a signal ends the program.
+///
+/// An existing file is overwritten instead if it cannot be replaced (a read-only folder, a mounted file), or would lose
+/// its owner or hard links. The content then waits in memory. A named pipe or a device is written directly.
 final class AtomicFile {
+    private enum Method {
+        case direct(Descriptor)
+        case rename(Descriptor, partialPath: String, earlier: Descriptor?)
+        case overwrite(Descriptor)
+    }
+
     /// As the user has typed it.
     let path: String
     /// The path without symbolic links, so that a link is followed and not replaced.
     private let target: String
-    private var partialPath: String?
-    private let descriptor: Int32
+    private let method: Method
+    private var pendingContent: [UInt8] = []
 
     /// - Throws: the exit status if the file cannot be written.
     init(_ path: String) throws(ExitCode) {
+        var link = stat()
+        var earlier: Descriptor?
+        if lstat(path, &link) == 0 {
+            guard let file = Descriptor(path, flags: O_WRONLY | O_CREAT) else { throw Self.failure(path) }
+            earlier = file
+        }
         let resolved = realpath(path, nil)
         defer { free(resolved) }
         self.path = path
         target = resolved.map { String(cString: $0) } ?? path
-
-        var existing = stat()
-        let exists = stat(target, &existing) == 0
-        if exists, existing.st_mode & S_IFMT != S_IFREG {
-            descriptor = open(target, O_WRONLY | O_CLOEXEC)
-            if descriptor < 0 { throw Self.failure(path) }
-            return
-        }
-        if exists, access(target, W_OK) != 0 { throw Self.failure(path) }
-        let partialPath = "\(target).\(String(UInt32.random(in: 0x100000...0xffffff), radix: 16)).partial"
-        descriptor = open(partialPath, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, exists ? 0o600 : 0o666)
-        if descriptor < 0 { throw Self.failure(path) }
-        self.partialPath = partialPath
-        if exists { fchmod(descriptor, existing.st_mode & 0o777) }
+        guard let method = Self.method(for: target, earlier: earlier) else { throw Self.failure(path) }
+        self.method = method
     }
 
-    deinit {
-        if descriptor >= 0 { close(descriptor) }
-        discard()
-    }
+    deinit { discard() }
 
     func write(_ bytes: [UInt8]) throws(ExitCode) {
-        var rest = bytes[...]
-        while !rest.isEmpty {
-            let count = rest.withUnsafeBytes { Glibc.write(descriptor, $0.baseAddress, $0.count) }
-            if count < 0, errno == EINTR { continue }
-            if count <= 0 { throw Self.failure(path) }
-            rest = rest.dropFirst(count)
+        switch method {
+        case .direct(let file), .rename(let file, _, _): if !file.write(bytes[...]) { throw Self.failure(path) }
+        case .overwrite: pendingContent += bytes
         }
     }
 
-    /// Gives the file its name.
     func commit() throws(ExitCode) {
-        guard let partialPath else { return }
-        guard fsync(descriptor) == 0, rename(partialPath, target) == 0 else { throw Self.failure(path) }
-        self.partialPath = nil
+        switch method {
+        case .direct: return
+        case .overwrite(let file): if !file.overwrite(with: pendingContent) { throw Self.failure(path) }
+        case .rename(let file, let partialPath, let earlier):
+            guard fsync(file.number) == 0 else { throw Self.failure(path) }
+            if rename(partialPath, target) == 0 { return }
+            // Only the attempt shows that the earlier file is a mount point.
+            guard let earlier, let content = file.content(), earlier.overwrite(with: content) else {
+                throw Self.failure(path)
+            }
+        }
     }
 
     func discard() {
-        if let partialPath { unlink(partialPath) }
+        if case .rename(_, let partialPath, _) = method { unlink(partialPath) }
+    }
+
+    /// Nil, with the reason in `errno`, if the file cannot be written.
+    private static func method(for target: String, earlier: Descriptor?) -> Method? {
+        let partialPath = "\(target).\(String(UInt32.random(in: 0x100000...0xffffff), radix: 16)).partial"
+        let flags = O_RDWR | O_CREAT | O_EXCL
+        guard let earlier else {
+            return Descriptor(partialPath, flags: flags).map { .rename($0, partialPath: partialPath, earlier: nil) }
+        }
+        var status = stat()
+        guard fstat(earlier.number, &status) == 0 else { return nil }
+        guard status.st_mode & S_IFMT == S_IFREG else { return .direct(earlier) }
+        guard status.st_nlink == 1, let partial = Descriptor(partialPath, flags: flags, mode: 0o600) else {
+            return .overwrite(earlier)
+        }
+        guard fchown(partial.number, status.st_uid, status.st_gid) == 0 else {
+            unlink(partialPath)
+            return .overwrite(earlier)
+        }
+        fchmod(partial.number, status.st_mode & 0o777)
+        return .rename(partial, partialPath: partialPath, earlier: earlier)
     }
 
     private static func failure(_ path: String) -> ExitCode {
