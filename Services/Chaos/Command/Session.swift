@@ -128,9 +128,11 @@ final class Session: Sendable {
         history.trips = trips
         history.load = entries
         history.checkouts = shops?.checkouts ?? []
-        let changes = history.load.count { !$0.isCertain && [.set, .schedule].contains($0.order.kind) }
-        guard changes == 0 else {
-            throw TestFailure("\(changes) changes of destinations or flights were not confirmed")
+        let changes = history.load.filter { !$0.isCertain && [.set, .schedule].contains($0.order.kind) }
+        guard changes.isEmpty else {
+            throw TestFailure(
+                "changes of destinations or flights were not confirmed within \(Load.longTimeout): "
+                    + changes.map(\.order.id).joined(separator: ", "))
         }
         history.ends = Self.now
         return history

@@ -13,7 +13,7 @@ struct Nemesis: Sendable {
     private static let killsOfServers: Set<Fault> = [.rabbitmqKilled, .postgresKilled, .postgresFailover, .redisKilled]
 
     /// Injects faults for a time, then repairs everything.
-    /// - Throws: ``TestFailure`` if not everything is ready after two more minutes.
+    /// - Throws: ``TestFailure`` if a server or service does not become ready again.
     func run(for duration: Duration) async throws -> NemesisTally {
         let begin = ContinuousClock.now
         let end = begin + duration

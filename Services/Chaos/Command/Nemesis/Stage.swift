@@ -47,7 +47,7 @@ final class Stage: Sendable {
         }
         await supervisor.start()
         do {
-            try await supervisor.ready(within: .seconds(90))
+            try await supervisor.ready(within: .hang)
             // What was declared now is on the disk before the first power cut.
             if hasPowerCuts { try await own.start() }
         } catch {
@@ -77,7 +77,7 @@ final class Stage: Sendable {
     }
 
     /// Repairs the faults, and returns when all servers and services are ready.
-    /// - Throws: ``TestFailure`` after two minutes.
+    /// - Throws: ``TestFailure`` if a server or service hangs.
     func repair(_ faults: Set<Fault>) async throws {
         for route in Route.all { wiring.set(route, .fine) }
         for file in (try? FileManager.default.contentsOfDirectory(atPath: crashPoints)) ?? [] {
@@ -89,7 +89,7 @@ final class Stage: Sendable {
         for alarm in faults.intersection([.rabbitmqMemory, .rabbitmqDisk]) { try await setAlarm(alarm, false) }
         try await endOperations(faults)
         await supervisor.resetEnvironments()
-        try await supervisor.ready(within: .seconds(120))
+        try await supervisor.ready(within: .hang)
     }
 
     /// The folder for crash points. A file `GAP:QUEUE:KEY` there kills the next service that reaches that gap.
