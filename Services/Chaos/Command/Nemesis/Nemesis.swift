@@ -31,7 +31,7 @@ struct Nemesis: Sendable {
         }
         tally.gaps = await gaps
         try Task.checkCancellation()
-        try await stage.repair(faults)
+        try await stage.repair(faults, deletedQueues: schedule.deletedQueues)
         timeline.noteHealed()
         await tally.add(stage.supervisor)
         return tally

@@ -63,6 +63,11 @@ struct Schedule: Sendable {
         }
     }
 
+    /// The targets of the fault `queue-deleted`.
+    var deletedQueues: Set<String> {
+        Set(lanes.joined().compactMap { if case .queue(let name) = $0.target { name } else { nil } })
+    }
+
     /// A line for each step, by time.
     var lines: [String] {
         lanes.flatMap { $0 }.sorted { $0.begins < $1.begins }.map { step in
