@@ -25,6 +25,7 @@ final class AtomicFile {
 
     /// - Throws: the exit status if the file cannot be written.
     init(_ path: String) throws(ExitCode) {
+        let isNew = access(path, F_OK) != 0 && errno == ENOENT
         var link = stat()
         var earlier: Descriptor?
         if lstat(path, &link) == 0 {
@@ -35,6 +36,11 @@ final class AtomicFile {
         defer { free(resolved) }
         self.path = path
         target = resolved.map { String(cString: $0) } ?? path
+        if isNew, earlier != nil {
+            // The target of a dangling link was created only to resolve its path.
+            unlink(target)
+            earlier = nil
+        }
         guard let method = Self.method(for: target, earlier: earlier) else { throw Self.failure(path) }
         self.method = method
     }

@@ -38,6 +38,14 @@ def test_failed_export_keeps_the_earlier_file(running, tmp_path, command, name, 
     assert {path.name: path.read_text() for path in tmp_path.iterdir()} == {name: "earlier"}
 
 
+@pytest.mark.parametrize("name", ["new.csv", "link.csv"])
+def test_failed_export_creates_no_file(running, tmp_path, name):
+    (tmp_path / "link.csv").symlink_to("new.csv")
+    done = with_full_disk(running, *EXPORTS[1], "--output", tmp_path / name)
+    assert done.returncode == 73, done.stderr
+    assert [path.name for path in tmp_path.iterdir()] == ["link.csv"]
+
+
 def test_failed_import_report_is_removed(running, tmp_path):
     (tmp_path / "list.csv").write_text("name,age,email,destination\nAna Gómez,34,ana@example.com,Cali\n")
     done = with_full_disk(running, "import", tmp_path / "list.csv", "--dry-run", "--report", tmp_path / "report.csv")
