@@ -145,7 +145,7 @@ struct PrivateRun {
         }
         guard faults.isEmpty else {
             let nemesis = Nemesis(
-                stage: stage, faults: faults, seed: setup.seed, session: session, areRare: setup.soak)
+                stage: stage, faults: faults, seed: setup.seed, session: session, areRare: setup.soak, log: log)
             return try await nemesis.run(for: .seconds(setup.seconds))
         }
         try await Task.sleep(for: .seconds(setup.seconds))

@@ -7,6 +7,7 @@ struct Nemesis: Sendable {
     let seed: UInt64
     let session: Session
     let areRare: Bool
+    let log: ProgressLog
 
     private var timeline: TimelineRecorder { session.timeline }
 
@@ -31,7 +32,7 @@ struct Nemesis: Sendable {
         }
         tally.gaps = await gaps
         try Task.checkCancellation()
-        try await stage.repair(faults, deletedQueues: schedule.deletedQueues)
+        try await stage.repair(faults, deletedQueues: schedule.deletedQueues, log)
         timeline.noteHealed()
         await tally.add(stage.supervisor)
         return tally

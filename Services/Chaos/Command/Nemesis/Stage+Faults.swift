@@ -89,11 +89,12 @@ extension Stage {
 
     /// Deletes the queues that have no running member, as the runbook advises. RabbitMQ cannot restart a queue that a
     /// service declared again just before a power cut, if the queue's configuration had not reached the disk.
-    func deleteUnrecoveredQueues(among deletedQueues: Set<String>) async throws {
+    func deleteUnrecoveredQueues(among deletedQueues: Set<String>, _ log: ProgressLog) async throws {
         if deletedQueues.isEmpty { return }
         let queues = try await system.broker("GET", "queues/\(system.name)?columns=name,online") as? [[String: Any]]
         for queue in queues ?? [] where (queue["online"] as? [Any])?.isEmpty == true {
             guard let name = queue["name"] as? String, deletedQueues.contains(name) else { continue }
+            log.line("Deleting the queue \(name), which RabbitMQ could not recover")
             try await system.broker("DELETE", "queues/\(system.name)/\(name)")
         }
     }

@@ -28,7 +28,11 @@ extension Stage {
 
     /// Removes what the operations have left on the servers.
     func endOperations(_ faults: Set<Fault>) async throws {
-        if await backlog()?[Self.refusingQueue] != nil { try await deleteRefusingQueue() }
+        try await eventually("the queue that refuses events is deleted") {
+            guard let queues = await backlog() else { return false }
+            if queues[Self.refusingQueue] != nil { try await deleteRefusingQueue() }
+            return true
+        }
         if faults.contains(.postgresPublished) {
             try await withDatabase { try await $0.execute(script: Self.dropPublication) }
         }

@@ -78,7 +78,7 @@ final class Stage: Sendable {
 
     /// Repairs the faults, and returns when all servers and services are ready.
     /// - Throws: ``TestFailure`` if a server or service hangs.
-    func repair(_ faults: Set<Fault>, deletedQueues: Set<String>) async throws {
+    func repair(_ faults: Set<Fault>, deletedQueues: Set<String>, _ log: ProgressLog) async throws {
         for route in Route.all { wiring.set(route, .fine) }
         for file in (try? FileManager.default.contentsOfDirectory(atPath: crashPoints)) ?? [] {
             unlink(crashPoints + "/" + file)
@@ -88,7 +88,7 @@ final class Stage: Sendable {
         for node in 1...3 { try await cluster?.act("start", node) }
         for alarm in faults.intersection([.rabbitmqMemory, .rabbitmqDisk]) { try await setAlarm(alarm, false) }
         try await endOperations(faults)
-        try await deleteUnrecoveredQueues(among: deletedQueues)
+        try await deleteUnrecoveredQueues(among: deletedQueues, log)
         await supervisor.resetEnvironments()
         try await supervisor.ready(within: .hang)
     }
