@@ -7,7 +7,7 @@ start_tools() {
     openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=servers -keyout "$scratch/tls.key" -out "$scratch/ca.crt" \
         -addext "subjectAltName=$(printf 'DNS:%s\n' {mail,servers,broker-{1,2,3}}{,".$namespace"} | paste -sd ,)"
     in_cluster create secret generic tools --from-file={"$scratch"/{tls.key,ca.crt,pika.zip},"$here"/{mail-server,backlog}}
-    sed "s/NODE/${own:+kube-1}/; s|IMAGE|$image|" "$here/tools.yaml" | in_cluster apply -f -
+    sed "s/NODE/${own:+kube-1}/; s/CPU/$tools_cpu/; s|IMAGE|$image|" "$here/tools.yaml" | in_cluster apply -f -
     in_cluster wait pod/tools --for condition=Ready --timeout "${hang}s"
 }
 

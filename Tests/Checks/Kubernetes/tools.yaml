@@ -20,6 +20,7 @@ spec:
       image: python:3-slim
       command: [python3, -u, /files/mail-server, /files/ca.crt, /files/tls.key]
       env: [{name: PYTHONPATH, value: /files/pika.zip}]
+      resources: {requests: {cpu: "CPU"}}
       readinessProbe: {tcpSocket: {port: 587}, periodSeconds: 5}
       securityContext: &restricted {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
       volumeMounts: &mounts [{name: files, mountPath: /files}, {name: work, mountPath: /tmp}]
