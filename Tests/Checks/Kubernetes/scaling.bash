@@ -26,19 +26,20 @@ has_scaled() {
 
 has_more_replicas() { (($(replicas_of "$1") > 1)); }
 
-# start_backlog NAME KIND COUNT, and later: stop_backlog NAME PROCESS
+# start_backlog NAME KIND COUNT [BROKER_METRICS], and later: stop_backlog NAME PROCESS
 start_backlog() {
     local password
     password=$(in_cluster get secret caramelo-bundled -o 'jsonpath={.data.rabbitmq-password}' | base64 -d)
-    in_python /files/backlog "amqp://caramelo:$password@caramelo-rabbitmq" "$2" "$3" "/tmp/$1" &
+    in_python /files/backlog "amqp://caramelo:$password@caramelo-rabbitmq" "$2" "$3" "/tmp/$1" "${@:4}" &
 }
 
 stop_backlog() { in_python -c "open('/tmp/$1', 'w')" && wait "$2"; }
 
-# scales_up NAME KIND COUNT SERVICE METRIC: under a backlog, the service gets replicas, in each of which the metric grows.
+# scales_up NAME KIND COUNT SERVICE METRIC [BROKER_METRICS]: under a backlog, the service gets replicas, in each of which
+# the metric grows.
 scales_up() {
     local start=$SECONDS backlog
-    start_backlog "${@:1:3}"
+    start_backlog "${@:1:3}" "${@:6}"
     backlog=$!
     eventually has_more_replicas "$4"
     echo "result: KEDA has added a replica after $((SECONDS - start)) s"
@@ -94,7 +95,9 @@ has_no_waiting_mails() {
     in_cluster exec caramelo-rabbitmq-0 -- rabbitmqctl -q list_queues name messages | awk '/^notifier/ && $2 > 0 { exit 1 }'
 }
 
-scales_for_searches() { scales_up searches searches 9000 booking-intake "$(consumed booking-intake.lists)"; }
+scales_for_searches() {
+    scales_up searches searches 9000 booking-intake "$(consumed booking-intake.lists)" http://caramelo-rabbitmq:15692/metrics
+}
 
 scales_down() {
     local start=$SECONDS backlog
