@@ -10,6 +10,8 @@ install_with_keda() {
     are_ready
     eventually reads_all_triggers
     has_scaled ''
+    # The threshold of notifier is so low that the other backlogs can reach it too.
+    pause_scaling notifier
 }
 
 # The status has an entry for each metric, but only the entries of readable metrics have a type.
@@ -61,13 +63,21 @@ all_replicas_work() {
 
 consumed() { echo "messaging_client_consumed_messages_total.*\"$1\""; }
 
-# Does not wait for the autoscaler's stabilization window, which `scales_down` tests.
-reset_replicas() {
+# Returns to one replica without the autoscaler's stabilization window, which `scales_down` tests.
+pause_scaling() {
     in_cluster annotate scaledobject "caramelo-$1" autoscaling.keda.sh/paused-replicas=1
     eventually has_scaled ''
+}
+
+resume_scaling() {
     in_cluster annotate scaledobject "caramelo-$1" autoscaling.keda.sh/paused-replicas-
     eventually in_cluster get hpa "keda-hpa-caramelo-$1"
     eventually reads_all_triggers
+}
+
+reset_replicas() {
+    pause_scaling "$1"
+    resume_scaling "$1"
 }
 
 scales_for_requests() {
@@ -83,6 +93,8 @@ scales_for_changes() {
 
 # The requests are too few to wait, but their mails exceed what one replica can send.
 scales_for_mails() {
+    eventually has_no_waiting_mails
+    resume_scaling notifier
     upgrade --set smtp.urlSecret=caramelo-smtp,smtp.from=bookings@example.com
     are_ready
     scales_up mails requests 20 notifier "$(consumed 'notifier.(settled|welcomes)')"
