@@ -62,7 +62,7 @@ package struct Seeded: RandomNumberGenerator, Sendable {
         return SentRecord(request, confirmedAt: time.formatted(.iso8601), amounts)
     }
 
-    /// Writes a request in another way that means the same.
+    /// Writes a request in another way that means the same. An invalid value may become a different invalid value.
     package mutating func respelled(_ request: SentRequest) -> SentRequest {
         var fields = request.fields
         if case .text(let email)? = fields["email"], happens(15) {

@@ -297,7 +297,8 @@ struct Generator: Sendable {
     /// Sends a recent or older request again, as another message.
     private mutating func duplicate() -> Order {
         guard let request = recentRequest() else { return submit(request()) }
-        return order(.duplicate, .request(random.respelled(request)), wantsReply: random.happens(20))
+        let copy = random.respelled(request)
+        return order(.duplicate, .request(copy.duplicates(request) ? copy : request), wantsReply: random.happens(20))
     }
 
     /// Makes another request with a used id. It is refused, unless it arrives first.

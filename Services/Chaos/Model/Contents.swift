@@ -78,3 +78,10 @@ struct Contents: Sendable, Hashable {
         return String(text).lowercased()
     }
 }
+
+extension SentRequest {
+    /// Whether the services treat this request as a duplicate of another.
+    package func duplicates(_ other: SentRequest) -> Bool {
+        id == other.id && Contents(self).duplicates(Contents(other))
+    }
+}

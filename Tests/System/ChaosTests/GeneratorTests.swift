@@ -69,6 +69,20 @@ struct GeneratorTests {
         }
     }
 
+    @Test("include no duplicate that differs from its request, and would therefore become a dead letter")
+    func duplicates() throws {
+        var originals: [String: SentRequest] = [:]
+        for order in orders(4, count: 50_000, hasDeadLetters: false) {
+            guard case .request(let request) = order.command, order.kind != .reuse else { continue }
+            if order.kind == .duplicate {
+                let original = try #require(originals[request.id])
+                #expect(request.duplicates(original))
+            } else {
+                originals[request.id] = request
+            }
+        }
+    }
+
     @Test("include chains of every kind, with and without ids, names and revisions")
     func chains() {
         var generator = Generator(seed: 5, count: 0, prefix: "t")
