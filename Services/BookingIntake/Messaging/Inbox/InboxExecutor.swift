@@ -138,7 +138,7 @@ struct InboxExecutor: Sendable {
             connection.commitAsynchronously()
             connection.deleteFromOutbox(changes: changes)
             try connection.run("DELETE FROM inbox WHERE number = ANY(\(numbers)::bigint[])")
-            return try connection.wake(where: "behind = ANY(\(numbers + awaited)::bigint[]) AND \(.isFreedFollower)")
+            return try connection.wakeFollowers(of: numbers + awaited)
         }
     }
 

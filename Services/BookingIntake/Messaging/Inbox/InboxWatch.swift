@@ -111,9 +111,18 @@ actor InboxWatch {
 }
 
 extension PostgresConnection {
+    /// Makes the commands due that wait behind any of these commands, if that command has been deleted.
+    ///
+    /// Only the index of followers provides this order without a sort. If no command was waiting at the last ANALYZE,
+    /// PostgreSQL would otherwise read the whole index of waiting commands.
+    func wakeFollowers(of numbers: [Int]) throws(PostgresError) -> [Turn] {
+        enqueue("SELECT set_config('enable_sort', 'off', true)")
+        return try wake(where: "behind = ANY(\(numbers)::bigint[]) AND \(.isFreedFollower) ORDER BY behind")
+    }
+
     /// Makes waiting commands due. It skips those that another replica is waking.
-    /// - Parameter condition: about `inbox i`.
-    func wake(where condition: PostgresStatement) throws(PostgresError) -> [Turn] {
+    /// - Parameter condition: about `inbox i`; may end with ORDER BY.
+    fileprivate func wake(where condition: PostgresStatement) throws(PostgresError) -> [Turn] {
         commitAsynchronously()
         avoidBitmapScans()
         let update: PostgresStatement = """
