@@ -116,7 +116,8 @@ extension PostgresConnection {
     /// Only the index of followers provides this order without a sort. If no command was waiting at the last ANALYZE,
     /// PostgreSQL would otherwise read the whole index of waiting commands.
     func wakeFollowers(of numbers: [Int]) throws(PostgresError) -> [Turn] {
-        enqueue("SELECT set_config('enable_sort', 'off', true)")
+        // The cost penalty for the sort of the turns would trigger JIT compilation, which is enabled behind a pooler.
+        enqueue("SELECT set_config('enable_sort', 'off', true), set_config('jit', 'off', true)")
         return try wake(where: "behind = ANY(\(numbers)::bigint[]) AND \(.isFreedFollower) ORDER BY behind")
     }
 
