@@ -45,6 +45,9 @@ none either. With server-side apply, which Helm 3 lacks, it also does once it ha
 {{- else if .autoscaling.max }}{{ max .autoscaling.min .autoscaling.max }}{{ end }}
 {{- end }}
 
+{{/* How many new pods of a service a rollout starts at a time. */}}
+{{- define "caramelo.maxSurge" -}}1{{- end }}
+
 {{/* Not empty if the values ask KEDA to scale a service by the inbox: (dict "root" $ "name" …). */}}
 {{- define "caramelo.wantsInboxScaling" -}}
 {{- $autoscaling := (include "caramelo.service" . | fromYaml).autoscaling }}

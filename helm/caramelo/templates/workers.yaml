@@ -25,7 +25,7 @@ spec:
   minReadySeconds: 5
   strategy:
     type: RollingUpdate
-    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+    rollingUpdate: {maxUnavailable: 0, maxSurge: {{ include "caramelo.maxSurge" $ }}}
   selector:
     matchLabels: {{- include "caramelo.selector" $label | nindent 6 }}
   template:
