@@ -94,7 +94,7 @@ swift_test() {
     "${SWIFT_TESTS[@]}" --event-stream-output-path "$events" --event-stream-version 0 "$@" &
     tests=$!
     if ! timeout "$limit" tail --pid="$tests" -s 0.1 -f /dev/null; then
-        unfinished=$(comm -23 <(tests_with testStarted "$events") <(tests_with testEnded "$events") | paste -sd ' ')
+        unfinished=$(LC_ALL=C comm -23 <(tests_with testStarted "$events") <(tests_with testEnded "$events") | paste -sd ' ')
         say "" "Error: stopped after $limit; ${unfinished:+unfinished tests: }${unfinished:-all tests had ended}"
         ps -L -o pid,ppid,tid,etimes,stat,wchan:24,comm,args -p "$(family_of "$tests" | paste -sd ,)" | cut -c 1-200
         kill_family "$tests"

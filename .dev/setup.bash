@@ -27,6 +27,8 @@ require_swift() {
 
 # Prints those of the packages $@ that are not installed.
 missing_packages() {
+    # sort follows the locale, but the comm of some Rust coreutils compares bytes.
+    local -x LC_ALL=C
     comm -13 <(dpkg-query -W -f '${db:Status-Status} ${Package}\n' | sed -n 's/^installed //p' | sort -u) \
         <(printf '%s\n' "$@" | sort -u)
 }
@@ -51,7 +53,7 @@ install_missing() {
     if ((EUID != 0)); then
         # Without a terminal sudo can't ask for a password.
         if ! command -v sudo >/dev/null || ! { [[ -t 0 ]] || sudo -n true 2>/dev/null; }; then
-            die "packages are missing, and sudo can't be used here. As root: apt-get update && apt-get install $missing"
+            die "packages are missing, and sudo can't be used here. As root: $root/.dev/install $missing"
         fi
         as_root=(sudo)
     fi
