@@ -55,6 +55,18 @@ struct HoldTests {
         }
     }
 
+    @Test("that the clock revives after their seats were sold get no seat")
+    func revived() async throws {
+        try await Intake.with { intake in
+            try await intake.offer("F", seats: 1)
+            #expect(try await intake.hold("cart", ["F": 1]).code == "ok")
+            try await intake.execute("UPDATE held_seats SET expires_at = now() - interval '1 hour'")
+            #expect(try await intake.book(SampleRequest(flight: "F")).status == .confirmed)
+            try await intake.execute("UPDATE held_seats SET expires_at = now() + interval '1 hour'")
+            #expect(try await intake.book(SampleRequest(flight: "F", cart)).reason == .flightFull)
+        }
+    }
+
     @Test("expire without a background job, and are deleted a day later")
     func expiry() async throws {
         try await Intake.with { intake in

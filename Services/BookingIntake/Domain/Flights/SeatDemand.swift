@@ -20,6 +20,8 @@ struct SeatDemand {
         if let origin, let actual = flight.stored.origin, origin != actual { return .wrongOrigin }
         if flight.hasDeparted { return .flightDeparted }
         if flight.isSaleClosed, !isHeld, !isByAirline { return .saleClosed }
-        return isHeld || flight.free >= seats ? nil : .flightFull
+        // If the database's clock is set back, an expired hold is valid again, although its seats may have been sold.
+        let available = isHeld ? flight.stored.seats - flight.taken : flight.free
+        return available >= seats ? nil : .flightFull
     }
 }
