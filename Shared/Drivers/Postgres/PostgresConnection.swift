@@ -220,12 +220,33 @@ package actor PostgresConnection {
         // The rest of a transaction must not run outside of it, on another connection.
         if isInTransaction { throw failure ?? PostgresError(.connectionLost, "closed within the transaction") }
         close()
+        let login = try logIn()
+        (link, isPooled) = login
+        return login.link
+    }
+
+    /// Connects on a temporary thread, so that a slow login does not block the other users of a shared thread.
+    /// - Returns: why the connection could not be opened.
+    nonisolated func open() async -> PostgresError? {
+        let loginThread = ConnectionThread(name: "postgres login")
+        defer { loginThread.stop() }
+        return await Task(executorPreference: loginThread) {
+            do throws(PostgresError) { await self.take(try self.logIn()) } catch { return error }
+            return nil
+        }.value
+    }
+
+    var isOpen: Bool { link != nil }
+
+    private typealias Login = (link: PostgresLink, isPooled: Bool)
+
+    private nonisolated func logIn() throws(PostgresError) -> sending Login {
         let link = try PostgresLink.connect(
             url: url, applicationName: applicationName, files: files, timeoutSeconds: connectSeconds)
-        isPooled = try !session.begin(on: link)
-        self.link = link
-        return link
+        return (link, try !session.begin(on: link))
     }
+
+    private func take(_ login: sending Login) { (link, isPooled) = login }
 
     /// Makes one round trip, which the metrics attribute to the last statement.
     private func execute(

@@ -3,6 +3,8 @@ package struct PostgresError: Error, Sendable, CustomStringConvertible {
     package enum Code: Sendable, Equatable {
         /// There is no connection, or it was lost. A `COMMIT` on its way may have taken effect.
         case connectionLost
+        /// The server or its pooler has no room for another connection.
+        case connectionLimit
         /// No response, or no free connection, in time. A statement on its way may still take effect.
         case timedOut
         /// The server refused a statement, with its SQLSTATE of five characters.
@@ -24,6 +26,7 @@ package struct PostgresError: Error, Sendable, CustomStringConvertible {
     package var description: String {
         switch code {
         case .connectionLost: "PostgreSQL is unavailable: \(message)"
+        case .connectionLimit: "PostgreSQL has reached a connection limit: \(message)"
         case .timedOut: "PostgreSQL took too long: \(message)"
         case .server(let state) where state.hasPrefix("22"): "PostgreSQL refused a value (SQLSTATE \(state))"
         case .server(let state): "PostgreSQL: \(message) (SQLSTATE \(state))"
@@ -35,7 +38,7 @@ package struct PostgresError: Error, Sendable, CustomStringConvertible {
     /// stopping, read-only, out of resources, too slow or locked for too long, or refuse the login or a table.
     package var isUnavailable: Bool {
         switch code {
-        case .connectionLost, .timedOut: true
+        case .connectionLost, .connectionLimit, .timedOut: true
         case .server(let state):
             ["08", "28", "53", "57", "58", "3D000", "25006", "25P03", "25P04", "42501", "55P03"]
                 .contains { state.hasPrefix($0) }

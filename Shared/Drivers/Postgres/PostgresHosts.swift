@@ -45,6 +45,7 @@ struct PostgresHosts {
     ) throws(PostgresError) -> Connection {
         let start = Self.lastPrimary.withLock { $0[url] ?? 0 }
         var reasons = hosts.map { _ in "" }
+        var code = PostgresError.Code.connectionLost
         for step in hosts.indices {
             let index = (start + step) % hosts.count
             do throws(PostgresError) {
@@ -53,8 +54,9 @@ struct PostgresHosts {
                 return connection
             } catch {
                 reasons[index] = error.message
+                if error.code == .connectionLimit { code = error.code }
             }
         }
-        throw PostgresError(.connectionLost, reasons.joined(separator: "; "))
+        throw PostgresError(code, reasons.joined(separator: "; "))
     }
 }

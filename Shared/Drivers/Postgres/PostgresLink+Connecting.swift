@@ -29,8 +29,10 @@ extension PostgresLink {
         settings += [("dbname", url.text), ("client_encoding", "UTF8"), ("connect_timeout", String(timeoutSeconds))]
         let mustBeWritable = (url.options["target_session_attrs"] ?? "read-write") == "read-write"
         return try PostgresHosts(url).first { host throws(PostgresError) in
-            guard mustBeWritable else { return try open(settings + host) }
-            return try openWritable(settings + host, within: .seconds(timeoutSeconds))
+            if mustBeWritable { return try openWritable(settings + host, within: .seconds(timeoutSeconds)) }
+            let link = try open(settings + host)
+            _ = try link.isWritable(within: .seconds(timeoutSeconds))
+            return link
         }
     }
 
@@ -58,8 +60,17 @@ extension PostgresLink {
         return link
     }
 
+    /// The first statement of a connection. A pooler accepts each login, but holds this statement until a session is free.
     private func isWritable(within limit: Duration) throws(PostgresError) -> Bool {
-        try run(script: "SHOW transaction_read_only", within: limit).text(row: 0, column: 0) == "off"
+        do {
+            return try run(script: "SHOW transaction_read_only", within: limit).text(row: 0, column: 0) == "off"
+        } catch {
+            guard error.code == .timedOut || error.message.contains("query_wait_timeout") else { throw error }
+            throw PostgresError(
+                .connectionLimit,
+                "\(address) accepted the login, but provided no session in time; PgBouncer does so while all connections "
+                    + "of its pool are in use (default_pool_size), or while its server is unavailable")
+        }
     }
 
     private static func open(_ settings: [(String, String)]) throws(PostgresError) -> PostgresLink {
@@ -73,11 +84,25 @@ extension PostgresLink {
             // A line for each address that was tried; lines that begin with a tab only guess.
             let lines = unsafe String(cString: PQerrorMessage(opened)).split(separator: "\n")
             let message = lines.filter { !$0.hasPrefix("\t") }.joined(separator: "; ")
+            let code: PostgresError.Code = unsafe isAtLimit(opened, message) ? .connectionLimit : .connectionLost
             unsafe PQfinish(opened)
-            throw PostgresError(.connectionLost, message + hint(on: message))
+            throw PostgresError(code, message + hint(on: message))
         }
         unsafe PQsetNoticeProcessor(opened, { _, _ in }, nil)
         return unsafe PostgresLink(opened)
+    }
+
+    /// Whether a login was refused because of a connection limit.
+    ///
+    /// PgBouncer names the setting, such as `(max_client_conn)`. PostgreSQL translates its messages, and libpq shows the
+    /// SQLSTATE of a login only if the verbosity was set before. So a login that the server has refused is repeated.
+    private static func isAtLimit(_ failed: OpaquePointer, _ message: String) -> Bool {
+        if message.contains("(max_") { return true }
+        // Two spaces follow the severity of a server's message.
+        guard message.contains(":  "), unsafe PQconnectionNeedsPassword(failed) == 0 else { return false }
+        unsafe PQsetErrorVerbosity(failed, PQERRORS_SQLSTATE)
+        unsafe PQreset(failed)
+        return unsafe String(cString: PQerrorMessage(failed)).contains(":  53300")
     }
 
     /// The settings that may cause a failure of TLS, to be added to libpq's message.

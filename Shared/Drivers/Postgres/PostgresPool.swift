@@ -1,8 +1,9 @@
 import CarameloConnections
 import CarameloLocking
-import Metrics
 
 /// Connections to one database, opened when they are needed.
+///
+/// Only open connections are lent. If the server refuses a further connection, the callers share the open ones.
 package final class PostgresPool: Sendable {
     private struct Waiter {
         let id: Int
@@ -10,12 +11,37 @@ package final class PostgresPool: Sendable {
     }
 
     private struct State {
+        var capacity: PoolCapacity
+        /// The least recently used first.
         var idle: [PostgresConnection] = []
-        var opened = 0
+        /// The idle and the lent connections.
+        var open = 0
+        /// The connections that are logging in.
+        var opening = 0
         var waiters: [Waiter] = []
         var nextID = 0
+
+        /// Counts a further connection as opening, if the capacity allows it.
+        mutating func reserve() -> Bool {
+            guard open + opening < capacity.current else { return false }
+            opening += 1
+            return true
+        }
+
+        /// An idle connection on the caller's thread, which saves a thread switch. A caller without such a thread gets
+        /// a connection that has its own thread.
+        mutating func takeFitting(_ thread: ConnectionThread?) -> PostgresConnection? {
+            idle.lastIndex { thread == nil ? $0.ownsThread : $0.thread === thread }.map { idle.remove(at: $0) }
+        }
+
+        /// A connection on another caller's thread would block that caller, so it is the last choice.
+        mutating func takeAny(_ thread: ConnectionThread?) -> PostgresConnection? {
+            takeFitting(thread) ?? takeFitting(nil) ?? idle.popLast()
+        }
     }
 
+    /// How long a caller waits for its own new connection, before it accepts another.
+    private static let loginWait = Duration.milliseconds(200)
     /// The statements of a transaction follow each other at once. A client that pauses for so long is frozen or cut
     /// off, and other replicas may be waiting for its locks.
     private static let idleLimit = Duration.seconds(5)
@@ -23,12 +49,15 @@ package final class PostgresPool: Sendable {
     private let url: String
     private let applicationName: String
     private let files: TLSFiles
-    private let size: Int
     private let waitLimit: Duration
     private let telemetry = PoolTelemetry()
-    private let state = Locked(State())
+    private let state: Locked<State>
 
     var waitingCount: Int { state.withLock { $0.waiters.count } }
+
+    /// Why the pool works with fewer connections than its size; `nil` if the server accepts further connections, or if
+    /// none is open. In that case the callers get the error.
+    package var shortage: PostgresError? { state.withLock { $0.open > 0 ? $0.capacity.shortage : nil } }
 
     /// Does not connect yet.
     /// - Parameters:
@@ -48,20 +77,27 @@ package final class PostgresPool: Sendable {
         self.url = url
         self.applicationName = applicationName
         self.files = files
-        self.size = max(1, size)
+        state = Locked(State(capacity: PoolCapacity(size: size)))
         self.waitLimit = waitLimit
     }
 
     /// Lends a connection to `body`, which must not keep it. The task that has waited longest gets the next one.
-    /// - Throws: what `body` throws; `PostgresError` with `.timedOut` when no connection became free within 30 s;
+    /// - Throws: what `body` throws; `PostgresError` with `.timedOut` when no connection became free within 30 s, or the error
+    ///   of the login if no connection is open;
     ///   `CancellationError` when the task was cancelled while it waited for one.
     package nonisolated(nonsending) func with<T>(
         _ body: nonisolated(nonsending) (PostgresConnection) async throws -> T
     ) async throws -> T {
         let connection = try await take()
-        updateGauges()
-        defer { giveBack(connection) }
-        return try await body(connection)
+        do {
+            let value = try await body(connection)
+            update { $0.idle.append(connection) }
+            return value
+        } catch {
+            let isOpen = await connection.isOpen
+            update { if isOpen { $0.idle.append(connection) } else { $0.open -= 1 } }
+            throw error
+        }
     }
 
     /// Runs `body` in a transaction on a connection of the pool; see `PostgresConnection.transaction` and `with`.
@@ -71,96 +107,112 @@ package final class PostgresPool: Sendable {
         try await with { connection in try await connection.transaction(body) }
     }
 
+    /// Opens and closes a further connection, to learn whether the server has room. Call it regularly: a reduced pool
+    /// grows only after this check, and a full pool would otherwise not notice that other replicas get no connection.
+    package func checkRoom() async {
+        let connection = newConnection(on: nil)
+        let failure = await connection.open()
+        await connection.close()
+        update { state in
+            if let failure {
+                state.capacity.recordFailure(failure, open: state.open)
+            } else {
+                state.capacity.recordRoom()
+            }
+        }
+    }
+
     private nonisolated(nonsending) func take() async throws -> PostgresConnection {
         let start = ContinuousClock.now
         defer { telemetry.waited(since: start) }
-        let (free, id) = state.withLock { state in
-            state.nextID += 1
-            return (takeFree(&state), state.nextID)
+        let thread = ConnectionThread.current
+        if let connection = update({ $0.takeFitting(thread) }) { return connection }
+        if state.withLock({ $0.reserve() }) {
+            let login = Task.detached { await self.addConnection(on: thread) }
+            if let failure = try? await withTimeout(Self.loginWait, { await login.value }) { throw failure }
         }
-        if let free { return free }
+        if let connection = update({ $0.takeAny(thread) }) { return connection }
+        return try await waitForConnection()
+    }
+
+    private func waitForConnection() async throws -> PostgresConnection {
+        let id = state.withLock { state in
+            state.nextID += 1
+            return state.nextID
+        }
         let timer = Task.after(waitLimit) {
             self.giveUp(id, PostgresError(.timedOut, "timed out waiting for a connection from the pool"))
         }
         defer { timer.cancel() }
         return try await withTaskCancellationHandler {
             try await withCheckedThrowingContinuation { continuation in
-                wait(Waiter(id: id, continuation: continuation))
+                update { $0.waiters.append(Waiter(id: id, continuation: continuation)) }
+                // An earlier cancellation has not found the waiter.
+                if Task.isCancelled { giveUp(id, CancellationError()) }
             }
         } onCancel: {
             giveUp(id, CancellationError())
         }
     }
 
-    /// A connection that is free now. A caller on a connection's thread gets one on that thread, which saves a thread
-    /// switch. One on another caller's thread would block that caller, so it is the last choice.
-    private func takeFree(_ state: inout State) -> PostgresConnection? {
-        let thread = ConnectionThread.current
-        let fitting = state.idle.lastIndex { thread == nil ? $0.ownsThread : $0.thread === thread }
-        if fitting == nil, state.opened < size {
-            state.opened += 1
-            return PostgresConnection(
-                url: url, applicationName: applicationName, files: files, idleLimit: Self.idleLimit, thread: thread)
-        }
-        let index = fitting ?? state.idle.lastIndex(where: \.ownsThread) ?? state.idle.indices.last
-        return index.map { state.idle.remove(at: $0) }
-    }
-
-    private func wait(_ waiter: Waiter) {
-        let outcome: Result<PostgresConnection, any Error>? = state.withLock { state in
-            // Under the lock: a later cancellation finds the waiter in the queue.
-            if Task.isCancelled { return .failure(CancellationError()) }
-            if let connection = takeFree(&state) { return .success(connection) }
-            state.waiters.append(waiter)
-            return nil
-        }
-        updateGauges()
-        if let outcome { waiter.continuation.resume(with: outcome) }
-    }
-
     private func giveUp(_ id: Int, _ error: any Error) {
-        let waiter = state.withLock { state in
-            state.waiters.firstIndex { $0.id == id }.map { state.waiters.remove(at: $0) }
-        }
-        updateGauges()
+        let waiter = update { state in state.waiters.firstIndex { $0.id == id }.map { state.waiters.remove(at: $0) } }
         waiter?.continuation.resume(throwing: error)
     }
 
-    private func giveBack(_ connection: PostgresConnection) {
-        let next: Waiter? = state.withLock { state in
-            if state.waiters.isEmpty {
+    private func newConnection(on thread: ConnectionThread?) -> PostgresConnection {
+        PostgresConnection(
+            url: url, applicationName: applicationName, files: files, idleLimit: Self.idleLimit, thread: thread)
+    }
+
+    /// Opens a connection that has been reserved.
+    /// - Returns: the login's error if no connection is open. All waiting callers get that error, too.
+    @discardableResult
+    private func addConnection(on thread: ConnectionThread?) async -> PostgresError? {
+        let connection = newConnection(on: thread)
+        guard let failure = await connection.open() else {
+            update { state in
+                state.opening -= 1
+                state.open += 1
                 state.idle.append(connection)
-                return nil
+                state.capacity.recordSuccess()
             }
-            return state.waiters.removeFirst()
+            return nil
         }
-        updateGauges()
-        next?.continuation.resume(returning: connection)
-    }
-
-    private func updateGauges() {
-        // Under the lock, so that the last update is the current one.
-        state.withLock { state in
-            let idle = state.idle.count
-            telemetry.record(used: state.opened - idle, idle: idle, waiting: state.waiters.count)
+        let failed: [Waiter]? = update { state in
+            state.opening -= 1
+            state.capacity.recordFailure(failure, open: state.open)
+            guard state.open == 0 else { return nil }
+            defer { state.waiters = [] }
+            return state.waiters
         }
-    }
-}
-
-/// The metrics of a pool.
-private struct PoolTelemetry: Sendable {
-    // Not OpenTelemetry's db.client.connection.count: Prometheus reserves names that end in _count for histograms.
-    private let used = Gauge(label: "caramelo.database.connections", dimensions: [("state", "used")])
-    private let idle = Gauge(label: "caramelo.database.connections", dimensions: [("state", "idle")])
-    private let waiting = Gauge(label: "db.client.connection.pending_requests")
-    private let waits = Timer(label: "db.client.connection.wait_time")
-
-    func record(used: Int, idle: Int, waiting: Int) {
-        self.used.record(used)
-        self.idle.record(idle)
-        self.waiting.record(waiting)
+        for waiter in failed ?? [] { waiter.continuation.resume(throwing: failure) }
+        return failed == nil ? nil : failure
     }
 
-    /// Records how long a task waited for a connection.
-    func waited(since start: ContinuousClock.Instant) { waits.record(duration: ContinuousClock.now - start) }
+    /// Changes the state. Then closes the idle connections beyond the capacity, gives the others to waiting callers,
+    /// and opens a connection if callers still wait.
+    @discardableResult
+    private func update<T>(_ change: (inout State) -> T) -> T {
+        var surplus: [PostgresConnection] = []
+        var served: [(Waiter, PostgresConnection)] = []
+        var mustGrow = false
+        let result = state.withLock { state in
+            let result = change(&state)
+            while state.open > state.capacity.current, !state.idle.isEmpty {
+                surplus.append(state.idle.removeFirst())
+                state.open -= 1
+            }
+            while !state.waiters.isEmpty, let connection = state.takeAny(nil) {
+                served.append((state.waiters.removeFirst(), connection))
+            }
+            mustGrow = state.waiters.count > state.opening && state.reserve()
+            telemetry.record(used: state.open - state.idle.count, idle: state.idle.count, waiting: state.waiters.count)
+            return result
+        }
+        for connection in surplus { Task { await connection.close() } }
+        for (waiter, connection) in served { waiter.continuation.resume(returning: connection) }
+        if mustGrow { Task.detached { await self.addConnection(on: nil) } }
+        return result
+    }
 }

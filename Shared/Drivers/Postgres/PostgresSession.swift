@@ -24,10 +24,16 @@ struct PostgresSession {
         ("jit", "off"),
     ]
 
+    /// A statement that follows a lock must see what the lock's previous holder has committed.
+    private static let isolation = "READ COMMITTED"
+
     /// Applies the settings, unless there is a pooler. With one, the backend's pid differs from that of the login.
     /// - Returns: whether the session is ours alone.
     func begin(on link: PostgresLink) throws(PostgresError) -> Bool {
-        let settings = (limits + [("timezone", "UTC"), ("datestyle", "ISO, YMD")] + Self.plans)
+        let defaults = [
+            ("timezone", "UTC"), ("datestyle", "ISO, YMD"), ("default_transaction_isolation", Self.isolation),
+        ]
+        let settings = (limits + defaults + Self.plans)
             .map { "('\($0)', '\($1)')" }.joined(separator: ", ")
         let script = """
             SELECT count(set_config(name, value, false)) FROM (VALUES \(settings)) AS settings (name, value)
@@ -37,5 +43,7 @@ struct PostgresSession {
     }
 
     /// Begins a transaction in a session that others use, too.
-    var beginShared: String { "BEGIN" + limits.map { "; SET LOCAL \($0.name) = \($0.value)" }.joined() }
+    var beginShared: String {
+        "BEGIN ISOLATION LEVEL \(Self.isolation)" + limits.map { "; SET LOCAL \($0.name) = \($0.value)" }.joined()
+    }
 }

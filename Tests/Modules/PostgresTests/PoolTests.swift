@@ -5,14 +5,13 @@ import Testing
 
 @testable import CarameloPostgres
 
-@Suite("Pool")
+@Suite("Pool", .enabled(if: serverURL != nil, serverIsMissing))
 struct PoolTests {
     /// What the borrowers saw.
     private final class Record: Sendable {
         let state = Mutex((now: 0, most: 0, seen: Set<ObjectIdentifier>(), order: [Int]()))
     }
 
-    // The connections connect only on use, so most of this needs no server.
     private func pool(size: Int, waitLimit: Duration = .hang) -> PostgresPool {
         PostgresPool(url: serverURL ?? "postgres://", applicationName: "tests", size: size, waitLimit: waitLimit)
     }
@@ -119,7 +118,28 @@ struct PoolTests {
         #expect(try await pool.with { _ in 1 } == 1)
     }
 
-    @Test("Transactions side by side", .enabled(if: serverURL != nil, serverIsMissing))
+    @Test("Callers share the open connections when the server refuses more, and the pool grows again afterwards")
+    func serverLimit() async throws {
+        let (admin, role) = (connect(), "limited_\(UInt32.random(in: 0...UInt32.max))")
+        try await admin.execute(script: "CREATE ROLE \(role) LOGIN CONNECTION LIMIT 2")
+        let url = try #require(serverURL).replacing("postgres@", with: role + "@")
+        let pool = PostgresPool(url: url, applicationName: "tests", size: 6, waitLimit: .hang)
+        try await pool.with { _ in }
+        try await withThrowingTaskGroup { group in
+            for _ in 0..<30 {
+                group.addTask { try await pool.with { _ = try await $0.query("SELECT pg_sleep(0.01)") } }
+            }
+            try await group.waitForAll()
+        }
+        try await eventually("the limit is known") { pool.shortage?.code == .connectionLimit }
+        try await admin.execute(script: "ALTER ROLE \(role) CONNECTION LIMIT -1")
+        try await eventually("the pool has its size again") {
+            await pool.checkRoom()
+            return pool.shortage == nil
+        }
+    }
+
+    @Test("Transactions side by side")
     func transactions() async throws {
         try await withAccounts { table in
             let pool = pool(size: 3)

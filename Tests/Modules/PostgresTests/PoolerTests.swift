@@ -37,6 +37,18 @@ struct PoolerTests {
         }
     }
 
+    @Test("Transactions use read committed, whatever the server's default is")
+    func isolation() async throws {
+        let pooler = try await Pooler(mode: "session", sessions: 1)
+        let db = connect(pooler)
+        try await db.execute(script: "SET default_transaction_isolation = 'serializable'")
+        let level = try await db.transaction { db throws(PostgresError) in
+            try db.query("SHOW transaction_isolation")[0].string(0)
+        }
+        #expect(level == "read committed")
+        withExtendedLifetime(pooler) {}
+    }
+
     @Test("Sessions are left to others as they were, and transactions have their time limits")
     func settings() async throws {
         let pooler = try await Pooler(mode: "transaction")
