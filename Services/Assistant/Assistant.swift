@@ -29,7 +29,7 @@ struct Assistant: AsyncParsableCommand {
     func run() async {
         await runService("assistant", defaultPort: 8087) { service in
             let clock = try service.settings.localClock()
-            let queries = QueryClient("assistant", broker: service.settings.broker, timeout: .seconds(8))
+            let queries = QueryClient("assistant", of: service, timeout: .seconds(8))
             let answerer = Answerer(
                 services: FactFinder(queries), clock: clock, currencyMismatch: CurrencyMismatch(service),
                 model: try Model(service.settings, service.logger))
@@ -43,7 +43,7 @@ struct Assistant: AsyncParsableCommand {
                         workers: Self.maxConcurrentQuestions + 2,
                         prefetch: Self.maxConcurrentQuestions + 2, thread: .executor(thread)),
                     Subscription(healthOf: .assistant, service),
-                ], finish: { _ in await queries.connection.close() })
+                ])
         }
     }
 }

@@ -17,7 +17,7 @@ extension Handlers {
                 return .after(.seconds(60))
             }
         }
-        return executors + [
+        return executors + store.serverChecks(broker.health) + [
             BackgroundJob("waiting commands", retryDelay: InboxWatch.longInterval, wokenBy: inbox.waiting) {
                 let delay = try await watch.round(broker)
                 let age = Duration.seconds(2 * ServiceHealth.stallSeconds)
@@ -36,7 +36,7 @@ extension Handlers {
             BackgroundJob("stuck bookings", every: sweeper.timeout) { try await sweeper.round(broker) },
             BackgroundJob("old notes", every: .seconds(3_600), startsAtOnce: true, work: store.deleteExpiredRows),
             BackgroundJob("indexes", retryDelay: .seconds(60)) {
-                await BackgroundIndex.buildAll(url: databaseURL, files: settings.files, logger: store.logger)
+                await store.buildIndexes(url: databaseURL, files: settings.files)
                 return .never
             },
         ]

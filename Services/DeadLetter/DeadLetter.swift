@@ -67,10 +67,7 @@ struct DeadLetter: AsyncParsableCommand {
                     try ingester.checkRoom()
                 },
                 jobs: { broker in [compactor.job, maintenance.job(broker), erasures.job(broker)] },
-                finish: { _ in
-                    await log.stop()
-                    await pages.close()
-                }, pages: pages.all)
+                finish: { _ in await log.stop() }, pages: pages.all)
         }
     }
 }

@@ -43,14 +43,13 @@ final class RemoteIntake: Intake {
     private static let pauseAfterRefusal = Duration.seconds(60)
 
     init(_ service: ServiceContext) {
-        let broker = service.settings.broker
         breaker = CircuitBreaker(pause: .seconds(10), pauseAfterRefusal: Self.pauseAfterRefusal) { error in
             service.logger.warning(
                 "query.booking was refused or timed out: mails may be outdated, or go to erased customers",
                 metadata: ["error": "\(error)"])
         }
-        queries = QueryClient("notifier questions", broker: broker, timeout: Self.timeout, breaker: breaker)
-        reports = BookingClient(addresses: broker, name: service.name, isService: true)
+        queries = QueryClient("notifier questions", of: service, timeout: Self.timeout, breaker: breaker)
+        reports = BookingClient(service.name, of: service)
         logger = service.logger
     }
 

@@ -57,7 +57,10 @@ final class Projection: Sendable {
     /// - Throws: ``DependencyUnavailable`` unless Redis answers; ``ClusterNotSupported`` for a cluster.
     func prepare() async throws {
         do {
-            _ = try await checkingAvailability { try await counting.evaluate(Scripts.probe) }
+            // Redis may have room for only one of the connections.
+            for redis in [counting, reading] {
+                _ = try await checkingAvailability { try await redis.evaluate(Scripts.probe) }
+            }
         } catch let refusal as RedisError {
             throw ClusterNotSupported(refusal: refusal)
         }

@@ -5,10 +5,8 @@ import CarameloRuntime
 /// The statistics of comments are in booking-intake's database.
 extension QueryClient {
     /// A client with a short timeout, so that reports stay fast while booking-intake is unavailable.
-    static func forComments(_ settings: Settings) -> QueryClient {
-        QueryClient(
-            "stats comments", broker: settings.broker, timeout: .seconds(1), breaker: CircuitBreaker(pause: .seconds(5))
-        )
+    static func forComments(_ service: ServiceContext) -> QueryClient {
+        QueryClient("stats comments", of: service, timeout: .seconds(1), breaker: CircuitBreaker(pause: .seconds(5)))
     }
 
     /// Nil if the query fails.

@@ -30,7 +30,7 @@ struct Stats: AsyncParsableCommand {
             let currency = InstallationCurrency(CurrencyMismatch(service))
             let forecasts = Forecasts(projection: projection, clock: clock)
             let durability = DurabilityCheck(address: address, logger: service.logger)
-            let commentQueries = QueryClient.forComments(service.settings)
+            let commentQueries = QueryClient.forComments(service)
             let pages = try Pages(forecasts, currency, commentQueries, service)
             let counting = Counting(
                 projection: projection, clock: clock, currency: currency, isFast: service.settings.fastRetry,
@@ -48,11 +48,7 @@ struct Stats: AsyncParsableCommand {
                     Subscription(QueueName.forecasts, handlers: queries),
                     Subscription(healthOf: .stats, service, dependency: "Redis", check: projection.check),
                 ], prepare: projection.prepare,
-                jobs: { _ in [ExpectedToday(forecasts: forecasts).job, durability.job] },
-                finish: { _ in
-                    await pages.queries.connection.close()
-                    await commentQueries.connection.close()
-                }, pages: pages.all)
+                jobs: { _ in [ExpectedToday(forecasts: forecasts).job, durability.job] }, pages: pages.all)
         }
     }
 }

@@ -27,11 +27,25 @@ public final class BookingClient: Sendable {
     ///   - addresses: the nodes of one cluster; at least one.
     ///   - name: the name on the broker's management page. It is also the `app_id` of the client's messages.
     public convenience init(addresses: [AMQPAddress], name: String) {
-        self.init(addresses: addresses, name: name, isService: false)
+        self.init(addresses: addresses, name: name, isService: false) { role, observer in
+            BrokerConnection(name, to: addresses, role: role, maxBackoff: .seconds(2), report: observer)
+        }
+    }
+
+    /// A client of one of our services, which opens, monitors and closes the connection.
+    package convenience init(_ name: String, of service: some ConnectionFactory) {
+        self.init(addresses: service.brokerAddresses, name: name, isService: true) { role, observer in
+            service.connection(name, role, observer: observer)
+        }
     }
 
     /// - Parameter isService: whether the client belongs to one of our services, whose login is never a publisher's.
-    package init(addresses: [AMQPAddress], name: String, isService: Bool) {
+    private init(
+        addresses: [AMQPAddress], name: String, isService: Bool,
+        makeConnection: (sending PublishingRole, @escaping @Sendable (ConnectionEvent) -> Void) -> BrokerConnection<
+            PublishingRole
+        >
+    ) {
         self.addresses = addresses
         self.name = name
         sender = Sender(login: addresses.first?.user ?? "", name: name, isService: isService)
@@ -41,8 +55,7 @@ public final class BookingClient: Sendable {
         } deliver: { [pendingQueries] message in
             pendingQueries.take(message)
         }
-        connection = BrokerConnection(name, to: addresses, role: role, maxBackoff: .seconds(2)) {
-            [pendingQueries, connectionProblem] event in
+        connection = makeConnection(role) { [pendingQueries, connectionProblem] event in
             connectionProblem.note(event)
             // Answers to a lost connection never arrive.
             if case .lost = event { pendingQueries.repeatAll() }

@@ -28,7 +28,7 @@ public enum ClientError: Error, Sendable, Equatable, CustomStringConvertible {
         switch self {
         case .wrongAddress(let source, let problem): "\(source): \(problem)"
         case .unreachable(let why): "the broker can't be reached: \(why)"
-        case .refused(let why) where why.contains("refused for user"):
+        case .refused(let why) where RefusalReason(of: why) == .permission:
             "the broker refuses: \(why). The user `operator` of this version's definitions has that right"
         case .refused(let why): "the broker refuses: \(why)"
         case .blocked(let why): "the broker is not accepting messages: \(why)"

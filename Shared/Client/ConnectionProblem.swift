@@ -13,7 +13,7 @@ final class ConnectionProblem: Sendable {
             case .connected, .unblocked: latest = nil
             case .lost(let error): latest = ClientError(error)
             case .blocked(let reason): latest = .blocked(reason)
-            case .ready: break
+            case .ready, .stopped: break
             }
         }
     }

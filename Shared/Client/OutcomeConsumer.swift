@@ -82,7 +82,7 @@ extension BookingClient {
             case .connected where isLater: onInterruption(nil)
             case .connected: hasConnected.withLock { $0 = true }
             case .lost(let error) where isLater: onInterruption(ClientError(error))
-            case .lost, .ready, .blocked, .unblocked: break
+            case .lost, .ready, .blocked, .unblocked, .stopped: break
             }
         }
     }

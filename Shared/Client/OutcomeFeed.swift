@@ -53,7 +53,7 @@ extension BookingClient {
     func feed(_ selection: Selection) async throws(ClientError) -> AsyncThrowingStream<Announcement, any Error> {
         let (stream, continuation) = AsyncThrowingStream<Announcement, any Error>.makeStream(
             bufferingPolicy: .bufferingOldest(OutcomeFeed.limit))
-        let connection = BrokerConnection(name, to: addresses, role: OutcomeFeed(continuation, selection))
+        let connection = BrokerConnection(name, to: addresses, role: OutcomeFeed(continuation, selection)) { _ in }
         continuation.onTermination = { _ in Task { await connection.stop() } }
         do throws(AMQPError) {
             try await connection.connect()

@@ -16,7 +16,7 @@ struct Pages: Sendable {
     init(_ api: LetterAPI) throws(WrongSetting) {
         self.api = api
         statisticsURL = try OtherPage.statistics.link(api.service.settings).first?.path
-        client = BookingClient(addresses: api.service.settings.broker, name: "dead-letter page")
+        client = BookingClient("dead-letter page", of: api.service)
         site = try WebSite(
             "Dead letters",
             menu: [("Groups", "/"), ("Letters", "/letters"), ("Replays", "/replays")]
@@ -24,8 +24,6 @@ struct Pages: Sendable {
             style: Embedded.letters_css, script: Embedded.page_js, icon: Embedded.icon_svg,
             hint: "The command line (dead-letter --help) works without it.", service: api.service)
     }
-
-    func close() async { await client.close() }
 
     var all: ServicePlan.Pages {
         site.pages { site in

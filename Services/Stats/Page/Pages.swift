@@ -35,7 +35,7 @@ struct Pages: Sendable {
         projection = forecasts.projection
         self.forecasts = forecasts
         forecastCache = ForecastCache(forecasts)
-        queries = QueryClient("stats page", broker: service.settings.broker, timeout: .seconds(5))
+        queries = QueryClient("stats page", of: service, timeout: .seconds(5))
         let letters = try OtherPage.letters.link(service.settings)
         lettersAddress = letters.first.map { $0.path.hasSuffix("/") ? String($0.path.dropLast()) : $0.path }
         logger = service.logger

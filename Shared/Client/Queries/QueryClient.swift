@@ -16,8 +16,9 @@ package struct QueryClient: Sendable {
     /// - Parameters:
     ///   - name: the name of the connection at the broker.
     ///   - timeout: applies to each query.
-    package init(_ name: String, broker: [AMQPAddress], timeout: Duration, breaker: CircuitBreaker? = nil) {
-        connection = BookingClient(addresses: broker, name: name, isService: true)
+    package init(_ name: String, of service: some ConnectionFactory, timeout: Duration, breaker: CircuitBreaker? = nil)
+    {
+        connection = BookingClient(name, of: service)
         caller = .service(timeout: timeout)
         self.breaker = breaker
     }

@@ -104,7 +104,7 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
         }
     }
 
-    /// A reason why a replica is not ready.
+    /// A reason why a replica is not ready, or works with a restriction.
     package struct Problem: Codable, Sendable, Equatable {
         /// The affected part of the service, such as a connection or a queue.
         package let part: String
@@ -152,6 +152,8 @@ package struct ServiceHealth: Codable, Sendable, Equatable {
     package var letters: Waiting?
     /// Why this replica is not ready, apart from ``missing``.
     package var problems: [Problem]?
+    /// What an operator should correct, although this replica works.
+    package var warnings: [Problem]?
     /// The exchanges and queues that the operator has not declared.
     package var missing: [String]?
     /// The data loss that booking-intake has detected in the last day.

@@ -108,6 +108,12 @@ import Glibc
     /// freed.
     package func logOut() { unsafe amqp_connection_close(state, AMQP_REPLY_SUCCESS) }
 
+    /// The highest channel number that the broker allows (its `channel_max`).
+    var maxChannels: Int {
+        let negotiated = unsafe Int(amqp_get_channel_max(state))
+        return negotiated == 0 ? Int(UInt16.max) : negotiated
+    }
+
     /// The socket, for poll(2). Call ``next()`` until it returns `nil` before waiting for it.
     package var socket: Int32 { unsafe amqp_get_sockfd(state) }
     /// Whether ``next()`` has buffered frames, which were read while a synchronous method waited for its reply.

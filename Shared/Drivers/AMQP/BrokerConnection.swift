@@ -33,7 +33,7 @@ package actor BrokerConnection<Role: ConnectionRole> {
     ///   - report: called with each change of the connection's state.
     package init(
         _ name: String, to addresses: [AMQPAddress], role: sending Role, thread: ConnectionThread? = nil,
-        maxBackoff: Duration = .seconds(30), report: @escaping @Sendable (ConnectionEvent) -> Void = { _ in }
+        maxBackoff: Duration = .seconds(30), report: @escaping @Sendable (ConnectionEvent) -> Void
     ) {
         self.thread = thread ?? ConnectionThread(name: name)
         ownsThread = thread == nil
@@ -97,6 +97,7 @@ package actor BrokerConnection<Role: ConnectionRole> {
         thread.watch(nil, for: self)
         role.lose(nil)
         if let connection = connection.take() { connection.close() }
+        report(.stopped)
         resumeConnecting(AMQPError(.connectionLost, "the connection was closed"))
         resumeEnded()
         for task in waiting { task.resume() }

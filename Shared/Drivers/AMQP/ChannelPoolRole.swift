@@ -6,16 +6,24 @@ package struct ChannelPoolRole: RoundPublisher {
     package static let maxRoundSize = 200
     /// A missing confirm can also mean that this node is cut off from its cluster. The connection is then replaced.
     private static let confirmTimeout = Duration.seconds(20)
+    /// For how long no further channel is tried after the broker has refused a channel.
+    private static let refusalTime = Duration.seconds(600)
 
     private let maxChannels: Int
-    /// The channel at index n has the number n + 1. Channels are opened on demand.
+    /// How many channels were open at that refusal. The broker does not announce the limits of a user or a node, and
+    /// closes the connection that exceeds them.
+    private var refusal: (channels: Int, at: ContinuousClock.Instant)?
+    /// The channel at index n has the number n + 1. Further channels are opened on demand.
     private var channels: [(role: PublishingRole, busySince: ContinuousClock.Instant)] = []
     private var waiting: ArraySlice<PublishingRound> = []
     package private(set) var isReady = true
 
     package init(maxChannels: Int) { self.maxChannels = maxChannels }
 
-    package func open(on _: inout AMQPConnection) {}
+    /// Opens the first channel, so that a connection without any channel does not count as open.
+    package mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
+        _ = try idleChannel(on: &connection)
+    }
 
     package mutating func publish(_ round: PublishingRound, on connection: inout AMQPConnection) throws(AMQPError) {
         waiting.append(round)
@@ -33,9 +41,15 @@ package struct ChannelPoolRole: RoundPublisher {
 
     private mutating func idleChannel(on connection: inout AMQPConnection) throws(AMQPError) -> Int? {
         if let index = channels.firstIndex(where: \.role.isIdle) { return index }
-        guard channels.count < maxChannels else { return nil }
+        guard channels.count < min(maxChannels, connection.maxChannels) else { return nil }
+        if let refusal, channels.count >= refusal.channels, .now - refusal.at < Self.refusalTime { return nil }
         var role = PublishingRole(channel: UInt16(channels.count + 1))
-        try role.open(on: &connection)
+        do throws(AMQPError) {
+            try role.open(on: &connection)
+        } catch {
+            if error.code == .server(530) { refusal = (max(1, channels.count), .now) }
+            throw error
+        }
         channels.append((role, .now))
         return channels.count - 1
     }
@@ -68,6 +82,8 @@ package struct ChannelPoolRole: RoundPublisher {
     package mutating func lose(_ error: AMQPError?) {
         for index in channels.indices { channels[index].role.lose(error) }
         for round in waiting { round.lose() }
-        self = Self(maxChannels: maxChannels)
+        channels = []
+        waiting = []
+        isReady = true
     }
 }

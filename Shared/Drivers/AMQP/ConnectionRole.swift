@@ -41,4 +41,18 @@ package enum ConnectionEvent: Sendable {
     case blocked(reason: String)
     /// The alarm is over.
     case unblocked
+    /// It was closed on purpose, and is not opened again.
+    case stopped
+}
+
+/// Creates the connections of a service, whose failures become part of the service's state.
+package protocol ConnectionFactory {
+    /// The nodes of the broker.
+    var brokerAddresses: [AMQPAddress] { get }
+
+    /// A connection that is opened when the service starts, and closed when the service stops.
+    /// - Parameter observer: is also called with each change of the connection's state.
+    func connection<Role: ConnectionRole>(
+        _ name: String, _ role: sending Role, observer: @escaping @Sendable (ConnectionEvent) -> Void
+    ) -> BrokerConnection<Role>
 }

@@ -19,7 +19,16 @@ public func decodeTable(
 }
 
 /// Turns values that are nested too deep for librabbitmq into bytes.
-enum DeepHeaders {
+package enum DeepHeaders {
+    /// Whether librabbitmq can read a deeply nested header. A library that is linked with `-Bsymbolic-functions`, as
+    /// Ubuntu's libraries are, calls its own function instead of ``decodeTable(_:_:_:_:)``.
+    package static var areReadable: Bool {
+        func sized(_ bytes: [UInt8]) -> [UInt8] { [0, 0, UInt8(bytes.count >> 8), UInt8(bytes.count & 0xFF)] + bytes }
+        let value = (0..<2 * maxDepth).reduce([]) { inner, _ in [list] + sized(inner) }
+        let headersFlag: [UInt8] = [0x20, 0]
+        return AMQPMessage(body: [], encodedProperties: headersFlag + sized([1, UInt8(ascii: "h")] + value)) != nil
+    }
+
     typealias Decode =
         @convention(c) (
             amqp_bytes_t, UnsafeMutablePointer<amqp_pool_t>, UnsafeMutablePointer<amqp_table_t>,

@@ -51,8 +51,10 @@ extension HealthChecks {
             "la cola de un suscriptor rechaza eventos de \(refusal.exchange) con la clave \(key) desde \(refusal.since)"
         )
         let advice = say(
-            "`rabbitmqctl list_bindings` shows the queue. When the queue has room, the events are published again",
-            "`rabbitmqctl list_bindings` muestra la cola. Cuando tenga espacio, los eventos se publican de nuevo")
+            "`rabbitmqctl list_bindings` shows the queue. When the queue has room and responds, "
+                + "the events are published again",
+            "`rabbitmqctl list_bindings` muestra la cola. Cuando tenga espacio y responda, "
+                + "los eventos se publican de nuevo")
         return Finding(level: .note, code: "listener_refuses", service: nil, text: text, fix: advice)
     }
 }

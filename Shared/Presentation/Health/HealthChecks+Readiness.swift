@@ -8,7 +8,8 @@ extension HealthChecks {
         HealthReporter.allCases.map(\.rawValue).filter { !isFailing($0) }.flatMap { service in
             distinctErrors(of: service).map { error in
                 let text = say("\(service) is not ready: \(error)", "\(service) no está listo: \(error)")
-                return Finding(level: .problem, code: "not_ready", service: service, text: text, fix: readinessAdvice)
+                let fix = advice(for: error) ?? readinessAdvice
+                return Finding(level: .problem, code: "not_ready", service: service, text: text, fix: fix)
             }
         }
     }

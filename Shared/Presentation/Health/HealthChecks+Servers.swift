@@ -13,7 +13,8 @@ extension HealthChecks {
                     "\(server.service) can't use \(server.name): \(detail)",
                     "\(server.service) no puede usar \(server.name): \(detail)")
                 return Finding(
-                    level: .problem, code: "server_fails", service: server.service, text: text, fix: fix(reporter))
+                    level: .problem, code: "server_fails", service: server.service, text: text,
+                    fix: advice(for: detail) ?? fix(reporter))
             }
         }
     }
@@ -102,11 +103,12 @@ extension HealthChecks {
         case .refused(let why):
             return problem(
                 "refused", say("the broker refuses: \(why)", "el broker no lo permite: \(why)"),
-                say(
-                    "check the password and the vhost. Only the users `operator` and `stats` may query health, "
-                        + "and `bookings broker setup` updates their permissions",
-                    "revise la contraseña y el vhost. Solo los usuarios `operator` y `stats` pueden preguntar, "
-                        + "y `bookings broker setup` actualiza sus permisos"))
+                advice(for: why)
+                    ?? say(
+                        "only the users `operator` and `stats` may query health, "
+                            + "and `bookings broker setup` updates their permissions",
+                        "solo los usuarios `operator` y `stats` pueden preguntar, "
+                            + "y `bookings broker setup` actualiza sus permisos"))
         default: return nil
         }
     }

@@ -105,7 +105,8 @@ package struct HealthReport: Encodable, Sendable {
         }
         let all =
             checks.topologyFindings + checks.serverFindings + checks.currencyFindings + checks.readinessFindings
-            + checks.lossFindings + checks.serviceFindings + checks.progressFindings + checks.waitingFindings
+            + checks.lossFindings + checks.warningFindings + checks.serviceFindings + checks.progressFindings
+            + checks.waitingFindings
         let problems = all.filter { $0.level == .problem }
         findings = problems + all.filter { $0.level == .note }
         status = problems.isEmpty ? .ok : .problem

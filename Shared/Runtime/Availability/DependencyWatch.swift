@@ -2,7 +2,8 @@ import CarameloAMQP
 import CarameloContract
 import Logging
 
-/// Gives this replica's messages to the others while it can't reach its server, and consumes again when it can.
+/// Gives this replica's messages to the others while it can't reach its server, or has no connection on which to publish
+/// their results. It consumes again when the cause is gone.
 ///
 /// A probe decides that, not the handlers. A handler also waits for a lock or a slow mail, and would wait as long in
 /// any other replica.
@@ -22,7 +23,16 @@ struct DependencyWatch: Sendable {
             plan.probe.map { Prober(interval: 1, check: $0.check) }
             ?? Prober(interval: Self.preparingInterval, check: plan.prepare)
         return BackgroundJob("dependency probe", every: .seconds(1)) {
-            let affected = broker.consumers.filter(isAffected)
+            var affected: [Consumer] = []
+            for consumer in broker.consumers where !consumer.buffer.isClosed {
+                if let outage = brokerOutage(of: consumer) {
+                    await withdraw(consumer, because: outage)
+                } else if !consumer.subscription.needsDependency {
+                    resume(consumer)
+                } else if needsProbe(consumer) {
+                    affected.append(consumer)
+                }
+            }
             guard !affected.isEmpty else {
                 prober.reset()
                 return
@@ -39,10 +49,14 @@ struct DependencyWatch: Sendable {
         }
     }
 
+    /// Why a subscription's events or replies cannot be published, such as the broker's connection limit.
+    private func brokerOutage(of consumer: Consumer) -> String? {
+        ([consumer.publisher.monitor] + broker.replier.monitors).lazy.compactMap(\.outage).first
+    }
+
     /// Whether the probe's result matters to a subscription.
-    private func isAffected(_ consumer: Consumer) -> Bool {
-        guard consumer.subscription.needsDependency, !consumer.buffer.isClosed else { return false }
-        return plan.probe != nil || consumer.workload.isWithdrawn || consumer.workload.stall() >= Self.stallLimit
+    private func needsProbe(_ consumer: Consumer) -> Bool {
+        plan.probe != nil || consumer.workload.isWithdrawn || consumer.workload.stall() >= Self.stallLimit
     }
 
     private func withdraw(_ consumer: Consumer, because problem: String) async {

@@ -2,7 +2,6 @@ import CarameloAMQP
 import CarameloConnections
 import CarameloContract
 import CarameloLocking
-import Logging
 
 /// Neither publishes nor consumes, so a broker alarm does not block the connection.
 struct InspectionRole: ConnectionRole {
@@ -29,13 +28,7 @@ final class Inspector: Sendable {
 
     init(_ service: ServiceContext) {
         topology = service.topology
-        connection = BrokerConnection(
-            "inspection", to: service.settings.broker, role: InspectionRole(topology: topology),
-            maxBackoff: ServiceContext.maxBackoff
-        ) { [logger = service.logger] event in
-            guard case .lost(let error) = event else { return }
-            logger.warning("no connection", metadata: ["connection": "inspection", "error": "\(error)"])
-        }
+        connection = service.connection("inspection", .auxiliary, InspectionRole(topology: topology))
     }
 
     /// The current counts of a queue; `nil` if they are unknown.

@@ -21,7 +21,8 @@ struct Consumer: Sendable {
         let thread: ConnectionThread? =
             if case .publisher = subscription.thread { shared.connection.thread } else { nil }
         let role = ConsumeRole(subscription, buffer, workload, service.topology)
-        connection = service.connection(consuming: queue, role, isFirst: isFirst, thread: thread)
+        connection = service.connection(
+            "consume \(queue)", .consumer(queue: queue, isFirst: isFirst), role, thread: thread)
     }
 
     var queue: String { subscription.queue }

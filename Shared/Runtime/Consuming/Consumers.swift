@@ -30,9 +30,7 @@ struct Consumers: Service, CustomStringConvertible {
         access = BrokerAccess(
             service: service, publisher: publisher, replier: Replier(service: service), consumers: consumers,
             quarantine: Quarantine(service: service), watchdog: Watchdog(), inspector: Inspector(service),
-            auxiliary: BrokerConnection(
-                "auxiliary", to: service.settings.broker, role: InspectionRole(topology: service.topology),
-                maxBackoff: ServiceContext.maxBackoff))
+            auxiliary: service.connection("auxiliary", .auxiliary, InspectionRole(topology: service.topology)))
     }
 
     /// Prepares the service, consumes until shutdown, drains, and closes the connections.
@@ -47,11 +45,7 @@ struct Consumers: Service, CustomStringConvertible {
         for await _ in opening {}
         guard !Task.isCancelled, await prepare() else { return }
         service.health.report("service", nil)
-        let shared = access.publisher.connection
-        let publishers = [shared] + access.consumers.map(\.publisher.connection).filter { $0 !== shared }
         await withTaskGroup { group in
-            for publisher in publishers { group.addTask { await publisher.run() } }
-            await access.replier.start()
             group.addTask { await connect() }
             group.addTask { await access.quarantine.run() }
             group.addTask { await (runtimeJobs + plan.jobs(access)).run(logger: service.logger) }
@@ -59,17 +53,28 @@ struct Consumers: Service, CustomStringConvertible {
             await forEachConsumer { await $0.work(access) }
             await plan.finish(access)
             await access.replier.finish()
-            for publisher in publishers { await publisher.stop() }
-            await access.inspector.connection.stop()
-            await access.auxiliary.stop()
+            for connection in supportingConnections { await connection.stop() }
             group.cancelAll()
         }
     }
 
-    /// Runs the connections that rely on the topology, once the publisher has declared it.
+    /// The connections that do not consume. The shared publisher is the first.
+    private var supportingConnections: [any ManagedConnection] {
+        let shared = access.publisher.connection
+        let publishers = [shared] + access.consumers.map(\.publisher.connection).filter { $0 !== shared }
+        // Only a service that keeps commands in order checks that queues are drained.
+        let drainCheck = plan.subscriptions.contains { $0.lease != nil } ? [access.auxiliary] : []
+        return publishers + access.replier.connections + [access.inspector.connection] + drainCheck
+            + service.clientConnections.all
+    }
+
+    /// Opens the connections. The first declares the topology, on which the others rely. Consuming begins last, so that a
+    /// replica for which the broker has too few connections takes no message that it cannot finish.
     private func connect() async {
-        guard (try? await access.publisher.connection.ready()) != nil else { return }
-        await access.inspector.connection.start()
+        for stage in [supportingConnections.prefix(1), supportingConnections.dropFirst()] {
+            for connection in stage { await connection.start() }
+            for connection in stage { guard (try? await connection.ready()) != nil else { return } }
+        }
         await forEachConsumer { await $0.connection.run() }
     }
 

@@ -37,7 +37,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
         self.plan = plan
         self.service = service
         subscriptions = plan.subscriptions.filter { Topology.isGuarded($0.queue) }
-        connection = service.connection("quarantine", GetRole(topology: service.topology))
+        connection = service.connection("quarantine", .essential, GetRole(topology: service.topology))
         publisher = Publisher("quarantine-publish", service: service)
         replier = Replier(service: service)
     }
@@ -54,7 +54,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
         await withTaskGroup { group in
             group.addTask { await connection.run() }
             group.addTask { await publisher.connection.run() }
-            await replier.start()
+            for connection in replier.connections { await connection.start() }
             group.addTask { await watchdog.job(limit: plan.hangLimit, service).run(logger: service.logger) }
             await work()
             await replier.finish()

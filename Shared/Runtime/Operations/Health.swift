@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloLocking
+import Logging
 
 /// The state of a replica. `/readyz`, the metrics `caramelo_ready` and `caramelo_stalled`, and the replies to health
 /// queries all show this state.
@@ -16,9 +17,32 @@ package final class Health: Sendable {
     private let reportedStalls = Locked<[String: [Observer: Entry]]>([:])
     private let entries = Locked(["service": Entry(error: "starting")])
     private let workloads = Locked<[(subscription: Subscription, workload: Workload)]>([])
+    private let warningsByPart = Locked<[String: String]>([:])
     private let missing: MissingParts
+    private let logger: Logger
 
-    init(missing: MissingParts) { self.missing = missing }
+    init(missing: MissingParts, logger: Logger) {
+        self.missing = missing
+        self.logger = logger
+    }
+
+    /// Stores and logs a condition that an operator should correct, but with which the replica works and stays ready.
+    /// `nil` clears the warning.
+    package func warn(_ part: String, _ warning: String?) {
+        let before = warningsByPart.withLock { warnings in
+            defer { warnings[part] = warning }
+            return warnings[part]
+        }
+        if warning == before { return }
+        guard let warning else { return logger.info("restriction lifted", metadata: ["part": "\(part)"]) }
+        logger.warning("working with a restriction", metadata: ["part": "\(part)", "error": "\(warning)"])
+    }
+
+    var warnings: [ServiceHealth.Problem] {
+        warningsByPart.withLock { $0 }.map { ServiceHealth.Problem($0.key, error: $0.value) }.sorted {
+            $0.part < $1.part
+        }
+    }
 
     /// Stores the problem of a part; `nil` clears it.
     package func report(_ part: String, _ problem: String?) { report(part, problem, until: nil) }
@@ -30,8 +54,6 @@ package final class Health: Sendable {
             entries[part] = problem.map { Entry(error: $0, since: since ?? .now, expiry: expiry) }
         }
     }
-
-    func hasProblem(_ part: String) -> Bool { entries.withLock { $0[part] != nil } }
 
     /// Stores why a consumed queue's work has stopped, if its workers can't see that; `nil` clears the report.
     /// - Parameter age: how long the work had stood still before the first report.

@@ -21,6 +21,8 @@ private struct HealthResponder: Sendable {
         health.currency = service.settings.currency.code
         let problems = service.health.problems(olderThan: Self.minProblemAge)
         health.problems = problems.isEmpty ? nil : problems
+        let warnings = service.health.warnings
+        health.warnings = warnings.isEmpty ? nil : warnings
         let missing = service.topology.missing.all.map(\.name)
         health.missing = missing.isEmpty ? nil : missing
         let stalls = service.health.stalls

@@ -19,9 +19,8 @@ struct StartupResponder: Sendable {
         else { return nil }
         self.reporter = reporter
         self.service = service
-        let nodes = service.settings.broker
-        queries = BrokerConnection("startup queries", to: nodes, role: GetRole(topology: service.topology))
-        replies = BrokerConnection("startup replies", to: nodes, role: PublishingRole())
+        queries = service.connection("startup queries", .auxiliary, GetRole(topology: service.topology))
+        replies = service.connection("startup replies", .auxiliary, PublishingRole())
     }
 
     /// Replies until the task is cancelled.

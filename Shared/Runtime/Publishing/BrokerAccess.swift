@@ -23,7 +23,7 @@ package struct BrokerAccess: BackgroundBroker {
     let quarantine: Quarantine
     let watchdog: Watchdog
     let inspector: Inspector
-    /// For calls that may block or close their connection. It is opened when it is first needed.
+    /// For calls that may block or close their connection.
     let auxiliary: BrokerConnection<InspectionRole>
 
     package var health: Health { service.health }
@@ -36,11 +36,11 @@ package struct BrokerAccess: BackgroundBroker {
     /// Publishes events once, on a new connection, so that a listener's queue delays nothing else.
     /// - Returns: for each event, whether all of its queues have accepted it.
     package func offer(_ events: [Publication]) async throws -> [Bool] {
-        let connection = BrokerConnection("refused events", to: service.settings.broker, role: PublishingRole())
+        let connection = service.connection("refused events", .auxiliary, PublishingRole())
         defer { Task { await connection.stop() } }
+        await connection.start()
         let unconfirmed = try await withTaskCancellationHandler {
-            try await connection.connect()
-            return Set(try await connection.publish(events).map(\.index))
+            Set(try await connection.publish(events).map(\.index))
         } onCancel: {
             Task { await connection.stop() }
         }

@@ -17,6 +17,9 @@ extension Publication {
         exchange == Exchange.eventBundles && message.headers["BCC"] != nil ? PublisherQueue.exchange : exchange
     }
 
+    /// Identifies the messages that reach the same listeners.
+    var kind: SubscriberTracker.Kind { SubscriberTracker.Kind(exchange: listenersExchange, routingKey: routingKey) }
+
     /// What to publish instead of this message after a refusal; `nil` if it must be published as it is.
     var detour: [Publication]? { isForListeners ? wrappedForStorage : direct }
 

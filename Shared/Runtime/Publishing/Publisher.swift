@@ -6,14 +6,16 @@ import Logging
 /// Publishes with confirms: when it returns, the broker has stored the messages.
 package struct Publisher: Sendable {
     let connection: BrokerConnection<PublishingRole>
+    let monitor: ConnectionMonitor
     private let service: ServiceContext
     private let subscribers = SubscriberTracker()
 
     init(_ name: String, service: ServiceContext) {
         self.service = service
         let topology = service.topology
+        monitor = ConnectionMonitor(name, .essential, service: service)
         connection = service.connection(
-            name, PublishingRole { connection throws(AMQPError) in try topology.prepare(&connection) })
+            monitor, PublishingRole { connection throws(AMQPError) in try topology.prepare(&connection) })
     }
 
     /// Publishes messages, and bundles of them for our own services, and returns when the broker has confirmed all.
@@ -63,7 +65,8 @@ package struct Publisher: Sendable {
         let problem = PublishingProblem(service.health)
         defer { problem.clear() }
         do {
-            let routable = try await waitForTopology(of: service.refusals.rerouted(publications), problem)
+            let diverted = await service.hangingListeners.diverting(publications, service: service)
+            let routable = try await waitForTopology(of: service.refusals.rerouted(diverted), problem)
             try await connection.publishUntilConfirmed(routable) {
                 CrashPoints.pass(.published)
             } recover: { unconfirmed, round in
@@ -110,14 +113,20 @@ package struct Publisher: Sendable {
         }
     }
 
-    /// Records a refusal. An event whose confirm times out on a second connection counts as refused, too.
+    /// Records a refusal. A message whose confirm times out on a second connection counts as refused, too.
     /// - Returns: the messages to publish instead; `nil` to publish the same message again.
     private func detour(of message: Publication, after reason: Unconfirmed.Reason, inRound round: Int) -> [Publication]?
     {
         switch reason {
         case .refused: break
-        case .lost(let error) where error?.code == .timedOut && round > 0 && message.isForListeners: break
-        case .lost, .returned: return nil
+        case .returned: return nil
+        case .lost(let error):
+            let hangs = error?.code == .timedOut && round > 0
+            if message.isForListeners {
+                if hangs { service.hangingListeners.recordTimeout(of: message) }
+                return service.hangingListeners.detour(of: message, service)
+            }
+            guard hangs, message.detour != nil else { return nil }
         }
         service.refusals.record(message, logger: service.logger)
         return message.detour

@@ -17,7 +17,7 @@ final class RefusalLog: Sendable {
     func record(_ message: Publication, logger: Logger) {
         let exchange = message.listenersExchange
         let (label, isNew) = loggedAt.withLock { times in
-            var kind = Kind(exchange: exchange, routingKey: message.routingKey)
+            var kind = message.kind
             if times[kind] == nil, times.count >= Self.maxKinds, message.isForListeners {
                 kind = Kind(exchange: exchange, routingKey: "other")
             }
@@ -29,7 +29,7 @@ final class RefusalLog: Sendable {
             .increment()
         guard isNew else { return }
         logger.warning(
-            "the broker refuses messages: a destination queue is full or has no leader",
+            "the broker refuses messages: a destination queue is full, has no leader or does not respond",
             metadata: ["exchange": "\(exchange)", "routing_key": "\(message.routingKey)"])
     }
 

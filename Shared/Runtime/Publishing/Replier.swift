@@ -8,8 +8,9 @@ package final class Replier: Sendable {
     private let service: ServiceContext
     private let toQueues: BrokerConnection<ChannelPoolRole>
     /// A malformed direct reply-to address makes the broker close the connection (541). These addresses therefore take
-    /// turns on a second connection, which is opened on demand. The broker confirms their replies at once.
+    /// turns on a second connection. The broker confirms their replies at once.
     private let direct: BrokerConnection<ChannelPoolRole>
+    let monitors: [ConnectionMonitor]
     private let waiting = Locked(WaitingReplies())
 
     /// How long the shutdown waits for a recipient that makes no progress.
@@ -17,11 +18,14 @@ package final class Replier: Sendable {
 
     init(service: ServiceContext) {
         self.service = service
-        toQueues = service.connection("replies", ChannelPoolRole(maxChannels: 48))
-        direct = BrokerConnection(
-            "direct replies", to: service.settings.broker, role: ChannelPoolRole(maxChannels: 1),
-            maxBackoff: ServiceContext.maxBackoff)
+        let forQueues = ConnectionMonitor("replies", .essential, service: service)
+        let forDirect = ConnectionMonitor("direct replies", .auxiliary, service: service)
+        toQueues = service.connection(forQueues, ChannelPoolRole(maxChannels: 48))
+        direct = service.connection(forDirect, ChannelPoolRole(maxChannels: 1))
+        monitors = [forQueues, forDirect]
     }
+
+    var connections: [any ManagedConnection] { [toQueues, direct] }
 
     /// Queues replies; never waits.
     package func send(_ replies: [Reply]) {
@@ -51,8 +55,6 @@ package final class Replier: Sendable {
         while waiting.withLock({ $0.isCrowded() }) { try await Task.sleep(for: .milliseconds(1)) }
     }
 
-    func start() async { await toQueues.start() }
-
     /// Closes the connections once the queued replies are sent.
     func finish() async {
         while let progress = waiting.withLock({ $0.lastProgress }), .now - progress < Self.finishTimeout {
@@ -63,7 +65,6 @@ package final class Replier: Sendable {
     }
 
     private func send(to address: String, on connection: BrokerConnection<ChannelPoolRole>) async {
-        await connection.start()
         while let batch = waiting.withLock({ $0.nextBatch(for: address) }) {
             await publish(batch, to: address, on: connection)
             waiting.withLock { $0.finish(batch) }

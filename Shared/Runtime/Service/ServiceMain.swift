@@ -1,3 +1,4 @@
+import CarameloAMQP
 import CarameloContract
 import Glibc
 import Logging
@@ -23,7 +24,9 @@ package struct ServiceContext: Sendable {
     package var isChild: Bool { QuarantineWorker.isThisProcess }
     let registry: PrometheusRegistry
     let broker = BrokerSlot()
+    let clientConnections = ClientConnections()
     let refusals = RefusalLog()
+    let hangingListeners = HangingListeners()
     /// Nil where nothing is traced.
     let tracer: MessageTracer?
 
@@ -36,7 +39,7 @@ package struct ServiceContext: Sendable {
         retrySchedule = RetryLadder(fast: settings.fastRetry)
         logger = Logger(label: name)
         let missing = MissingParts(service: name, logger: logger)
-        health = Health(missing: missing)
+        health = Health(missing: missing, logger: logger)
         topology = TopologyDeclaration(
             Topology(ladder: retrySchedule, isOperators: settings.checksTopology), missing: missing)
         // The main process has logged this already.
@@ -116,6 +119,7 @@ package func runService(
         let plan = try plan(context)
         if !context.isChild {
             Gauge(label: "caramelo.version", dimensions: [("version", Contract.version)]).record(1)
+            if !DeepHeaders.areReadable { context.health.warn("librabbitmq", unguardedLibrary) }
         }
         // Don't consume before the operations port is open: a service whose port is taken must end.
         let (opening, opened) = AsyncStream<Void>.makeStream()
@@ -154,6 +158,11 @@ package func runService(
         _exit(1)
     }
 }
+
+private let unguardedLibrary = """
+    one message with deeply nested headers can stop a queue, because this librabbitmq is linked with \
+    -Bsymbolic-functions, as on Ubuntu: use Debian's build of the library, or the container image
+    """
 
 private func complain(_ line: String) {
     // A setting may contain line breaks; the message stays on one line.

@@ -30,8 +30,7 @@ extension BrokerAccess: StoreBroker {
     }
 
     package func consumers(ofEmpty queue: String) async -> Int? {
-        guard (try? await auxiliary.connect()) != nil else { return nil }
-        return await auxiliary.perform { role, connection throws(AMQPError) in
+        await auxiliary.perform { role, connection throws(AMQPError) in
             let quarantine = QueueName.quarantine(of: queue)
             guard let seen = try role.topology.look(at: queue, on: &connection), seen.messages == 0, seen.consumers > 0,
                 try role.topology.look(at: quarantine, on: &connection)?.messages == 0

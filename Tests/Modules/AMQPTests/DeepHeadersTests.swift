@@ -41,6 +41,9 @@ struct DeepHeadersTests {
         if nested > 99, case .bytes(let bytes) = innermost { #expect(bytes.count == 5 * (nested - 100)) }
     }
 
+    @Test("are readable with Debian's library, so a service reports nothing at its start")
+    func startupCheck() { #expect(DeepHeaders.areReadable) }
+
     @Test("that are cut short are refused")
     func cut() {
         let whole = table(depth: 300)

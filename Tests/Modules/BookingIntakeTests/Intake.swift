@@ -114,7 +114,7 @@ struct Intake: Sendable {
         try await ask(RoutingKey.queryFlight, #"{"flight_id": "\#(flight)"}"#, as: Flight.self).seatsTaken
     }
 
-    func buildIndexes() async { await BackgroundIndex.buildAll(url: url, files: TLSFiles(), logger: store.logger) }
+    func buildIndexes() async { await store.buildIndexes(url: url, files: TLSFiles()) }
 
     /// The integer that a statement selects.
     func stored(_ sql: String) async throws -> Int { try await query(sql)[0].int(0) }

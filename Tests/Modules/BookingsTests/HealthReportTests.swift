@@ -153,6 +153,23 @@ private let cases: [Case] = [
     Case("one mail fails", .ok, []) {
         $0.replies.answers[.notifier]?.stalls = [.init(QueueName.notifications, error: "greylisted")]
     },
+    Case("PostgreSQL has too few connections", .ok, ["restricted booking-intake"], "raise the limit") {
+        $0.replies.answers[.bookingIntake]?.warnings = [
+            .init("database connections", error: "PostgreSQL has reached a connection limit: too many clients")
+        ]
+    },
+    Case("Redis has no connection left", .problem, ["server_fails stats"], "raise the limit") {
+        $0.replies.answers[.stats]?.dependencies = [.init("Redis", problem: "ERR max number of clients reached")]
+    },
+    Case("the user has no connection left", .unreachable, ["refused"], "raise the limit") {
+        $0.silence(by: .refused("NOT_ALLOWED - connection refused for user 'a': user connection limit (1) is reached"))
+    },
+    Case("the password is wrong", .unreachable, ["refused"], "the password") {
+        $0.silence(by: .refused("ACCESS_REFUSED - Login was refused using authentication mechanism PLAIN"))
+    },
+    Case("the vhost is missing", .unreachable, ["refused"], "check that the vhost") {
+        $0.silence(by: .refused("logging in to broker:5672, vhost 'b', as 'a': NOT_ALLOWED - vhost b not found"))
+    },
     Case("a listener refuses", .ok, ["listener_refuses"], "booking_outcomes with the key shop-7.confirmed") {
         $0.replies.answers[.bookingIntake]?.refusals = [
             .init(exchange: "booking_outcomes", routingKey: "shop-7.confirmed", since: Situation.now)

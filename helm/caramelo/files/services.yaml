@@ -24,19 +24,19 @@ booking-intake:
 pricing:
   queues: [pricing.accepted]
   servers: []
-  connections: {rabbitmq: 6}
+  connections: {rabbitmq: 7}
   publishes: [booking.priced]
   exchanges: [amq.default, dead-letters, event_bundles, retry.*]
 candy-accounting:
   queues: [candy-accounting.confirmed]
   servers: []
-  connections: {rabbitmq: 6}
+  connections: {rabbitmq: 7}
   publishes: [candy.accounted, candy.replayed, figures.checkpoint]
   exchanges: [amq.default, dead-letters, event_bundles, retry.*]
 stats:
   queues: [stats.settled]
   servers: [redis]
-  connections: {rabbitmq: 10}
+  connections: {rabbitmq: 11}
   publishes: [booking.resend, dead-letter.list, figures.replay, query.ask, query.booking, query.changes, query.comments,
               query.find, query.flight, query.flights, query.health.assistant, query.health.booking-intake,
               query.health.candy-accounting, query.health.dead-letter, query.health.notifier, query.health.pricing,
@@ -46,7 +46,7 @@ stats:
 notifier:
   queues: [notifier.settled, notifier.changed, notifier.resends, notifier.welcomes]
   servers: [smtp]
-  connections: {rabbitmq: 12}
+  connections: {rabbitmq: 11}
   publishes: [mail.reported, query.booking]
   exchanges: [amq.default, dead-letters, retry.*]
 dead-letter:

@@ -1,7 +1,6 @@
 import CarameloConnections
 import CarameloPostgres
 import CarameloRuntime
-import Logging
 
 /// An index of the table `bookings`. Building one takes long with a large table, so an existing database gets it in
 /// the background and not in a migration.
@@ -39,22 +38,9 @@ struct BackgroundIndex: Sendable {
         WHERE datname = current_database() AND relid = to_regclass('bookings')
         """
 
-    /// Builds one index after the other, and retries until all exist.
-    static func buildAll(url: String, files: TLSFiles, logger: Logger) async {
-        let connection = PostgresConnection(
-            url: url, applicationName: "booking-intake index", files: files, statementLimit: .seconds(86_400))
-        for index in all {
-            await BackgroundJob(index.title, retryDelay: .seconds(60)) {
-                try await index.build(on: connection)
-                return .never
-            }.run(logger: logger)
-        }
-        await connection.close()
-    }
-
     /// Only `indisvalid` shows success. Two concurrent builds can deadlock, and `IF NOT EXISTS` then accepts the
     /// invalid index that is left.
-    private func build(on connection: PostgresConnection) async throws {
+    fileprivate func build(on connection: PostgresConnection) async throws {
         while true {
             // An index is also invalid while another replica builds it.
             while try await !connection.run(Self.buildsInProgress).isEmpty { try await Task.sleep(for: .seconds(5)) }
@@ -69,6 +55,20 @@ struct BackgroundIndex: Sendable {
 }
 
 extension BookingStore {
+    /// Builds the missing indexes one after the other, and retries until all exist. The build needs a connection outside
+    /// of the pool.
+    func buildIndexes(url: String, files: TLSFiles) async {
+        let connection = PostgresConnection(
+            url: url, applicationName: "booking-intake index", files: files, statementLimit: .seconds(86_400))
+        for index in BackgroundIndex.all {
+            await BackgroundJob(index.title, retryDelay: .seconds(60)) {
+                if try await !isBuilt(index) { try await index.build(on: connection) }
+                return .never
+            }.run(logger: logger)
+        }
+        await connection.close()
+    }
+
     /// Whether statements can use the index.
     func isBuilt(_ index: BackgroundIndex) async throws -> Bool {
         try await run(index.validity).first?.bool("indisvalid") == true

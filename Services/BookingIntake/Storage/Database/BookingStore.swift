@@ -9,7 +9,7 @@ import Logging
 /// (sorted), stored bookings (by number), customers (by address), flights (by id), the holds of publishers (by name).
 /// The lock of a flight also protects its held seats.
 struct BookingStore: Sendable {
-    private let pool: PostgresPool
+    let pool: PostgresPool
     let logger: Logger
     /// Whether other systems get `booking.changed`. Our own services always do.
     let publishesChanges: Bool

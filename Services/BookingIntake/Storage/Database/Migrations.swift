@@ -17,8 +17,9 @@ extension BookingStore {
 
     /// Brings the database to the newest version, and begins an epoch if one is due.
     /// Several replicas may start at once.
-    /// - Throws: ``DependencyUnavailable`` also if the database has another currency.
+    /// - Throws: ``DependencyUnavailable`` also if the database has another currency; ``ServerRequirements/NotMet``.
     func migrate() async throws {
+        try await ServerRequirements(of: self).requireForMigration()
         while try await migrateOneStep() {}
         try await requireOwnCurrency()
         try await beat()

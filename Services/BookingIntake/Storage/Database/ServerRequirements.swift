@@ -1,0 +1,76 @@
+import CarameloPostgres
+import CarameloRuntime
+
+/// What booking-intake assumes about its database, and how an operator corrects each deviation.
+struct ServerRequirements: Sendable {
+    struct NotMet: Error, CustomStringConvertible {
+        let description: String
+    }
+
+    private let encoding: String
+    private let isolation: String
+    /// Nil if the search path names no schema that the user may use.
+    private let schema: String?
+    private let user: String
+    private let mayCreateTables: Bool
+    private let isNew: Bool
+
+    init(of store: BookingStore) async throws {
+        let row = try await store.run(
+            """
+            SELECT current_setting('server_encoding') AS encoding, current_setting('transaction_isolation') AS isolation,
+                quote_ident(current_schema()) AS schema, quote_ident(current_user) AS login,
+                coalesce(has_schema_privilege(current_schema(), 'CREATE'), false) AS may_create,
+                to_regclass('schema_versions') IS NULL AS is_new
+            """)[0]
+        encoding = try row.string("encoding")
+        isolation = try row.string("isolation")
+        schema = try row.optionalString("schema")
+        user = try row.string("login")
+        mayCreateTables = try row.bool("may_create")
+        isNew = try row.bool("is_new")
+    }
+
+    /// A database that is in use stays usable with any encoding, and only causes a warning.
+    /// - Throws: ``NotMet`` if the schema cannot or should not be created.
+    func requireForMigration() throws(NotMet) {
+        guard mayCreateTables else {
+            throw NotMet(
+                description: "the database user has no permission to create tables: "
+                    + "run GRANT USAGE, CREATE ON SCHEMA \(schema ?? "public") TO \(user)")
+        }
+        if isNew, let encodingProblem { throw NotMet(description: encodingProblem) }
+    }
+
+    /// SQL_ASCII converts nothing, so it also stores any text.
+    var encodingProblem: String? {
+        if ["UTF8", "SQL_ASCII"].contains(encoding) { return nil }
+        return
+            "the database's encoding is \(encoding), which cannot store every name: use a database with ENCODING 'UTF8'"
+    }
+
+    /// Behind a pooler, sessions are shared, and so statements outside of a transaction block have the server's default.
+    var isolationProblem: String? {
+        if isolation.hasPrefix("read ") { return nil }
+        return
+            "the default isolation level behind the pooler is \(isolation), which causes conflicts between replicas: "
+            + "run ALTER ROLE \(user) SET default_transaction_isolation = 'read committed'"
+    }
+}
+
+extension BookingStore {
+    /// Reports a shortage of connections and unmet requirements to the log and the health check.
+    func serverChecks(_ health: Health) -> [BackgroundJob] {
+        [
+            BackgroundJob("connection check", every: .seconds(10), startsAtOnce: true) {
+                await pool.checkRoom()
+                health.warn("database connections", pool.shortage?.description)
+            },
+            BackgroundJob("database settings", every: .seconds(60), startsAtOnce: true) {
+                let requirements = try await ServerRequirements(of: self)
+                health.warn("database encoding", requirements.encodingProblem)
+                health.warn("isolation level", requirements.isolationProblem)
+            },
+        ]
+    }
+}

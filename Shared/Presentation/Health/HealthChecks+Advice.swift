@@ -1,0 +1,42 @@
+import CarameloClient
+import CarameloContract
+
+/// Advice that follows the reason for which a server has refused something.
+extension HealthChecks {
+    /// Nil if the error names no known reason.
+    func advice(for error: String) -> String? {
+        switch RefusalReason(of: error) {
+        case .limit:
+            say(
+                "raise the limit that the server names, or run fewer replicas. "
+                    + "`docs/operating/sizing.md` lists the connections that a replica needs",
+                "aumente el límite que nombra el servidor, o use menos réplicas. "
+                    + "`docs/operating/sizing.md` indica las conexiones que necesita una réplica")
+        case .login:
+            say("check the user and the password in `AMQP_URL`", "revise el usuario y la contraseña en `AMQP_URL`")
+        case .virtualHost:
+            say(
+                "check that the vhost in `AMQP_URL` exists, and that the user has permissions in that vhost",
+                "revise que el vhost de `AMQP_URL` exista y que el usuario tenga permisos en ese vhost")
+        case .permission, .other: nil
+        }
+    }
+
+    /// Notes about replicas that work with a restriction, such as too few connections.
+    var warningFindings: [Finding] {
+        HealthReporter.allCases.flatMap { reporter in
+            (replies.answers[reporter]?.warnings ?? []).map { warning in
+                let service = reporter.rawValue
+                let text = say(
+                    "\(service) works with a restriction: \(warning.part): \(warning.error)",
+                    "\(service) funciona con una restricción: \(warning.part): \(warning.error)")
+                let fix =
+                    advice(for: warning.error)
+                    ?? say(
+                        "`docs/operating/servers.md` lists the requirements",
+                        "`docs/operating/servers.md` indica los requisitos")
+                return Finding(level: .note, code: "restricted", service: service, text: text, fix: fix)
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+import CarameloAMQP
+import CarameloLocking
+import Logging
+
+/// Logs the state of one broker connection, and makes its failures part of the replica's readiness and metrics.
+final class ConnectionMonitor: Sendable {
+    /// What a connection means for the replica's readiness.
+    enum Kind: Equatable {
+        /// The replica is not ready while the connection is closed or blocked.
+        case essential
+        /// The broker may close the connection during normal work, for example after a malformed reply address. The
+        /// replica is not ready while the connection cannot be opened.
+        case auxiliary
+        /// The connection of one queue. A queue without a leader is a stall, and leaves the replica ready for other
+        /// work. The first such connection stands for all in metrics and routine log lines.
+        case consumer(queue: String, isFirst: Bool)
+    }
+
+    let name: String
+    private let kind: Kind
+    private let logger: Logger
+    private let health: Health
+    private let telemetry: Telemetry
+    private let state = Locked<(isOpen: Bool, failingSince: ContinuousClock.Instant?, error: String)>((false, nil, ""))
+
+    /// How long the connection must fail before ``outage`` reports it: two attempts to connect at the longest delay.
+    private static let minOutage = ServiceContext.maxBackoff * 2
+
+    init(_ name: String, _ kind: Kind, service: ServiceContext) {
+        self.name = name
+        self.kind = kind
+        health = service.health
+        telemetry = service.telemetry
+        var logger = service.logger
+        logger[metadataKey: "connection"] = "\(name)"
+        if case .consumer(let queue, _) = kind {
+            logger[metadataKey: "connection"] = "consume"
+            logger[metadataKey: "queue"] = "\(queue)"
+        }
+        self.logger = logger
+        guard kind != .auxiliary else { return }
+        health.report(name, "not connected yet")
+        telemetry.blocked(kind == .essential ? name : "consume", false)
+    }
+
+    /// The error, if the connection has been closed for longer than a restart of the broker explains.
+    var outage: String? {
+        state.withLock { state in
+            state.failingSince.flatMap { .now - $0 >= Self.minOutage ? "\(name): \(state.error)" : nil }
+        }
+    }
+
+    func note(_ event: ConnectionEvent) {
+        switch event {
+        case .connected(let node):
+            state.withLock { $0 = (true, nil, "") }
+            let isNews = kind == .essential || isFirstConsumer
+            logger.log(level: isNews ? .info : .debug, "connected", metadata: ["broker": "\(node.authority)"])
+        case .ready:
+            health.report(name, nil)
+            if case .consumer(let queue, _) = kind { health.reportStall(of: queue, .connection, nil) }
+        case .lost(let error): noteFailure(error)
+        case .blocked(let reason) where kind == .essential:
+            logger.warning("the broker is blocked by an alarm", metadata: ["reason": "\(reason)"])
+            noteAlarm(reason)
+        case .unblocked where kind == .essential:
+            logger.info("the broker's alarm has cleared")
+            noteAlarm(nil)
+        case .stopped where kind == .auxiliary: health.report(name, nil)
+        case .blocked, .unblocked, .stopped: break
+        }
+    }
+
+    private var isFirstConsumer: Bool { if case .consumer(_, true) = kind { true } else { false } }
+
+    private func noteFailure(_ error: AMQPError) {
+        let before = state.withLock { state in
+            defer { state = (false, state.failingSince ?? .now, error.description) }
+            return state
+        }
+        switch kind {
+        case .essential:
+            health.report(name, error.description)
+            noteAlarm(nil)
+            telemetry.reconnected(name)
+        case .auxiliary:
+            if !before.isOpen { health.report(name, error.description) }
+        case .consumer(let queue, let isFirst):
+            let hasNoLeader = error.code == ConsumeRole.noLeader
+            health.report(name, hasNoLeader ? nil : error.description)
+            health.reportStall(of: queue, .connection, hasNoLeader ? error.description : nil)
+            if isFirst { telemetry.reconnected("consume") }
+        }
+        // A replica has many connections, so only some of them log each attempt.
+        let isNews = kind == .essential || isFirstConsumer || error.description != before.error
+        logger.log(level: isNews ? .warning : .debug, "no connection", metadata: ["error": "\(error)"])
+    }
+
+    private func noteAlarm(_ reason: String?) {
+        health.report("\(name) blocked", reason.map { "the broker has an alarm: \($0)" })
+        telemetry.blocked(name, reason != nil)
+    }
+}

@@ -1,0 +1,122 @@
+import CarameloAMQP
+import CarameloClient
+import CarameloContract
+import CarameloSupport
+import Foundation
+import Testing
+
+@Suite(
+    "The broker limits connections and channels", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+struct BrokerLimitTests {
+    private let query = Array(#"{"destination": "Cali"}"#.utf8)
+
+    /// The names of the open connections, by the broker's names for them.
+    private func connections(of system: TestSystem) async throws -> [String: String] {
+        let listed = try await system.broker("GET", "vhosts/\(system.name)/connections") as? [[String: Any]] ?? []
+        return listed.reduce(into: [:]) { names, connection in
+            let properties = connection["client_properties"] as? [String: Any]
+            names[connection["name"] as? String ?? ""] = properties?["connection_name"] as? String
+        }
+    }
+
+    /// Open connections stay open, and the broker refuses new connections.
+    private func refuseConnections(_ system: TestSystem) async throws {
+        try await system.broker("PUT", "vhost-limits/\(system.name)/max-connections", #"{"value": 1}"#)
+    }
+
+    @Test("a ready replica has the connections that the chart counts", arguments: TestSystem.services + ["assistant"])
+    func counts(service: String) async throws {
+        let list = try String(contentsOf: projectFile("helm/caramelo/files/services.yaml"), encoding: .utf8)
+        let entry = try #require(list.split(separator: "\n\(service):").last)
+        let stated = try #require(entry.firstMatch(of: /rabbitmq: (\d+)/).flatMap { Int($0.1) })
+        try await TestSystem.with([service]) { system in
+            var open: [String] = []
+            try? await eventually("the broker lists the connections") {
+                open = try await connections(of: system).values.sorted()
+                return open.count == stated
+            }
+            #expect(open.count == stated, "\(open)")
+        }
+    }
+
+    @Test("without a free connection, a ready replica works, and a new replica and the health check name the limit")
+    func noFreeConnection() async throws {
+        try await TestSystem.with(["booking-intake", "pricing"]) { system in
+            let shop = try Shop(system)
+            try await system.client.connect(timeout: .hang)
+            try await refuseConnections(system)
+            let late = try system.start("booking-intake")
+            #expect(try await system.book().status == .confirmed)
+            #expect(try await shop.answers(to: [shop.command("cancel", "unknown")]).map(\.code) == [.notFound])
+            try await shop.wait("the new replica names the limit") {
+                (try? await late.get("readyz").body.contains("connection limit")) == true
+            }
+            let health = try await system.health().text
+            #expect(health.contains("connection limit") && health.contains("raise the limit"))
+            #expect(!health.contains("password") && !health.contains("has that right"))
+        }
+    }
+
+    @Test(
+        "a replica names a connection that it cannot open again",
+        arguments: [
+            ("booking-intake", "direct replies"), ("booking-intake", "auxiliary"), ("notifier", "notifier questions"),
+        ])
+    func reported(service: String, name: String) async throws {
+        try await TestSystem.with([service]) { system in
+            let replica = try #require(system.replicas(of: service).first)
+            let id = try await connection(name, of: system)
+            try await refuseConnections(system)
+            try await system.broker("DELETE", "connections/\(id)")
+            try await eventually("/readyz and the log name the limit") {
+                let readiness = try await replica.get("readyz").body
+                return readiness.hasPrefix(name) && readiness.contains("connection limit")
+                    && replica.logged.contains("connection limit")
+            }
+            try await system.broker("DELETE", "vhost-limits/\(system.name)/max-connections")
+            try await system.ready()
+        }
+    }
+
+    @Test("a replica that cannot publish leaves its requests to another replica")
+    func withdrawn() async throws {
+        try await TestSystem.with(["booking-intake", "pricing"], isLong: true) { system in
+            let id = try await connection("publish \(QueueName.requests)", of: system)
+            try system.start("booking-intake")
+            try await system.ready()
+            let shop = try Shop(system)
+            try await refuseConnections(system)
+            try await system.broker("DELETE", "connections/\(id)")
+            for number in 1...300 { try shop.request("b\(number)") }
+            try await shop.wait("the replica stops consuming") { try shop.look(at: QueueName.requests)?.consumers == 1 }
+            try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 300 }
+            #expect(try await shop.answers(to: [shop.command("cancel", "unknown")]).map(\.code) == [.notFound])
+            try await system.broker("DELETE", "vhost-limits/\(system.name)/max-connections")
+            try await shop.wait("the replica consumes again") { try shop.look(at: QueueName.requests)?.consumers == 2 }
+        }
+    }
+
+    @Test("replies stay within channel_max")
+    func channels() async throws {
+        try await PrivateServers.with("channels") { own in
+            try await TestEnvironment.evaluate("application:set_env(rabbit, channel_max, 4).", in: own.folder)
+            try await TestSystem.with(["booking-intake"], servers: own.servers) { system in
+                var raw = try RawChannel(system.amqpURL)
+                let queues = try (1...100).map { _ in try raw.listenOnOwnQueue() }
+                for queue in queues { try raw.publish(query, key: "query.destination", replyTo: queue) }
+                #expect(Set(try raw.take(queues.count).map(\.routingKey)) == Set(queues))
+                #expect(system.replicas(of: "booking-intake").first?.logged.contains("channel_max") == false)
+            }
+        }
+    }
+
+    /// The broker's name for a connection, encoded for a URL.
+    private func connection(_ name: String, of system: TestSystem) async throws -> String {
+        var id: String?
+        try await eventually("the broker lists '\(name)'") {
+            id = try await connections(of: system).first { $0.value == name }?.key
+            return id != nil
+        }
+        return try #require(id?.addingPercentEncoding(withAllowedCharacters: .alphanumerics))
+    }
+}

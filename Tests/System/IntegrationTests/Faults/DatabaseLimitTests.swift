@@ -1,0 +1,59 @@
+import CarameloContract
+import CarameloSupport
+import Foundation
+import Testing
+
+@Suite("PostgreSQL has too few connections", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
+struct DatabaseLimitTests {
+    /// Books, changes in order, and cancels an unknown booking. Then waits until the limit has been named.
+    private func expectWork(_ system: TestSystem, namedLimit: String) async throws {
+        try await eventually("a replica is ready") {
+            for replica in system.replicas(of: "booking-intake") where (try? await replica.get("readyz").status) == 200
+            {
+                return true
+            }
+            return false
+        }
+        let shop = try Shop(system)
+        let names = (1...10).map { "Name \($0)" }
+        for number in 1...100 { try shop.request("b\(number)") }
+        let changes = try shop.rename("b100", to: names)
+        let unknown = try shop.command("cancel", "unknown")
+        try await shop.expectDone(changes)
+        try await shop.expectNames(of: "b100", names)
+        #expect(try await shop.answers(to: [unknown]).map(\.code) == [.notFound])
+        try await shop.wait("all are confirmed") { try await system.bookings("status = 'confirmed'") == 100 }
+        try await shop.wait("the log and the health check name the limit") {
+            guard system.replicas(of: "booking-intake").contains(where: { $0.logged.contains(namedLimit) }) else {
+                return false
+            }
+            let health = try await system.health().text
+            return health.contains(namedLimit) && health.contains("raise the limit")
+        }
+    }
+
+    @Test("replicas keep selling and changing bookings", arguments: [(1, 4), (1, 1), (8, 20)])
+    func login(replicas: Int, limit: Int) async throws {
+        try await TestSystem.with(["pricing"], isLong: true) { system in
+            try await TestEnvironment.shared.administer(
+                "CREATE ROLE \(system.name) LOGIN CONNECTION LIMIT \(limit) IN ROLE postgres")
+            let url = system.databaseURL.replacing("postgres@", with: system.name + "@")
+            for _ in 1...replicas { try system.start("booking-intake", environment: ["DATABASE_URL": url]) }
+            try await expectWork(system, namedLimit: "too many connections for role")
+            // The first replicas release connections for the others.
+            try await system.ready()
+        }
+    }
+
+    @Test("so do replicas behind a pooler in session mode", .enabled(if: Pooler.isThere, "\(Pooler.hint)"))
+    func pooler() async throws {
+        try await TestSystem.with(["pricing"], isLong: true) { system in
+            let pooler = try await Pooler(mode: "session", sessions: 10)
+            for _ in 1...4 {
+                try system.start("booking-intake", environment: ["DATABASE_URL": pooler.databaseURL(system.name)])
+            }
+            try await expectWork(system, namedLimit: "default_pool_size")
+            withExtendedLifetime(pooler) {}
+        }
+    }
+}
