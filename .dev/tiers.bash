@@ -48,6 +48,8 @@ declare_parts() {
         chaos --seconds 21 --rate 50 --faults postgres-failover,cut-off
     part release faults release - "Refused events, locked rows, a dump and logical replication" \
         chaos --seconds 50 --rate 50 --faults listener-refuses,postgres-dumped,postgres-published,row-locked
+    part release faults release - "Too few database connections" \
+        chaos --seconds 50 --rate 50 --replicas 4 --faults postgres-scarce
     part release faults release - "Health under load" chaos --seconds 25 --rate 150 --faults none --require-flight
     part release faults release - "A rollout under load" chaos --rollout sigterm --rounds 1 --rate 100 --seconds 240
     part release faults release alerts "The alerts with Prometheus" python_tests Alerts

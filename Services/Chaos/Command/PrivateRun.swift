@@ -34,7 +34,8 @@ struct PrivateRun {
         let stage = try await Stage(
             name: "chaos", replicas: setup.replicas, binaries: binaries, routes: routes,
             hasPowerCuts: faults.contains(.powerCut), hasCluster: setup.cluster,
-            hasStandby: faults.contains(.postgresFailover), requiresFlight: setup.requiresFlight)
+            hasStandby: faults.contains(.postgresFailover), usesOrdinaryLogin: faults.contains(.postgresScarce),
+            requiresFlight: setup.requiresFlight)
         return try await attempt {
             guard isFromOutside else { return try await run(on: stage) }
             var setup = setup

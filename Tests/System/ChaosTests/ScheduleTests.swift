@@ -43,10 +43,10 @@ struct ScheduleTests {
         #expect(steps.count { $0.contains("postgres-failover") } >= 2)
     }
 
-    @Test("has each routine operation and each exchange within 36 s", arguments: 1...10)
+    @Test("has each routine operation and each exchange within 42 s", arguments: 1...10)
     func routine(seed: Int) {
-        let steps = lines(UInt64(seed), seconds: 36, faults: Fault.routine)
-        #expect(Set(steps.map { $0.drop { $0 != " " } }).count == 7)
+        let steps = lines(UInt64(seed), seconds: 42, faults: Fault.routine)
+        #expect(Set(steps.map { $0.drop { $0 != " " } }).count == 8)
     }
 
     @Test("stops the nodes of a cluster in turn")

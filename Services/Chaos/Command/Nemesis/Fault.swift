@@ -36,6 +36,7 @@ enum Fault: String, CaseIterable, Sendable {
     case postgresDumped = "postgres-dumped"
     case postgresPublished = "postgres-published"
     case rowLocked = "row-locked"
+    case postgresScarce = "postgres-scarce"
 
     var description: String {
         switch self {
@@ -75,6 +76,7 @@ enum Fault: String, CaseIterable, Sendable {
         case .postgresDumped: "pg_dump runs, and its snapshot and locks are kept for a while"
         case .postgresPublished: "all tables are published for logical replication, and PostgreSQL is restarted"
         case .rowLocked: "an open transaction locks the rows of two bookings, two flights and a customer"
+        case .postgresScarce: "PostgreSQL allows booking-intake only one connection for each replica"
         }
     }
 
@@ -107,7 +109,7 @@ enum Fault: String, CaseIterable, Sendable {
             .postgresKilled, .postgresRestarted, .postgresFull, .postgresLocked, .postgresFrozen, .postgresFailover,
             .redisKilled, .redisRestarted, .redisWiped, .powerCut:
             .servers
-        case .listenerRefuses, .postgresDumped, .postgresPublished, .rowLocked: .operations
+        case .listenerRefuses, .postgresDumped, .postgresPublished, .rowLocked, .postgresScarce: .operations
         }
     }
 
@@ -141,7 +143,7 @@ enum Fault: String, CaseIterable, Sendable {
         case .rabbitmqStopped, .rabbitmqKilled, .postgresKilled, .redisKilled, .powerCut: 0...5
         case .postgresFull: 5...10
         case .cutOff, .rowLocked: 5...40
-        case .listenerRefuses, .postgresDumped: 3...40
+        case .listenerRefuses, .postgresDumped, .postgresScarce: 3...40
         case .postgresPublished: 3...3
         case .postgresFailover: 1...2
         }

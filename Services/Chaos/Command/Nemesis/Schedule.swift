@@ -135,7 +135,7 @@ private struct Draw {
         case .queueDeleted: .queue(one(of: Self.queues))
         case .rabbitmqStopped, .rabbitmqKilled, .rabbitmqMemory, .rabbitmqDisk, .connectionsClosed: .server("rabbitmq")
         case .postgresKilled, .postgresRestarted, .postgresFull, .postgresLocked, .postgresFrozen, .postgresFailover,
-            .postgresDumped, .postgresPublished, .rowLocked:
+            .postgresDumped, .postgresPublished, .rowLocked, .postgresScarce:
             .server("postgres")
         case .redisKilled, .redisRestarted, .redisWiped: .server("redis")
         case .powerCut: .server("all")

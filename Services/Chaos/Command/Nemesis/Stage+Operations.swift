@@ -22,6 +22,10 @@ extension Stage {
             }
             if mayRestart { try await injectServerFault(.postgresRestarted, "postgres", until: .now) }
             try await meanwhile()
+        case (.postgresScarce, _):
+            try await limitConnections(to: await supervisor.replicas.count { $0.service == "booking-intake" })
+            try await meanwhile()
+            try await limitConnections(to: nil)
         default: throw TestFailure("\(step.fault) is not a routine operation on \(step.target)")
         }
     }
@@ -35,6 +39,19 @@ extension Stage {
         }
         if faults.contains(.postgresPublished) {
             try await withDatabase { try await $0.execute(script: Self.dropPublication) }
+        }
+        if faults.contains(.postgresScarce) { try await limitConnections(to: nil) }
+    }
+
+    /// Sets or removes the connection limit of booking-intake's login. A limit applies only to new connections, so the
+    /// open ones are closed.
+    private func limitConnections(to limit: Int?) async throws {
+        try await withDatabase { database in
+            try await database.execute(script: "ALTER ROLE \(Self.ordinaryLogin) CONNECTION LIMIT \(limit ?? -1)")
+            if limit == nil { return }
+            try await database.execute(
+                script: "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '\(Self.ordinaryLogin)'"
+            )
         }
     }
 

@@ -11,6 +11,9 @@ final class Stage: Sendable {
     let supervisor: Supervisor
     let wiring: Wiring
 
+    /// A PostgreSQL login that is not a superuser. Connection limits do not apply to superusers.
+    static let ordinaryLogin = "booking_intake"
+
     /// Starts servers and services, and returns when all are ready.
     /// - Parameters:
     ///   - name: the name of the folder for all files.
@@ -20,10 +23,12 @@ final class Stage: Sendable {
     ///   - hasPowerCuts: whether the servers can lose their power.
     ///   - hasCluster: whether the broker has three nodes.
     ///   - hasStandby: whether PostgreSQL has a synchronous standby.
+    ///   - usesOrdinaryLogin: whether the services log in to PostgreSQL as ``ordinaryLogin``.
     ///   - requiresFlight: the value of `REQUIRE_FLIGHT`.
     init(
         name: String, replicas: Int, binaries: [String: String] = [:], routes: Set<Route>,
-        hasPowerCuts: Bool = false, hasCluster: Bool = false, hasStandby: Bool = false, requiresFlight: Bool = false
+        hasPowerCuts: Bool = false, hasCluster: Bool = false, hasStandby: Bool = false,
+        usesOrdinaryLogin: Bool = false, requiresFlight: Bool = false
     ) async throws {
         let own = try await PrivateServers(name, hasPowerCuts: hasPowerCuts && !hasCluster)
         self.own = own
@@ -38,7 +43,13 @@ final class Stage: Sendable {
             let standbyPort = hasStandby ? try await own.startStandby() : nil
             wiring = try Wiring(system, on: own.servers, standbyPort: standbyPort, replicas: replicas, proxied: routes)
             let crashPoints = ["CARAMELO_CRASH_POINTS": Self.crashPoints(own)]
-            let environments = wiring.environments.mapValues { $0.merging(crashPoints) { $1 } }
+            var environments = wiring.environments.mapValues { $0.merging(crashPoints) { $1 } }
+            if usesOrdinaryLogin {
+                try await own.servers.administer("CREATE ROLE \(Self.ordinaryLogin) LOGIN IN ROLE postgres")
+                environments = environments.mapValues { settings in
+                    settings.mapValues { $0.replacing("//postgres@", with: "//\(Self.ordinaryLogin)@") }
+                }
+            }
             supervisor = Supervisor(in: own.folder + "/services", binaries: binaries, environments: environments)
         } catch {
             await nodes?.stop()
