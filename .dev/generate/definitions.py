@@ -19,7 +19,7 @@ sys.dont_write_bytecode = True
 import output  # noqa: E402
 import publishers  # noqa: E402
 import routes  # noqa: E402
-from publishers import OWN_QUEUE, REPLY_QUEUES  # noqa: E402
+from publishers import OWN_QUEUE, READABLE_REPLIES  # noqa: E402
 from services import SERVICES  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -65,7 +65,7 @@ def topology() -> tuple:
             name = amqp["exchange"]["name"]
             exchanges[name] = amqp["exchange"]["type"]
             sources.update((source, name, key) for source, key in channel.get("x-bound-to", {}).items())
-        if amqp.get("is") != "queue":
+        if "x-queue" not in channel:
             continue
         facts = channel["x-queue"]
         for name, milliseconds in instances(channel):
@@ -124,10 +124,10 @@ def definitions() -> dict:
         keys |= dict.fromkeys(checked, NOTHING)
         own_made = made.get(name, [])
         user(name, pattern(own_made), pattern(exchanges_used + checked + SEEN), pattern(consumed[name] + own_made), keys)
-    user("upstream", OWN_QUEUE, pattern(["bookings"]), OWN_QUEUE, {"bookings": routes.permission("upstream")})
+    user("upstream", OWN_QUEUE, pattern(["bookings"]), f"^({READABLE_REPLIES})$", {"bookings": routes.permission("upstream")})
     # For the commands `bookings` and `dead-letter`.
     user("operator", OWN_QUEUE, r"^(bookings|dead-letter\.operations|dead-letters|amq\.gen-.*)$",
-         f"^(booking_notifications|booking_outcomes|{REPLY_QUEUES})$",
+         f"^(booking_notifications|booking_outcomes|{READABLE_REPLIES})$",
          {"bookings": routes.permission("operator"), "dead-letters": ".*"})
     # For KEDA and Prometheus, which read the lengths of queues.
     user("monitor", NOTHING, NOTHING, NOTHING, tags=("monitoring",))

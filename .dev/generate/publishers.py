@@ -3,11 +3,14 @@
 import routes
 from services import ALL
 
-# Clients receive replies in amq.rabbitmq.reply-to, which needs no permission, or in queues that the broker (amq.gen-…) or
-# aio-pika (amq_…) names. The latter has no dot, so that it never matches a publisher's queue NAME.outcomes.
+# The reply queues that the broker (amq.gen-…) or aio-pika (amq_…) names. The latter has no dot, so that it never matches a
+# publisher's queue NAME.outcomes.
 # Never grant `write` on amq_…: a user could publish to an exchange of that name, and route from there past the topic permissions.
 REPLY_QUEUES = r"amq\.gen-.*|amq_[^.]*"
 OWN_QUEUE = f"^({REPLY_QUEUES})$"
+# Direct reply-to needs no permission over AMQP 0-9-1, but `read` on the generated address over AMQP 1.0. The pattern matches
+# other clients' addresses too, but the broker lets only the session that created an address consume from it.
+READABLE_REPLIES = rf"{REPLY_QUEUES}|amq\.rabbitmq\.reply-to\..*"
 # These users have other permissions, and the keys of the services' events begin with `booking`.
 RESERVED_NAMES = [*ALL, "booking", "upstream", "operator", "monitor", "guest", "unknown"]
 # The keys of 0.2, which reach every publisher's bookings.
@@ -18,7 +21,7 @@ Objects = list[dict[str, object]]
 
 def permissions(write: str) -> Objects:
     return [{"user": "@", "vhost": "/", "configure": OWN_QUEUE, "write": f"^({write})$",
-             "read": rf"^(booking_outcomes|@\.outcomes|{REPLY_QUEUES})$"}]
+             "read": rf"^(booking_outcomes|@\.outcomes|{READABLE_REPLIES})$"}]
 
 
 def topics(keys: str) -> Objects:

@@ -67,6 +67,17 @@ def test_setup_updates_permissions_and_keeps_states(broker, earlier_publishers):
     assert listed(broker) == [("locked", "paused", "current"), ("old", "active", "old"), ("paused", "paused", "current")]
 
 
+def test_setup_adds_direct_replies_to_a_publisher_of_1_0(broker):
+    broker.bookings("publisher", "add", "shop-7")
+    before = broker.snapshot()
+    broker.api("PUT", "permissions", VHOST, "shop-7", configure=r"^(amq\.gen-.*|amq_[^.]*)$", write=r"^(bookings|amq\.gen-.*)$",
+               read=r"^(booking_outcomes|shop-7\.outcomes|amq\.gen-.*|amq_[^.]*)$")
+    assert listed(broker) == [("shop-7", "active", "current")]
+    broker.bookings(*SETUP)
+    assert broker.snapshot() == before
+    assert "reply-to" in broker.api("GET", "permissions", VHOST, "shop-7")["read"]
+
+
 def test_setup_keeps_narrowed_permissions(broker):
     password = broker.bookings("publisher", "add", "shop-7")[0]["password"]
     broker.api("PUT", "topic-permissions", VHOST, "shop-7", exchange="bookings", write=r"^query\.flights$", read="^$")
