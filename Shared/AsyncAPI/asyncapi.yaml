@@ -4,25 +4,50 @@ info:
   title: Caramelo
   version: 1.0.0
   description: |
-    Flight bookings over RabbitMQ (AMQP 0-9-1): publish `booking.request`, and consume the outcome from
-    `booking_notifications`. Releases only add to this contract, except that channels and messages marked `x-internal`
-    may change. The queues are internal: always publish to an exchange.
+    Flight bookings over RabbitMQ (AMQP 0-9-1). Publish to the exchange `bookings`, with your login in the property
+    `user_id` and in place of `{publisher}`. A shop needs only the operations with the tag `shop`:
+
+    1. Search with `query.flights`.
+    2. Hold the seats and the fare with `seats.hold.{publisher}`, and take the payment. If the payment fails, send
+       `seats.release.{publisher}`.
+    3. Book one or more seats with `booking.group`. The reply contains the outcomes.
+    4. Show a trip with `query.trip.{publisher}`. Change it with `trip.change.{publisher}`, `trip.exchange.{publisher}`
+       or `trip.cancel.{publisher}`.
+    5. Consume later changes and cancellations from your queue `{publisher}.outcomes`, and reconcile with
+       `query.bookings.{publisher}`.
+
+    `booking.request` is for bulk loads. `booking_notifications` carries the outcomes of all publishers, so a
+    publisher's login may not bind it.
+
+    Releases only add to this contract, except that channels and messages marked `x-internal` may change. The services'
+    queues are internal: always publish to an exchange.
 
     The manual describes the rules, in the folder `docs/integrating`:
 
+    - `shop.md`: routing keys, the publisher of a request, and what to do without a reply
+    - `checkout.md` and `trips.md`: selling, changing and refunding
     - `publishing.md`: bodies, exactly-once processing, deduplication by `request_id`, replies, timeouts and dead letters
     - `bookings.md`: outcomes, prices and loyalty points
     - `listening.md`: events
-    - `shop.md`: the publisher of a request
 
     For each message, `schemas/` contains a JSON Schema (draft 2020-12), and `examples/` contains at least two bodies. A
     schema's `$id` is only an identifier, and cannot be downloaded. Two extensions hold what AsyncAPI cannot express:
     `x-amqp-properties` has a message's AMQP properties, and `x-queue` has a queue's arguments, bindings and consumer.
 
+    **Replies.** A reply goes to the queue in `reply_to`. Its `correlation_id` has the same bytes as the message's
+    `correlation_id`, or as the `message_id` if the message has no `correlation_id`. A reply can be lost, so repeat the
+    message with the same ids after a timeout. `query.history.{publisher}` tells what a pending booking is waiting for.
+    In the replies to `booking.group` and `trip.exchange`, the entry of an invalid member has its `problems`, as far as
+    they fit into the message.
+
+    **Trips and history.** While a passenger can no longer take two flights in the order in which they were sold, the
+    reply to `query.trip` lists those flights in `out_of_order`. In `query.history` and `query.sales`, `by` names who
+    caused a step or row; a publisher sees only its own name.
+
     **Field names.** A name that differs from a field's name only in letter case and the separators `_`, `-`, `.` and
     space (`flightId`, `HasPet`, `move-to`) is accepted for that field, unless the exact name is also present. Two such
-    variants with different values make the field invalid. Unknown fields have no effect, and a command's
-    `{"ok": true}` reply lists them in `ignored`. The schemas show only the standard spelling.
+    variants with different values make the field invalid. Unknown fields have no effect. A command's `{"ok": true}`
+    reply, a group's reply and a query's result list them in `ignored`. The schemas show only the standard spelling.
 
     **Packaging.** If the sender's library has wrapped a command or query, Caramelo unwraps it. The supported forms are
     gzip, deflate, JSON inside a JSON string, MassTransit, CloudEvents and NestJS envelopes, Celery tasks, Node.js
@@ -69,7 +94,7 @@ servers:
     pathname: /{vhost}
     protocol: amqp
     protocolVersion: 0.9.1
-    description: RabbitMQ. Every service declares all exchanges and queues below, so clients do not have to.
+    description: RabbitMQ. Caramelo declares all exchanges and queues below, so clients do not have to.
     variables:
       host: {default: 127.0.0.1}
       port: {default: '5672'}
@@ -78,8 +103,10 @@ servers:
     - {$ref: '#/components/securitySchemes/user'}
 components:
   securitySchemes:
-    user: {type: userPassword, description: 'A RabbitMQ user with permission to write to `bookings`, and to declare and bind
-        its own queues.'}
+    user: {type: userPassword, description: 'A RabbitMQ user. A shop gets a publisher''s login, which may publish to `bookings`,
+        declare reply queues, and consume its own outcomes.'}
+  tags:
+    shop: {name: shop, description: 'What a shop needs to sell, change and refund trips.'}
   schemas:
     deadLetterLine: {$ref: schemas/dead-letter.line.json}
 channels:
@@ -177,6 +204,7 @@ channels:
   eventBundles: {$ref: channels.yaml#/eventBundles}
   customerEvents: {$ref: channels.yaml#/customerEvents}
   deadLetters: {$ref: channels.yaml#/deadLetters}
+  ownOutcomes: {$ref: channels.yaml#/ownOutcomes}
   replies: {$ref: channels.yaml#/replies}
   bookingIntakeRequestsQueue: {$ref: queues.yaml#/bookingIntakeRequestsQueue}
   bookingIntakeGroupsQueue: {$ref: queues.yaml#/bookingIntakeGroupsQueue}
@@ -219,6 +247,182 @@ channels:
   quarantines: {$ref: queues.yaml#/quarantines}
   retries: {$ref: queues.yaml#/retries}
 operations:
+  receiveQueryFlights:
+    action: receive
+    channel: {$ref: '#/channels/queryFlights'}
+    summary: Search for flights by route, dates and free seats.
+    description: |-
+      To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
+      `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
+      has no origin with a zone. Flights are sorted by departure time.
+    messages:
+    - {$ref: '#/channels/queryFlights/messages/queryFlights'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryFlightsAnswer'}
+    tags:
+    - {$ref: '#/components/tags/shop'}
+  receiveSeatsOwnHold:
+    action: receive
+    channel: {$ref: '#/channels/seatsOwnHold'}
+    summary: Hold seats and fares while a customer pays. Limited to one publisher's data.
+    description: The hold belongs to that publisher.
+    messages:
+    - {$ref: '#/channels/seatsOwnHold/messages/seatsHold'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/seatsHoldAnswer'}
+    tags:
+    - {$ref: '#/components/tags/shop'}
+  receiveSeatsOwnRelease:
+    action: receive
+    channel: {$ref: '#/channels/seatsOwnRelease'}
+    summary: Release the unused seats of a hold. Limited to one publisher's data.
+    description: Other publishers' holds are not affected.
+    messages:
+    - {$ref: '#/channels/seatsOwnRelease/messages/seatsRelease'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/seatsReleaseAnswer'}
+    tags:
+    - {$ref: '#/components/tags/shop'}
+  receiveBookingGroup:
+    action: receive
+    channel: {$ref: '#/channels/bookingGroup'}
+    summary: 'Book several requests together: either all of them or none.'
+    description: |-
+      A typical group is a family on one flight. A single transaction checks the requests and takes the seats,
+      in list order. If one request cannot be booked, all are rejected, and the other requests get the reason
+      `group`. After that, each booking is priced, confirmed, published and cancelled individually, and its
+      outcome includes the `group_id`. If `reply_to` is set, the reply is sent when all bookings have an
+      outcome.
+
+      Sending the same group again creates no further bookings, and returns the group's current state. The
+      group is refused, and nothing is stored, if a `request_id` or the `group_id` is already in use or
+      repeated (`request_id_reused`) or is unusable (`invalid_request`). A refused group without `reply_to`
+      becomes a dead letter.
+    messages:
+    - {$ref: '#/channels/bookingGroup/messages/bookingGroup'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/bookingGroupAnswer'}
+    tags:
+    - {$ref: '#/components/tags/shop'}
+  receiveQueryOwnTrip:
+    action: receive
+    channel: {$ref: '#/channels/queryOwnTrip'}
+    summary: Get all bookings of a trip. Limited to one publisher's data.
+    description: Other trips get `not_found`.
+    messages:
+    - {$ref: '#/channels/queryOwnTrip/messages/queryTrip'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryTripAnswer'}
+    tags:
+    - {$ref: '#/components/tags/shop'}
+  receiveTripOwnChange:
+    action: receive
+    channel: {$ref: '#/channels/tripOwnChange'}
+    summary: 'Change several bookings of a trip: either all of them or none. Limited to one publisher''s data.'
+    description: Other bookings get `not_found`. After departure, a new flight or name gets `flight_departed`.
+    messages:
+    - {$ref: '#/channels/tripOwnChange/messages/tripChange'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/tripChangeAnswer'}
+    tags:
+    - {$ref: '#/components/tags/shop'}
+  receiveTripOwnExchange:
+    action: receive
+    channel: {$ref: '#/channels/tripOwnExchange'}
+    summary: Replace bookings of a trip with new bookings. Limited to one publisher's data.
+    description: Other bookings get `not_found`.
+    messages:
+    - {$ref: '#/channels/tripOwnExchange/messages/tripExchange'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/tripExchangeAnswer'}
+    tags:
+    - {$ref: '#/components/tags/shop'}
+  receiveTripOwnCancel:
+    action: receive
+    channel: {$ref: '#/channels/tripOwnCancel'}
+    summary: 'Cancel several bookings of a trip: either all of them or none. Limited to one publisher''s data.'
+    description: Other bookings get `not_found`.
+    messages:
+    - {$ref: '#/channels/tripOwnCancel/messages/tripCancel'}
+    bindings: {$ref: common.yaml#/operationBindings/command}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/tripCancelAnswer'}
+    tags:
+    - {$ref: '#/components/tags/shop'}
+  sendOwnOutcome:
+    action: send
+    channel: {$ref: '#/channels/ownOutcomes'}
+    summary: Delivers a publisher's outcomes and later changes to its queue.
+    messages:
+    - {$ref: '#/channels/ownOutcomes/messages/bookingConfirmed'}
+    - {$ref: '#/channels/ownOutcomes/messages/bookingRejected'}
+    - {$ref: '#/channels/ownOutcomes/messages/bookingCancelled'}
+    - {$ref: '#/channels/ownOutcomes/messages/bookingChanged'}
+    bindings: {$ref: common.yaml#/operationBindings/event}
+    x-service: booking-intake
+    tags:
+    - {$ref: '#/components/tags/shop'}
+  receiveQueryOwnBookings:
+    action: receive
+    channel: {$ref: '#/channels/queryOwnBookings'}
+    summary: List bookings by booking number. Limited to one publisher's data.
+    description: The name in the key overrides any publisher in the body.
+    messages:
+    - {$ref: '#/channels/queryOwnBookings/messages/queryBookings'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryBookingsAnswer'}
+    tags:
+    - {$ref: '#/components/tags/shop'}
+  receiveQueryOwnHistory:
+    action: receive
+    channel: {$ref: '#/channels/queryOwnHistory'}
+    summary: Get the history of a booking. Limited to one publisher's data.
+    description: Other bookings get `not_found`.
+    messages:
+    - {$ref: '#/channels/queryOwnHistory/messages/queryHistory'}
+    bindings: {$ref: common.yaml#/operationBindings/query}
+    reply:
+      address: {$ref: common.yaml#/replyTo}
+      channel: {$ref: '#/channels/replies'}
+      messages:
+      - {$ref: '#/channels/replies/messages/queryHistoryAnswer'}
+    tags:
+    - {$ref: '#/components/tags/shop'}
   receiveBookingRequest:
     action: receive
     channel: {$ref: '#/channels/bookingRequest'}
@@ -282,7 +486,7 @@ operations:
   receiveBookingOwnCancel:
     action: receive
     channel: {$ref: '#/channels/bookingOwnCancel'}
-    summary: Like `booking.cancel`, but limited to one publisher's data.
+    summary: Cancel a booking. Limited to one publisher's data.
     description: Other bookings get `not_found`. After departure, the reply is `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnCancel/messages/bookingCancel'}
@@ -292,29 +496,6 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/bookingCancelAnswer'}
-  receiveBookingGroup:
-    action: receive
-    channel: {$ref: '#/channels/bookingGroup'}
-    summary: 'Book several requests together: either all of them or none.'
-    description: |-
-      A typical group is a family on one flight. A single transaction checks the requests and takes the seats,
-      in list order. If one request cannot be booked, all are rejected, and the other requests get the reason
-      `group`. After that, each booking is priced, confirmed, published and cancelled individually, and its
-      outcome includes the `group_id`. If `reply_to` is set, the reply is sent when all bookings have an
-      outcome.
-
-      Sending the same group again creates no further bookings, and returns the group's current state. The
-      group is refused, and nothing is stored, if a `request_id` or the `group_id` is already in use or
-      repeated (`request_id_reused`) or is unusable (`invalid_request`). A refused group without `reply_to`
-      becomes a dead letter.
-    messages:
-    - {$ref: '#/channels/bookingGroup/messages/bookingGroup'}
-    bindings: {$ref: common.yaml#/operationBindings/command}
-    reply:
-      address: {$ref: common.yaml#/replyTo}
-      channel: {$ref: '#/channels/replies'}
-      messages:
-      - {$ref: '#/channels/replies/messages/bookingGroupAnswer'}
   receiveBookingGroupCancel:
     action: receive
     channel: {$ref: '#/channels/bookingGroupCancel'}
@@ -334,7 +515,7 @@ operations:
   receiveBookingOwnGroupCancel:
     action: receive
     channel: {$ref: '#/channels/bookingOwnGroupCancel'}
-    summary: Like `booking.group_cancel`, but limited to one publisher's data.
+    summary: Cancel all bookings of a group. Limited to one publisher's data.
     description: Other groups get `not_found`. After departure, the reply is `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnGroupCancel/messages/bookingGroupCancel'}
@@ -378,7 +559,7 @@ operations:
   receiveBookingOwnChange:
     action: receive
     channel: {$ref: '#/channels/bookingOwnChange'}
-    summary: Like `booking.change`, but limited to one publisher's data.
+    summary: Correct a confirmed booking. Limited to one publisher's data.
     description: Other bookings get `not_found`. After departure, a new name also gets `flight_departed`.
     messages:
     - {$ref: '#/channels/bookingOwnChange/messages/bookingChange'}
@@ -407,7 +588,7 @@ operations:
   receiveBookingOwnComment:
     action: receive
     channel: {$ref: '#/channels/bookingOwnComment'}
-    summary: Like `booking.comment`, but limited to one publisher's data.
+    summary: Store a passenger's comment. Limited to one publisher's data.
     description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/bookingOwnComment/messages/bookingComment'}
@@ -561,19 +742,6 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/seatsHoldAnswer'}
-  receiveSeatsOwnHold:
-    action: receive
-    channel: {$ref: '#/channels/seatsOwnHold'}
-    summary: Like `seats.hold`, but limited to one publisher's data.
-    description: The hold belongs to that publisher.
-    messages:
-    - {$ref: '#/channels/seatsOwnHold/messages/seatsHold'}
-    bindings: {$ref: common.yaml#/operationBindings/command}
-    reply:
-      address: {$ref: common.yaml#/replyTo}
-      channel: {$ref: '#/channels/replies'}
-      messages:
-      - {$ref: '#/channels/replies/messages/seatsHoldAnswer'}
   receiveSeatsRelease:
     action: receive
     channel: {$ref: '#/channels/seatsRelease'}
@@ -583,19 +751,6 @@ operations:
       that it has overtaken: that hold is refused with `request_id_reused`.
     messages:
     - {$ref: '#/channels/seatsRelease/messages/seatsRelease'}
-    bindings: {$ref: common.yaml#/operationBindings/command}
-    reply:
-      address: {$ref: common.yaml#/replyTo}
-      channel: {$ref: '#/channels/replies'}
-      messages:
-      - {$ref: '#/channels/replies/messages/seatsReleaseAnswer'}
-  receiveSeatsOwnRelease:
-    action: receive
-    channel: {$ref: '#/channels/seatsOwnRelease'}
-    summary: Like `seats.release`, but limited to one publisher's data.
-    description: Other publishers' holds are not affected.
-    messages:
-    - {$ref: '#/channels/seatsOwnRelease/messages/seatsRelease'}
     bindings: {$ref: common.yaml#/operationBindings/command}
     reply:
       address: {$ref: common.yaml#/replyTo}
@@ -636,7 +791,7 @@ operations:
   receiveQueryOwnBooking:
     action: receive
     channel: {$ref: '#/channels/queryOwnBooking'}
-    summary: Like `query.booking`, but limited to one publisher's data.
+    summary: Get a booking. Limited to one publisher's data.
     description: Other bookings get `not_found`.
     messages:
     - {$ref: '#/channels/queryOwnBooking/messages/queryBooking'}
@@ -655,19 +810,6 @@ operations:
       `next`. `from` and `to` select by the date of the request in `REPORT_TIME_ZONE`.
     messages:
     - {$ref: '#/channels/queryBookings/messages/queryBookings'}
-    bindings: {$ref: common.yaml#/operationBindings/query}
-    reply:
-      address: {$ref: common.yaml#/replyTo}
-      channel: {$ref: '#/channels/replies'}
-      messages:
-      - {$ref: '#/channels/replies/messages/queryBookingsAnswer'}
-  receiveQueryOwnBookings:
-    action: receive
-    channel: {$ref: '#/channels/queryOwnBookings'}
-    summary: Like `query.bookings`, but limited to one publisher's data.
-    description: The name in the key overrides any publisher in the body.
-    messages:
-    - {$ref: '#/channels/queryOwnBookings/messages/queryBookings'}
     bindings: {$ref: common.yaml#/operationBindings/query}
     reply:
       address: {$ref: common.yaml#/replyTo}
@@ -696,7 +838,7 @@ operations:
   receiveQueryOwnReport:
     action: receive
     channel: {$ref: '#/channels/queryOwnReport'}
-    summary: Like `query.report`, but limited to one publisher's data.
+    summary: Get the statistics. Limited to one publisher's data.
     description: Separate statistics exist for the first 1,000 publishers. Others get `unavailable`.
     messages:
     - {$ref: '#/channels/queryOwnReport/messages/queryReport'}
@@ -761,22 +903,6 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/queryFlightAnswer'}
-  receiveQueryFlights:
-    action: receive
-    channel: {$ref: '#/channels/queryFlights'}
-    summary: Search for flights by route, dates and free seats.
-    description: |-
-      To get the next page, repeat the query with `after` set to the reply's `next`. The last page has no
-      `next`. `from` and `to` are dates in the time zone of `origin`, or in `REPORT_TIME_ZONE` if the query
-      has no origin with a zone. Flights are sorted by departure time.
-    messages:
-    - {$ref: '#/channels/queryFlights/messages/queryFlights'}
-    bindings: {$ref: common.yaml#/operationBindings/query}
-    reply:
-      address: {$ref: common.yaml#/replyTo}
-      channel: {$ref: '#/channels/replies'}
-      messages:
-      - {$ref: '#/channels/replies/messages/queryFlightsAnswer'}
   receiveQueryCustomer:
     action: receive
     channel: {$ref: '#/channels/queryCustomer'}
@@ -888,19 +1014,6 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/queryHistoryAnswer'}
-  receiveQueryOwnHistory:
-    action: receive
-    channel: {$ref: '#/channels/queryOwnHistory'}
-    summary: Like `query.history`, but limited to one publisher's data.
-    description: Other bookings get `not_found`.
-    messages:
-    - {$ref: '#/channels/queryOwnHistory/messages/queryHistory'}
-    bindings: {$ref: common.yaml#/operationBindings/query}
-    reply:
-      address: {$ref: common.yaml#/replyTo}
-      channel: {$ref: '#/channels/replies'}
-      messages:
-      - {$ref: '#/channels/replies/messages/queryHistoryAnswer'}
   receiveQueryChanges:
     action: receive
     channel: {$ref: '#/channels/queryChanges'}
@@ -949,19 +1062,6 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/tripChangeAnswer'}
-  receiveTripOwnChange:
-    action: receive
-    channel: {$ref: '#/channels/tripOwnChange'}
-    summary: Like `trip.change`, but limited to one publisher's data.
-    description: Other bookings get `not_found`. After departure, a new flight or name gets `flight_departed`.
-    messages:
-    - {$ref: '#/channels/tripOwnChange/messages/tripChange'}
-    bindings: {$ref: common.yaml#/operationBindings/command}
-    reply:
-      address: {$ref: common.yaml#/replyTo}
-      channel: {$ref: '#/channels/replies'}
-      messages:
-      - {$ref: '#/channels/replies/messages/tripChangeAnswer'}
   receiveTripCancel:
     action: receive
     channel: {$ref: '#/channels/tripCancel'}
@@ -972,19 +1072,6 @@ operations:
       bookings belong to different trips.
     messages:
     - {$ref: '#/channels/tripCancel/messages/tripCancel'}
-    bindings: {$ref: common.yaml#/operationBindings/command}
-    reply:
-      address: {$ref: common.yaml#/replyTo}
-      channel: {$ref: '#/channels/replies'}
-      messages:
-      - {$ref: '#/channels/replies/messages/tripCancelAnswer'}
-  receiveTripOwnCancel:
-    action: receive
-    channel: {$ref: '#/channels/tripOwnCancel'}
-    summary: Like `trip.cancel`, but limited to one publisher's data.
-    description: Other bookings get `not_found`.
-    messages:
-    - {$ref: '#/channels/tripOwnCancel/messages/tripCancel'}
     bindings: {$ref: common.yaml#/operationBindings/command}
     reply:
       address: {$ref: common.yaml#/replyTo}
@@ -1026,19 +1113,6 @@ operations:
       channel: {$ref: '#/channels/replies'}
       messages:
       - {$ref: '#/channels/replies/messages/tripExchangeAnswer'}
-  receiveTripOwnExchange:
-    action: receive
-    channel: {$ref: '#/channels/tripOwnExchange'}
-    summary: Like `trip.exchange`, but limited to one publisher's data.
-    description: Other bookings get `not_found`.
-    messages:
-    - {$ref: '#/channels/tripOwnExchange/messages/tripExchange'}
-    bindings: {$ref: common.yaml#/operationBindings/command}
-    reply:
-      address: {$ref: common.yaml#/replyTo}
-      channel: {$ref: '#/channels/replies'}
-      messages:
-      - {$ref: '#/channels/replies/messages/tripExchangeAnswer'}
   receiveQueryTrip:
     action: receive
     channel: {$ref: '#/channels/queryTrip'}
@@ -1049,19 +1123,6 @@ operations:
       paginated and sorted by booking number. An unknown trip gets `not_found`.
     messages:
     - {$ref: '#/channels/queryTrip/messages/queryTrip'}
-    bindings: {$ref: common.yaml#/operationBindings/query}
-    reply:
-      address: {$ref: common.yaml#/replyTo}
-      channel: {$ref: '#/channels/replies'}
-      messages:
-      - {$ref: '#/channels/replies/messages/queryTripAnswer'}
-  receiveQueryOwnTrip:
-    action: receive
-    channel: {$ref: '#/channels/queryOwnTrip'}
-    summary: Like `query.trip`, but limited to one publisher's data.
-    description: Other trips get `not_found`.
-    messages:
-    - {$ref: '#/channels/queryOwnTrip/messages/queryTrip'}
     bindings: {$ref: common.yaml#/operationBindings/query}
     reply:
       address: {$ref: common.yaml#/replyTo}
@@ -1089,7 +1150,7 @@ operations:
   receiveQueryOwnSales:
     action: receive
     channel: {$ref: '#/channels/queryOwnSales'}
-    summary: Like `query.sales`, but limited to one publisher's data.
+    summary: List the sales and refunds of a period. Limited to one publisher's data.
     description: The name in the key overrides any publisher in the body.
     messages:
     - {$ref: '#/channels/queryOwnSales/messages/querySales'}

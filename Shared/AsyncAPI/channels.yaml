@@ -12,12 +12,14 @@ bookingCancel:
     bookingCancel: {$ref: requests.yaml#/bookingCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingOwnCancel:
-  address: booking.cancel.*
-  description: Like `booking.cancel`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: booking.cancel.{publisher}
+  description: Like `booking.cancel`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     bookingCancel: {$ref: requests.yaml#/bookingCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 bookingGroup:
   address: booking.group
   description: 'Book several requests together: either all of them or none.'
@@ -31,12 +33,14 @@ bookingGroupCancel:
     bookingGroupCancel: {$ref: requests.yaml#/bookingGroupCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingOwnGroupCancel:
-  address: booking.group_cancel.*
-  description: Like `booking.group_cancel`, with a publisher's name in place of the `*`. The message applies only to that
-    publisher's data, regardless of its body.
+  address: booking.group_cancel.{publisher}
+  description: Like `booking.group_cancel`, with a publisher's name at the end. The message applies only to that publisher's
+    data, regardless of its body.
   messages:
     bookingGroupCancel: {$ref: requests.yaml#/bookingGroupCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 bookingChange:
   address: booking.change
   description: Correct a confirmed booking.
@@ -44,12 +48,14 @@ bookingChange:
     bookingChange: {$ref: requests.yaml#/bookingChange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingOwnChange:
-  address: booking.change.*
-  description: Like `booking.change`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: booking.change.{publisher}
+  description: Like `booking.change`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     bookingChange: {$ref: requests.yaml#/bookingChange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 bookingComment:
   address: booking.comment
   description: Store a passenger's comment.
@@ -57,12 +63,14 @@ bookingComment:
     bookingComment: {$ref: requests.yaml#/bookingComment}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 bookingOwnComment:
-  address: booking.comment.*
-  description: Like `booking.comment`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: booking.comment.{publisher}
+  description: Like `booking.comment`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     bookingComment: {$ref: requests.yaml#/bookingComment}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 bookingRecord:
   address: booking.record
   description: Backfill a booking that another system has confirmed.
@@ -100,12 +108,14 @@ seatsHold:
     seatsHold: {$ref: requests.yaml#/seatsHold}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 seatsOwnHold:
-  address: seats.hold.*
-  description: Like `seats.hold`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: seats.hold.{publisher}
+  description: Like `seats.hold`, with a publisher's name at the end. The message applies only to that publisher's data, regardless
+    of its body.
   messages:
     seatsHold: {$ref: requests.yaml#/seatsHold}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 seatsRelease:
   address: seats.release
   description: Release the unused seats of a hold.
@@ -113,12 +123,14 @@ seatsRelease:
     seatsRelease: {$ref: requests.yaml#/seatsRelease}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 seatsOwnRelease:
-  address: seats.release.*
-  description: Like `seats.release`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: seats.release.{publisher}
+  description: Like `seats.release`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     seatsRelease: {$ref: requests.yaml#/seatsRelease}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 bookingResend:
   address: booking.resend
   description: Send a booking's mail again.
@@ -132,12 +144,14 @@ queryBooking:
     queryBooking: {$ref: requests.yaml#/queryBooking}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnBooking:
-  address: query.booking.*
-  description: Like `query.booking`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: query.booking.{publisher}
+  description: Like `query.booking`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     queryBooking: {$ref: requests.yaml#/queryBooking}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryBookings:
   address: query.bookings
   description: List bookings by booking number.
@@ -145,12 +159,14 @@ queryBookings:
     queryBookings: {$ref: requests.yaml#/queryBookings}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnBookings:
-  address: query.bookings.*
-  description: Like `query.bookings`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: query.bookings.{publisher}
+  description: Like `query.bookings`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     queryBookings: {$ref: requests.yaml#/queryBookings}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryReport:
   address: query.report
   description: Get the statistics.
@@ -158,12 +174,14 @@ queryReport:
     queryReport: {$ref: requests.yaml#/queryReport}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnReport:
-  address: query.report.*
-  description: Like `query.report`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: query.report.{publisher}
+  description: Like `query.report`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     queryReport: {$ref: requests.yaml#/queryReport}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryQuote:
   address: query.quote
   description: Get the price of a booking without making it.
@@ -251,12 +269,14 @@ queryHistory:
     queryHistory: {$ref: requests.yaml#/queryHistory}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnHistory:
-  address: query.history.*
-  description: Like `query.history`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: query.history.{publisher}
+  description: Like `query.history`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     queryHistory: {$ref: requests.yaml#/queryHistory}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryChanges:
   address: query.changes
   description: List who changed fares, departure times and seat counts.
@@ -283,12 +303,14 @@ tripChange:
     tripChange: {$ref: requests.yaml#/tripChange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 tripOwnChange:
-  address: trip.change.*
-  description: Like `trip.change`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: trip.change.{publisher}
+  description: Like `trip.change`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     tripChange: {$ref: requests.yaml#/tripChange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 tripCancel:
   address: trip.cancel
   description: 'Cancel several bookings of a trip: either all of them or none.'
@@ -296,12 +318,14 @@ tripCancel:
     tripCancel: {$ref: requests.yaml#/tripCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 tripOwnCancel:
-  address: trip.cancel.*
-  description: Like `trip.cancel`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: trip.cancel.{publisher}
+  description: Like `trip.cancel`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     tripCancel: {$ref: requests.yaml#/tripCancel}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 tripExchange:
   address: trip.exchange
   description: Replace bookings of a trip with new bookings.
@@ -309,12 +333,14 @@ tripExchange:
     tripExchange: {$ref: requests.yaml#/tripExchange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 tripOwnExchange:
-  address: trip.exchange.*
-  description: Like `trip.exchange`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: trip.exchange.{publisher}
+  description: Like `trip.exchange`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     tripExchange: {$ref: requests.yaml#/tripExchange}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryTrip:
   address: query.trip
   description: Get all bookings of a trip.
@@ -322,12 +348,14 @@ queryTrip:
     queryTrip: {$ref: requests.yaml#/queryTrip}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnTrip:
-  address: query.trip.*
-  description: Like `query.trip`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: query.trip.{publisher}
+  description: Like `query.trip`, with a publisher's name at the end. The message applies only to that publisher's data, regardless
+    of its body.
   messages:
     queryTrip: {$ref: requests.yaml#/queryTrip}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 querySales:
   address: query.sales
   description: List the sales and refunds of a period.
@@ -335,12 +363,14 @@ querySales:
     querySales: {$ref: requests.yaml#/querySales}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
 queryOwnSales:
-  address: query.sales.*
-  description: Like `query.sales`, with a publisher's name in place of the `*`. The message applies only to that publisher's
-    data, regardless of its body.
+  address: query.sales.{publisher}
+  description: Like `query.sales`, with a publisher's name at the end. The message applies only to that publisher's data,
+    regardless of its body.
   messages:
     querySales: {$ref: requests.yaml#/querySales}
   bindings: {$ref: common.yaml#/channelBindings/bookings}
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
 queryRevenue:
   address: query.revenue
   description: 'From stats to booking-intake: sum the ledger for each route.'
@@ -572,8 +602,9 @@ queryHealthAssistant:
   x-internal: true
 bookingNotifications:
   address: '{event}'
-  description: Every outcome, cancellation and change, at least once. Bind a durable queue of your own, and acknowledge a
-    message when you have handled it.
+  description: Every outcome, cancellation and change of all publishers, at least once, for a CRM or a data warehouse. Bind
+    a durable queue of your own, and acknowledge a message when you have handled it. A publisher's login may not bind this
+    exchange; consume `{publisher}.outcomes` instead.
   messages:
     bookingConfirmed: {$ref: events.yaml#/bookingConfirmed}
     bookingRejected: {$ref: events.yaml#/bookingRejected}
@@ -590,7 +621,7 @@ bookingNotifications:
 bookingOutcomes:
   address: '{publisher}.{status}'
   description: The messages of `booking_notifications`, routed by publisher and status, such as `shop-7.confirmed`. This allows
-    each publisher to be restricted to its own outcomes.
+    each publisher to be restricted to its own outcomes. The queue `{publisher}.outcomes` is already bound here.
   parameters:
     publisher: {description: The publisher of the request.}
     status:
@@ -646,6 +677,23 @@ deadLetters:
     amqp:
       is: routingKey
       exchange: {name: dead-letters, type: topic, durable: true, autoDelete: false, vhost: /}
+      bindingVersion: 0.3.0
+ownOutcomes:
+  address: '{publisher}.outcomes'
+  description: 'A publisher''s durable queue, which is created with its login and bound to `booking_outcomes`. Do not declare
+    the queue. Events arrive at least once and in any order: deduplicate them by `event_id`, and merge them by `change`. The
+    queue also receives the replies to messages that name it in `reply_to`.'
+  parameters:
+    publisher: {$ref: common.yaml#/parameters/publisher}
+  messages:
+    bookingConfirmed: {$ref: events.yaml#/bookingConfirmed}
+    bookingRejected: {$ref: events.yaml#/bookingRejected}
+    bookingCancelled: {$ref: events.yaml#/bookingCancelled}
+    bookingChanged: {$ref: events.yaml#/bookingChanged}
+  bindings:
+    amqp:
+      is: queue
+      queue: {name: '{publisher}.outcomes', durable: true, exclusive: false, autoDelete: false, vhost: /}
       bindingVersion: 0.3.0
 replies:
   address: null

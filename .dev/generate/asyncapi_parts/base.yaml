@@ -8,25 +8,50 @@ document:
     title: Caramelo
     version: 1.0.0
     description: |
-      Flight bookings over RabbitMQ (AMQP 0-9-1): publish `booking.request`, and consume the outcome from
-      `booking_notifications`. Releases only add to this contract, except that channels and messages marked `x-internal`
-      may change. The queues are internal: always publish to an exchange.
+      Flight bookings over RabbitMQ (AMQP 0-9-1). Publish to the exchange `bookings`, with your login in the property
+      `user_id` and in place of `{publisher}`. A shop needs only the operations with the tag `shop`:
+
+      1. Search with `query.flights`.
+      2. Hold the seats and the fare with `seats.hold.{publisher}`, and take the payment. If the payment fails, send
+         `seats.release.{publisher}`.
+      3. Book one or more seats with `booking.group`. The reply contains the outcomes.
+      4. Show a trip with `query.trip.{publisher}`. Change it with `trip.change.{publisher}`, `trip.exchange.{publisher}`
+         or `trip.cancel.{publisher}`.
+      5. Consume later changes and cancellations from your queue `{publisher}.outcomes`, and reconcile with
+         `query.bookings.{publisher}`.
+
+      `booking.request` is for bulk loads. `booking_notifications` carries the outcomes of all publishers, so a
+      publisher's login may not bind it.
+
+      Releases only add to this contract, except that channels and messages marked `x-internal` may change. The services'
+      queues are internal: always publish to an exchange.
 
       The manual describes the rules, in the folder `docs/integrating`:
 
+      - `shop.md`: routing keys, the publisher of a request, and what to do without a reply
+      - `checkout.md` and `trips.md`: selling, changing and refunding
       - `publishing.md`: bodies, exactly-once processing, deduplication by `request_id`, replies, timeouts and dead letters
       - `bookings.md`: outcomes, prices and loyalty points
       - `listening.md`: events
-      - `shop.md`: the publisher of a request
 
       For each message, `schemas/` contains a JSON Schema (draft 2020-12), and `examples/` contains at least two bodies. A
       schema's `$id` is only an identifier, and cannot be downloaded. Two extensions hold what AsyncAPI cannot express:
       `x-amqp-properties` has a message's AMQP properties, and `x-queue` has a queue's arguments, bindings and consumer.
 
+      **Replies.** A reply goes to the queue in `reply_to`. Its `correlation_id` has the same bytes as the message's
+      `correlation_id`, or as the `message_id` if the message has no `correlation_id`. A reply can be lost, so repeat the
+      message with the same ids after a timeout. `query.history.{publisher}` tells what a pending booking is waiting for.
+      In the replies to `booking.group` and `trip.exchange`, the entry of an invalid member has its `problems`, as far as
+      they fit into the message.
+
+      **Trips and history.** While a passenger can no longer take two flights in the order in which they were sold, the
+      reply to `query.trip` lists those flights in `out_of_order`. In `query.history` and `query.sales`, `by` names who
+      caused a step or row; a publisher sees only its own name.
+
       **Field names.** A name that differs from a field's name only in letter case and the separators `_`, `-`, `.` and
       space (`flightId`, `HasPet`, `move-to`) is accepted for that field, unless the exact name is also present. Two such
-      variants with different values make the field invalid. Unknown fields have no effect, and a command's
-      `{"ok": true}` reply lists them in `ignored`. The schemas show only the standard spelling.
+      variants with different values make the field invalid. Unknown fields have no effect. A command's `{"ok": true}`
+      reply, a group's reply and a query's result list them in `ignored`. The schemas show only the standard spelling.
 
       **Packaging.** If the sender's library has wrapped a command or query, Caramelo unwraps it. The supported forms are
       gzip, deflate, JSON inside a JSON string, MassTransit, CloudEvents and NestJS envelopes, Celery tasks, Node.js
@@ -51,7 +76,7 @@ document:
       pathname: /{vhost}
       protocol: amqp
       protocolVersion: 0.9.1
-      description: RabbitMQ. Every service declares all exchanges and queues below, so clients do not have to.
+      description: RabbitMQ. Caramelo declares all exchanges and queues below, so clients do not have to.
       variables:
         host: {default: 127.0.0.1}
         port: {default: '5672'}
@@ -62,10 +87,28 @@ document:
     securitySchemes:
       user:
         type: userPassword
-        description: A RabbitMQ user with permission to write to `bookings`, and to declare and bind its own queues.
+        description: >-
+          A RabbitMQ user. A shop gets a publisher's login, which may publish to `bookings`, declare reply queues, and
+          consume its own outcomes.
+    tags:
+      shop: {name: shop, description: 'What a shop needs to sell, change and refund trips.'}
     schemas:
       deadLetterLine:
         $ref: schemas/dead-letter.line.json
+
+# The operations that docs/integrating/shop.md recommends. They come first in the document, with the tag `shop`.
+shop_operations:
+  - receiveQueryFlights
+  - receiveSeatsOwnHold
+  - receiveSeatsOwnRelease
+  - receiveBookingGroup
+  - receiveQueryOwnTrip
+  - receiveTripOwnChange
+  - receiveTripOwnExchange
+  - receiveTripOwnCancel
+  - sendOwnOutcome
+  - receiveQueryOwnBookings
+  - receiveQueryOwnHistory
 
 # The meaning of each refusal code, for the table at the end of the description above.
 codes:
@@ -105,7 +148,13 @@ codes:
 common:
   correlationId:
     location: $message.header#/correlation_id
-    description: The AMQP property `correlation_id`; copied to all messages that follow from a message.
+    description: >-
+      The AMQP property `correlation_id`; copied to all messages that follow from a message. The reply to a message without
+      this property has the message's `message_id` here.
+  parameters:
+    publisher:
+      description: The publisher's name, which is its login.
+      examples: [shop-7]
   replyTo:
     location: $message.header#/reply_to
     description: The AMQP property `reply_to`, a queue.
@@ -141,13 +190,14 @@ exchanges:
   booking_notifications:
     address: '{event}'
     description: >-
-      Every outcome, cancellation and change, at least once. Bind a durable queue of your own, and acknowledge a message when you
-      have handled it.
+      Every outcome, cancellation and change of all publishers, at least once, for a CRM or a data warehouse. Bind a durable
+      queue of your own, and acknowledge a message when you have handled it. A publisher's login may not bind this exchange;
+      consume `{publisher}.outcomes` instead.
   booking_outcomes:
     address: '{publisher}.{status}'
     description: >-
       The messages of `booking_notifications`, routed by publisher and status, such as `shop-7.confirmed`. This allows
-      each publisher to be restricted to its own outcomes.
+      each publisher to be restricted to its own outcomes. The queue `{publisher}.outcomes` is already bound here.
     parameters:
       publisher: {description: The publisher of the request.}
   event_bundles:
@@ -170,6 +220,14 @@ exchanges:
       queue: {description: 'One of the queues below, such as `booking-intake.requests`.'}
     messages:
       deadLetter: {$ref: 'events.yaml#/deadLetter'}
+
+# Not a part of the services' topology, so it has no `x-queue`.
+own_outcomes:
+  address: '{publisher}.outcomes'
+  description: >-
+    A publisher's durable queue, which is created with its login and bound to `booking_outcomes`. Do not declare the queue.
+    Events arrive at least once and in any order: deduplicate them by `event_id`, and merge them by `change`. The queue
+    also receives the replies to messages that name it in `reply_to`.
 
 replies:
   address: null

@@ -1,8 +1,12 @@
-"""channels.yaml: the routing keys of the main exchange, the other exchanges, and the reply queues."""
+"""channels.yaml: the routing keys of the main exchange, the other exchanges, and the clients' queues."""
 
 from .messages import references
 from .sources import (BASE, BINDING_VERSION, MAIN_EXCHANGE, OUTCOMES, REQUESTS, ROUTES, TOPOLOGY, Node, channel_id,
                       identifier, internal_mark, named_channel_id, ref)
+
+
+def _publisher_parameter() -> Node:
+    return {"parameters": {"publisher": ref("common.yaml#/parameters/publisher")}}
 
 
 def _key_channel(route: Node, address: str, description: str) -> Node:
@@ -40,6 +44,13 @@ def _exchange_channels() -> Node:
     return channels
 
 
+def _own_outcomes() -> Node:
+    channel: Node = BASE["own_outcomes"] | _publisher_parameter()
+    queue = {"name": channel["address"], "durable": True, "exclusive": False, "autoDelete": False, "vhost": "/"}
+    return channel | {"messages": references(OUTCOMES),
+                      "bindings": {"amqp": {"is": "queue", "queue": queue, "bindingVersion": BINDING_VERSION}}}
+
+
 def generate() -> Node:
     channels = {}
     for route in ROUTES:
@@ -47,10 +58,11 @@ def generate() -> Node:
         if route["exchange"] == MAIN_EXCHANGE:
             channels[channel_id(route)] = _key_channel(route, key, route["summary"])
         if "named" in route:
-            description = (f"Like `{key}`, with a publisher's name in place of the `*`. The message applies only to that "
+            description = (f"Like `{key}`, with a publisher's name at the end. The message applies only to that "
                            "publisher's data, regardless of its body.")
-            channels[named_channel_id(route)] = _key_channel(route, f"{key}.*", description)
+            channels[named_channel_id(route)] = _key_channel(route, f"{key}.{{publisher}}", description) | _publisher_parameter()
     channels |= _exchange_channels()
+    channels["ownOutcomes"] = _own_outcomes()
     replies = [identifier(route["key"], "answer") for route in REQUESTS]
     channels["replies"] = BASE["replies"] | {"messages": {name: ref(f"answers.yaml#/{name}") for name in replies}}
     return channels

@@ -30,6 +30,11 @@ def _receive(channel: str, route: Node, summary: str, details: str | None) -> No
     return operation
 
 
+def _shop_first(operations: Node) -> Node:
+    tagged = {name: operations[name] | {"tags": [ref("#/components/tags/shop")]} for name in BASE["shop_operations"]}
+    return tagged | {name: operation for name, operation in operations.items() if name not in tagged}
+
+
 def generate() -> Node:
     operations: Node = {}
     for route in ROUTES:
@@ -42,9 +47,9 @@ def generate() -> Node:
             operations[identifier("receive", key)] = _receive(channel_id(route), route, summary, details)
         if named := route.get("named"):
             channel = named_channel_id(route)
-            summary = f"Like `{key}`, but limited to one publisher's data."
+            summary = f"{summary} Limited to one publisher's data."
             operations[identifier("receive", channel)] = _receive(channel, route, summary, named["details"])
     operations["sendBookingOutcome"] = _send(
         "bookingOutcomes", OUTCOMES, "A publisher's booking was confirmed, rejected, cancelled or changed.")
-    operations |= BASE["operations"]
-    return operations
+    operations["sendOwnOutcome"] = _send("ownOutcomes", OUTCOMES, "Delivers a publisher's outcomes and later changes to its queue.")
+    return _shop_first(operations | BASE["operations"])

@@ -42,7 +42,7 @@ def _documented(ladders) -> tuple:
                 exchanges[fill(exchange["name"])] = {"type": exchange["type"], "durable": exchange["durable"],
                                                      "auto_delete": exchange["autoDelete"], "arguments": {}}
                 bindings.update((source, exchange["name"], key) for source, key in channel.get("x-bound-to", {}).items())
-            if "queue" in amqp:
+            if "x-queue" in channel:
                 queue = fill(amqp["queue"]["name"])
                 arguments = {key: fill(value) for key, value in channel["x-queue"]["arguments"].items()}
                 queues[queue] = {"durable": amqp["queue"]["durable"], "auto_delete": amqp["queue"]["autoDelete"],

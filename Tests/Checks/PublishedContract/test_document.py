@@ -2,6 +2,9 @@
 
 import re
 
+from harness import ROOT
+from routes import ROUTES
+
 from .contract import CHANNEL_FILES, CONTRACT, amqp_binding
 
 DOCUMENT = CONTRACT.document
@@ -17,7 +20,7 @@ FIELDS = {
     "correlation": "location description",
     "message": "name title summary description contentType correlationId headers payload bindings tags",
     "parameter": "description enum default examples location",
-    "components": "messages correlationIds replyAddresses securitySchemes channelBindings operationBindings schemas",
+    "components": "messages correlationIds replyAddresses securitySchemes channelBindings operationBindings schemas tags",
     "channel binding": "is exchange queue bindingVersion",
     "exchange": "name type durable autoDelete vhost",
     "queue": "name durable exclusive autoDelete vhost",
@@ -63,7 +66,23 @@ def test_channels():
         assert_fields(kind, binding[kind], name, "name", "durable", "autoDelete")
         if kind == "queue":
             assert binding["queue"]["name"] == channel["address"]
-            assert "arguments" in channel["x-queue"], name
+            assert "arguments" in channel["x-queue"] if "x-internal" in channel else "x-queue" not in channel, name
+
+
+def test_addresses_have_parameters_instead_of_wildcards():
+    assert [name for name, channel in CONTRACT.channels.items() if re.search("[*#]", channel["address"] or "")] == []
+
+
+def test_shops_operations_are_those_of_the_guide_and_come_first():
+    operations = [CONTRACT.inlined(operation, "asyncapi.yaml") for operation in DOCUMENT["operations"].values()]
+    tagged = [operation for operation in operations if "shop" in [tag["name"] for tag in operation.get("tags", [])]]
+    assert operations[:len(tagged)] == tagged
+    addresses = [operation["channel"]["address"] for operation in tagged]
+    guide = (ROOT / "docs/integrating/shop.md").read_text(encoding="utf-8").partition("\n## ")[0]
+    table = "\n".join(line for line in guide.splitlines() if line.startswith("|"))
+    assert addresses == [name.replace("NAME", "{publisher}") for name in re.findall("`(.+?)`", table)]
+    permitted = {route.key + ".{publisher}" * route.is_named for route in ROUTES if "publisher" in route.senders}
+    assert set(addresses) - permitted == {"{publisher}.outcomes"}
 
 
 def test_messages():
@@ -95,8 +114,9 @@ def test_queues_expect_what_their_bindings_carry():
             for key in binding["routingKeys"]:
                 expected.setdefault((binding["exchange"], key), set()).update(channel.get("messages", {}))
         exchange = amqp_binding(channel).get("exchange")
-        if exchange and exchange["type"] == "topic" and "{" not in channel["address"]:
-            carried[exchange["name"], channel["address"]] = set(channel["messages"])
+        key = re.sub(r"\.{publisher}$", ".*", channel["address"] or "")
+        if exchange and exchange["type"] == "topic" and "{" not in key:
+            carried[exchange["name"], key] = set(channel["messages"])
     topics = {exchange for exchange, _ in carried}
     for (exchange, key), messages in expected.items():
         if exchange in topics and key not in ("", "#"):
