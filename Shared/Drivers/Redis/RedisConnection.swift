@@ -141,6 +141,8 @@ package actor RedisConnection {
     /// as a primary.
     private func refuseReplica(_ link: RedisLink) throws(RedisError) {
         let hello = try link.run(["HELLO", "2"])
+        // A server at its `maxclients` sends this error instead of the first reply, and closes the connection.
+        if case .error(let text) = hello, text.hasPrefix(RedisError.clientLimit) { throw RedisError(reply: text) }
         nextLook = .now + Self.lookInterval
         if hello.elements?.contains(.text("replica")) == true {
             throw RedisError(.connectionLost, "the server is a replica, but the primary is required")

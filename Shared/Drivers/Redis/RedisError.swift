@@ -63,10 +63,12 @@ package struct RedisError: Error, Sendable, CustomStringConvertible {
         return reply[place.upperBound...].drop { !$0.isLetter }
     }
 
+    static let clientLimit = "ERR max number of clients"
+
     private static let unavailableReplies = [
         "LOADING", "READONLY", "MISCONF", "OOM", "NOREPLICAS", "BUSY ", "MASTERDOWN", "CLUSTERDOWN", "TRYAGAIN",
         "NOAUTH", "DENIED", "WRONGPASS", "NOPERM", "ERR AUTH ", "ERR Client sent AUTH", "ERR invalid password",
-        "ERR max number of clients",
+        clientLimit,
         "ERR DB index is out of range",
         // A missing permission inside a script: up to Redis 6.2, in 7, and from 8 on.
         "The user executing the script", "ERR The user executing the script", "ERR ACL failure in script",

@@ -116,6 +116,7 @@ extension ServiceHealth {
         if other.dependencies.contains(where: { $0.problem != nil }) { merged.dependencies = other.dependencies }
         merged.stalls = (stalls ?? []) + (other.stalls ?? [])
         merged.problems = (problems ?? []) + (other.problems ?? [])
+        merged.warnings = (warnings ?? []) + (other.warnings ?? []).filter { warnings?.contains($0) != true }
         merged.missing = (missing ?? []) + (other.missing ?? [])
         merged.loss = loss ?? other.loss
         return merged

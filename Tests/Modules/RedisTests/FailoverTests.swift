@@ -34,6 +34,17 @@ struct FailoverTests {
         }
     }
 
+    @Test("A server without room for another client is waited for, and its reason is named")
+    func clientLimit() async throws {
+        let server = try await ExtraServer.redis()
+        let first = try connect(server.port)
+        _ = try await first.command("CONFIG", "SET", "maxclients", "1")
+        let error = await #expect(throws: RedisError.self) { try await connect(server.port).command("PING") }
+        #expect(error?.isUnavailable == true && error?.description.contains("max number of clients") == true)
+        #expect(try await first.command("PING") == .text("PONG"))
+        withExtendedLifetime(server) {}
+    }
+
     @Test("An address that leads to a replica is waited for")
     func replica() async throws {
         let primary = try await ExtraServer.redis()
