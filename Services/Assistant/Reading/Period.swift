@@ -24,6 +24,14 @@ struct Period: Sendable, Equatable {
         return (Period(past: past, coming: coming ?? past, daysAhead: back.daysAhead), back.index - index)
     }
 
+    /// The first day of a period without an end. A date without a year means its nearest occurrence, so that
+    /// `after December 30` does not begin a year later on the next day. A weekday always means the coming day.
+    func nearestStart(to today: Day) -> Day {
+        let (earlier, later) = (past.lowerBound, coming.lowerBound)
+        let isDate = earlier.advanced(by: 7) < later
+        return isDate && today <= earlier.advanced(by: 182) ? earlier : later
+    }
+
     /// The days up to today; nil if all are still to come.
     func elapsed(by today: Day) -> ClosedRange<Day>? {
         past.lowerBound <= today ? past.lowerBound...min(past.upperBound, today) : nil

@@ -28,6 +28,7 @@ extension Attempt {
     }
 
     private func asksForFigures(_ figures: Request.Figures, hasMeasures: Bool) -> Bool {
+        if asksForFareOnDay(figures) { return false }
         if figures.view != .totals { return true }
         let isWe = reading.marks.contains(.we)
         guard hasMeasures else {
@@ -42,6 +43,15 @@ extension Attempt {
             return !reading.has(.how) || reading.has(.takings, .selling, .booking, .number, .amount, .summary)
         }
         return reading.has(.number) && reading.has(.booking, .customers, .cancelled, .rejected, .people)
+    }
+
+    /// `price to Cali on Saturday` and `how much to Cali on January 2` name the day of a journey, and no past sales.
+    private func asksForFareOnDay(_ figures: Request.Figures) -> Bool {
+        let isMoney = figures.measures.contains { [.takings, .tax, .discounts].contains($0) }
+        guard isMoney, reading.hasPeriod, !reading.isPast, !reading.has(.takings, .selling) else { return false }
+        let namesJourney = reading.terms.contains { $0.place != nil && ($0.link == .to || $0.link == .toward) }
+        let isOfBusiness = reading.marks.contains(.we) || reading.has(.summary)
+        return reading.has(.price, .ticket) && !reading.has(.average) || namesJourney && !isOfBusiness
     }
 
     /// Drops the measures that the view or the scope doesn't have, and gives their terms back.

@@ -44,7 +44,9 @@ extension Attempt {
         if reading.isPast { return period.past }
         let days = period.coming
         // Looking ahead, `from Friday` has no end, and `until Friday` begins today.
-        if terms.first?.link == .from, days.lowerBound >= reading.today { return days.lowerBound...Period.end }
+        if days.upperBound == Period.end || terms.first?.link == .from && days.lowerBound >= reading.today {
+            return period.nearestStart(to: reading.today)...Period.end
+        }
         return days.lowerBound == Period.beginning ? Day.span(reading.today, days.upperBound) ?? days : days
     }
 }
