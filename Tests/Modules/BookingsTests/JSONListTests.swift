@@ -55,6 +55,18 @@ import Testing
         #expect(row.names == ["Ana"])
     }
 
+    @Test("a quoted amount of digits needs its unit")
+    func quotedAmounts() async throws {
+        let sale = "{\(ana),\"confirmed_at\":\"2025-11-03\","
+        for amounts in [#""total_price":"20800000""#, #""base_fare":20000000,"tax":"800000""#] {
+            #expect(try await SampleList.stop(sale + amounts + "}", "--history").contains("--amounts hundredths"))
+            let found = try await SampleList(sale + amounts + "}", "--history", "--amounts", "hundredths")
+            #expect(found.rows.map(\.past?.price.total) == [20_800_000])
+        }
+        let decimal = try await SampleList(sale + #""total_price":"208000.00"}"#, "--history")
+        #expect(decimal.rows.map(\.past?.price.total) == [20_800_000])
+    }
+
     @Test("only the contract's names promise hundredths")
     func amounts() async throws {
         let text = "{\(ana),\"fecha\":\"2025-11-03\",\"total\":208000}"

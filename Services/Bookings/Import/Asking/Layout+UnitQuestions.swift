@@ -34,6 +34,9 @@ extension Layout {
         if let scale = titleUnit.scale {
             return Question("the title may say that amounts are in \(scale.rawValue)", scales([scale, .whole]))
         }
+        if table.header.isJSON, column.profile.hasIntegerTexts {
+            return Question("quoted numbers in JSON may be \(own.name) or hundredths", scales([.whole, .hundredths]))
+        }
         guard !column.isNamed else { return nil }
         // Only the contract's own names promise the contract's unit.
         if column.profile.hasJSONNumbers, heading.start != column.role?.name.folded {

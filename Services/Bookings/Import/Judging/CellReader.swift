@@ -98,6 +98,10 @@ struct CellReader {
             }
             scale = .hundredths
         }
+        // The rows of a long pipe may come after the questions.
+        if scale == nil, layout.table.header.isJSON, row.hasIntegerText(at: column.index) {
+            return refuse("is a quoted number: add --amounts \(AmountScale.whole) or --amounts hundredths")
+        }
         let isNumber = row.literals[column.index] != nil
         guard let scale, !scale.isWhole || isNumber else { return .text(text) }
         let sign = text.first == "-" ? "-" : ""

@@ -17,6 +17,8 @@ struct ColumnProfile: Sendable {
     /// Whether a date that a spreadsheet has left as text follows such cells. ``values`` may be full by then.
     private var hasLaterTextDate = false
     private(set) var hasJSONNumbers = false
+    /// Whether a cell is a text with a whole number; see ``TableRow/hasIntegerText(at:)``.
+    private(set) var hasIntegerTexts = false
     /// A value whose encoding had to be repaired.
     private(set) var repaired: String?
 
@@ -34,6 +36,7 @@ struct ColumnProfile: Sendable {
         }
         if swappableDates > 0, !hasLaterTextDate { hasLaterTextDate = Self.isTextDate(value) }
         if row.literals[column] != nil { hasJSONNumbers = true }
+        if !hasIntegerTexts { hasIntegerTexts = row.hasIntegerText(at: column) }
         if isDull { return }
         if let count = counts[value] {
             counts[value] = count + 1

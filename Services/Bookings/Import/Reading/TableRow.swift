@@ -25,6 +25,13 @@ struct TableRow: Sendable, Equatable {
         return text.isNothing ? "" : text
     }
 
+    /// Whether a cell is a text of digits other than zero. Many programs write large integers as texts in JSON.
+    func hasIntegerText(at column: Int) -> Bool {
+        let digits = cells[column].utf8.drop { " +-".utf8.contains($0) }.reversed().drop { $0 == UInt8(ascii: " ") }
+        return literals[column] == nil && digits.allSatisfy("0123456789".utf8.contains)
+            && digits.contains { $0 != UInt8(ascii: "0") }
+    }
+
     /// The cells that are not empty, for messages.
     var text: String { cells.map(\.repaired.cleaned).filter { !$0.isEmpty }.joined(separator: " ") }
 
