@@ -127,6 +127,8 @@ struct LetterGroup: Codable, Sendable {
     let reason: String
     /// What their errors have in common, with `#` for what belongs to single letters.
     let signature: String
+    /// The beginning of the error of the latest letter.
+    var detail: String?
     /// The queues they came from.
     var queues: [String] = []
     var letters = 0
@@ -139,6 +141,9 @@ struct LetterGroup: Codable, Sendable {
     var trend = [Int](repeating: 0, count: 24)
     /// The id of one of them.
     let example: String
+
+    /// The text for people. Releases up to 1.0 reply without ``detail``.
+    var error: String { detail ?? signature }
 }
 
 struct LetterSummary: Codable, Sendable {

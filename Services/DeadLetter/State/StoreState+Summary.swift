@@ -6,6 +6,7 @@ extension StoreState {
     func summary(of ids: [LetterID], now: Timestamp) -> LetterSummary {
         var found: [Int32: LetterGroup] = [:]
         var queues: [Int32: Set<Int32>] = [:]
+        var latest: [Int32: Int] = [:]
         for number in numbers(of: ids) {
             let entry = letters[number]
             let known = groups[Int(entry.group)]
@@ -18,12 +19,15 @@ extension StoreState {
             group.unresolved += entry.status.isResolved ? 0 : 1
             group.first = min(group.first, entry.at)
             group.last = max(group.last, entry.at)
+            if entry.at == group.last { latest[entry.group] = number }
             let hours = max(0, (now.milliseconds - entry.at.milliseconds) / 3_600_000)
             if hours < 24 { group.trend[23 - Int(hours)] += 1 }
             found[entry.group] = group
             queues[entry.group, default: []].insert(entry.queue)
         }
         for (number, queues) in queues { found[number]?.queues = queues.map { names[$0] }.sorted() }
+        // The limit keeps 50 groups within a message.
+        for (group, number) in latest { found[group]?.detail = String(line(number).detail.unicodeScalars.prefix(120)) }
         let sorted = found.values.sorted { ($1.unresolved, $1.letters, $0.id) < ($0.unresolved, $0.letters, $1.id) }
         var counts = Dictionary(uniqueKeysWithValues: LetterStatus.allCases.map { ($0.rawValue, 0) })
         for entry in letters { counts[entry.status.rawValue, default: 0] += 1 }

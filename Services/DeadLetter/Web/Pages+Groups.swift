@@ -54,7 +54,7 @@ extension Pages {
                 if isAll { tag("span") { "\(NumberFormat.count(group.unresolved)) unresolved" } }
             }
             tag("div", ["class": "what"]) {
-                tag("h2") { link(group.signature.isEmpty ? group.reason : group.signature, shown.link("/letters")) }
+                tag("h2") { link(group.error.isEmpty ? group.reason : group.error, shown.link("/letters")) }
                 tag("p", ["class": "quiet"]) {
                     tag("span", ["class": "reason"]) { group.reason }
                     tag("span") { group.service ?? "not a Caramelo service" }
