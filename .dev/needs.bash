@@ -17,7 +17,7 @@ declare -rA PACKAGES_OF=(
     [kubernetes]='iproute2 iptables openssl python3-pika'
     [artifacts]="$PACKAGING $IMAGE_BUILDING"
     [registry]='docker-registry gh openssl skopeo'
-    [examples]="$PYTEST amqp-tools openssl python3-pika python3-aio-pika python3-psycopg2
+    [examples]="$PYTEST amqp-tools openssl python3-pika python3-aio-pika python3-psycopg2 python3-qpid-proton
         golang-go golang-github-rabbitmq-amqp091-go-dev golang-github-lib-pq-dev
         default-jdk-headless $JAVA_CLIENT libslf4j-java libgoogle-gson-java libpostgresql-jdbc-java"
     # These only select Swift targets, or require root.

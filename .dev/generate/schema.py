@@ -48,12 +48,16 @@ def statements_in_swift() -> tuple[str, list[str]]:
     source = "\n".join(path.read_text(encoding="utf-8") for path in sorted(SERVICE.rglob("*.swift")))
     table = re.search(r'CREATE TABLE IF NOT EXISTS schema_versions [^"]+', source)
     key = re.search(r'func addressKey\(.*\s+#"(.+)"#', source)
-    indexes = re.findall(r'= BackgroundIndex\(\s*title: ".*?",\s+name: "(\w+)",\s+columns: "(.+)"\s*\)', source)
+    indexes = re.findall(
+        r'= BackgroundIndex\(\s*title: ".*?",\s+name: "(\w+)",(?:\s+table: "(\w+)",)?\s+columns: "(.+)"\s*\)', source)
     if not table or not key or not indexes or len(indexes) != source.count("= BackgroundIndex("):
         sys.exit(f"Error: {__file__} can't read schema_versions, addressKey or a BackgroundIndex in {SERVICE}")
-    email_key = key[1].replace(r"\#(address)", "email")
-    return table[0], [f"CREATE INDEX {name} ON bookings {columns}".replace(r'\(.addressKey(of: "email"))', email_key)
-                      for name, columns in indexes]
+    fragments = dict(re.findall(r'static let (\w+): PostgresStatement = "(.+)"$', source, re.MULTILINE))
+    fragments['addressKey(of: "email")'] = key[1].replace(r"\#(address)", "email")
+    statements = [f"CREATE INDEX {name} ON {indexed or 'bookings'} {columns}" for name, indexed, columns in indexes]
+    for name, sql in fragments.items():
+        statements = [statement.replace(rf"\(.{name})", sql) for statement in statements]
+    return table[0], statements
 
 
 def section(table: dict[str, Any]) -> str:

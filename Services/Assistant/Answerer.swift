@@ -118,14 +118,9 @@ private enum Response {
         case .refusal(let refusal):
             return Reply.to(delivery, CommandReply.notUnderstood(refusal.detail, suggestions: refusal.suggestions))
         case .answer(let answer, let facts):
-            guard let address = delivery.message.replyTo, !address.isEmpty else { return [] }
             let list = Array(facts.map(\.json).joined(separator: [UInt8(ascii: ",")]))
             let body = JSON.encode(answer).dropLast() + ",\"facts\":[".utf8 + list + "]}".utf8
-            return [
-                Reply(
-                    to: address, correlationID: delivery.message.correlationID, traceparent: delivery.traceparent,
-                    type: RoutingKey.queryAsk + ".answer", body: Array(body))
-            ]
+            return Reply.to(delivery, json: Array(body))
         }
     }
 }

@@ -9,18 +9,6 @@ extension QueryClient {
         for id in Set(ids) { flights[id] = await read(FlightQuery(flightID: id)) }
         return flights
     }
-
-    /// The passengers who have a seat on a flight; nil if a page is missing.
-    func passengers(of flightID: String) async -> [Passenger]? {
-        var passengers: [Passenger] = []
-        var after: String?
-        repeat {
-            guard let page = await read(PassengersQuery(flightID: flightID, after: after)) else { return nil }
-            passengers += page.passengers
-            after = page.next
-        } while after != nil
-        return passengers
-    }
 }
 
 extension Broker {

@@ -41,10 +41,8 @@ extension BookingClient {
         while true {
             let answer = try await ask(key, query, as: TripBookings.self, timeout: timeout)
             guard case .answered(let page) = answer else { return answer }
+            guard let next = page.next else { return .answered(page.following(bookings)) }
             bookings += page.bookings
-            guard let next = page.next else {
-                return .answered(TripBookings(groupID: page.groupID, bookings: bookings, next: nil))
-            }
             query.after = next
         }
     }

@@ -10,20 +10,17 @@ extension BookingStore {
         return Dictionary(try rows.map { try SeatedFlight($0) }.map { ($0.stored.flightID, $0) }) { first, _ in first }
     }
 
-    /// A page of the passengers who have a seat on a flight, or have lost one; `nil` if it is not scheduled.
+    /// A page of the passengers who have a seat on a flight, have lost one, or have flights that are out of order; `nil`
+    /// if the flight is not scheduled.
     func passengers(_ query: PassengersQuery) async throws -> PassengerList? {
-        if try await flights([query.flightID]).isEmpty { return nil }
+        guard let flight = try await flights([query.flightID]).values.first else { return nil }
         let after = query.after.flatMap { Int($0) } ?? 0
-        // A request that came after the cancellation was rejected as it was stored, and never had a seat.
-        let lost: PostgresStatement =
-            "reason = 'flight_cancelled' AND (status = 'cancelled' OR settled_at <> accepted_at)"
-        let seated: PostgresStatement = "status IN ('pending', 'confirmed')"
         let rows = try await run(
             """
             SELECT request_id, number, passenger_name, passenger_age, email, has_pet, group_id, publisher, total_price,
                 CASE WHEN erased_at IS NULL THEN phone END AS phone
             FROM bookings
-            WHERE flight_id = \(query.flightID) AND \(query.lostSeat == true ? lost : seated) AND number > \(after)
+            WHERE \(Self.condition(for: query, isCancelled: flight.isCancelled)) AND number > \(after)
             ORDER BY number LIMIT \(constant: Self.maxPageSize + 1)
             """)
         let found = try rows.map { row in
@@ -37,8 +34,47 @@ extension BookingStore {
             passenger.totalPrice = try row.optionalInt("total_price")
             return passenger
         }
-        let page = Array(found.prefix(Page.count(of: found.prefix(Self.maxPageSize))))
-        return PassengerList(
-            passengers: page, next: page.count < found.count ? page.last.map { "\($0.bookingNumber)" } : nil)
+        var wanted = Array(found.prefix(Self.maxPageSize))
+        var end = found.count > Self.maxPageSize ? wanted.last : nil
+        if query.outOfOrder == true { wanted = try await withConflicts(among: wanted) }
+        let page = Array(wanted.prefix(Page.count(of: wanted)))
+        if page.count < wanted.count { end = page.last }
+        return PassengerList(passengers: page, next: end.map { "\($0.bookingNumber)" })
     }
+
+    private static func condition(for query: PassengersQuery, isCancelled: Bool) -> PostgresStatement {
+        let seated: PostgresStatement = "status IN ('pending', 'confirmed')"
+        if query.lostSeat == true {
+            // A request that came after the cancellation was rejected as it was stored, and never had a seat.
+            return """
+                flight_id = \(query.flightID) AND reason = 'flight_cancelled'
+                    AND (status = 'cancelled' OR settled_at <> accepted_at)
+                """
+        }
+        guard query.outOfOrder == true, isCancelled else { return "flight_id = \(query.flightID) AND \(seated)" }
+        return """
+            number = ANY(ARRAY(
+                SELECT booking_number FROM booking_changes
+                WHERE reason = 'flight_cancelled' AND \(.formerFlight) = \(query.flightID))) AND \(seated)
+            """
+    }
+
+    /// The passengers whose flights are out of order.
+    private func withConflicts(among passengers: [Passenger]) async throws -> [Passenger] {
+        let groupIDs = Array(Set(passengers.compactMap(\.groupID)))
+        let groups = try await inStatements { connection throws(PostgresError) in
+            try connection.members(ofGroups: groupIDs)
+        }
+        let conflicts = groups.mapValues { Trip($0.map(\.booking)).conflictsByNumber }
+        return passengers.compactMap { passenger in
+            var passenger = passenger
+            passenger.outOfOrder = passenger.groupID.flatMap { conflicts[$0]?[passenger.bookingNumber] }
+            return passenger.outOfOrder == nil ? nil : passenger
+        }
+    }
+}
+
+extension PostgresStatement {
+    /// The flight that a row of `booking_changes` has replaced.
+    static let formerFlight: PostgresStatement = "details -> 'before' ->> 'flight_id'"
 }

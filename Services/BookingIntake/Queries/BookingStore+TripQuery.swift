@@ -16,8 +16,20 @@ extension BookingStore {
                 """)
         let page = found.prefix(Page.count(of: found.lazy.map(\.reply)))
         let isLast = page.count == found.count && found.count < Self.maxPageSize
-        return TripBookings(
+        var trip = TripBookings(
             groupID: member.groupID, bookings: page.map(\.reply), next: isLast ? nil : page.last.map { "\($0.number)" })
+        let isWhole = query.after == nil && found.count < Self.maxPageSize
+        let all = isWhole ? found : try await members(of: member.tripID)
+        trip.outOfOrder = FlightConflict.listed(Trip(all.map(\.booking)).conflicts.map(\.flights))
+        if query.withNumericIDs == true {
+            trip.hasNumericIDs = try await !run("SELECT FROM bookings WHERE \(.hasNumericID) LIMIT 1").isEmpty
+        }
+        return trip
+    }
+
+    /// All bookings of a trip, by number.
+    func members(of trip: Trip.ID) async throws -> [StoredBooking] {
+        try await bookings(where: "number = ANY(ARRAY(\(Self.numbers(of: trip)))) ORDER BY number")
     }
 
     private func member(namedBy query: TripQuery) async throws -> StoredBooking? {
@@ -28,7 +40,7 @@ extension BookingStore {
     }
 
     /// Selects the numbers of a trip's bookings.
-    static func numbers(of trip: Trip.ID) -> PostgresStatement {
+    private static func numbers(of trip: Trip.ID) -> PostgresStatement {
         switch trip {
         case .group(let id):
             "SELECT unnest(members) FROM groups WHERE group_id = \(id)"
@@ -42,4 +54,9 @@ extension BookingStore {
             """
         }
     }
+}
+
+extension PostgresStatement {
+    /// Whether a booking's request id consists of digits.
+    static let hasNumericID: PostgresStatement = "request_id ~ '^[0-9]+$'"
 }

@@ -16,9 +16,8 @@ extension BookingStore {
         guard let address = booking.email?.lowercased(),
             booking.groupID != nil || booking.replaces != nil || booking.replacedBy != nil
         else { return nil }
-        let members = try await bookings(
-            where: "number = ANY(ARRAY(\(Self.numbers(of: booking.tripID)))) ORDER BY number"
-        ).filter { $0.email?.lowercased() == address }
+        let trip = try await members(of: booking.tripID)
+        let members = trip.filter { $0.email?.lowercased() == address }
         guard members.count > 1 else { return nil }
         let transaction = try await transactionTime(of: booking, upTo: time)
         let changes = try await changes(of: members.map(\.number), at: transaction)
@@ -27,6 +26,7 @@ extension BookingStore {
             news[member.number] = member.news(at: transaction, changes: changes[member.number] ?? [])
         }
         let states = try await mailStates(of: news)
+        let conflicts = Trip(trip.map(\.booking)).conflictsByNumber
         return members.compactMap { member in
             let news = news[member.number]
             let isAffected = time != nil && (news != nil || member.number == booking.number)
@@ -35,6 +35,7 @@ extension BookingStore {
             var entry = TripMember(requestID: member.requestID, state: member.status == .pending ? .pending : state)
             entry.version = member.latest?.version
             entry.news = news
+            entry.outOfOrder = conflicts[member.number]?.first
             return entry
         }
     }

@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloPostgres
+import CarameloRuntime
 import CarameloTime
 
 /// A part of the ledger. The ledger is not stored: each confirmed booking is a sale at `settled_at`, and each cancelled
@@ -19,12 +20,14 @@ struct Ledger {
     }
 
     /// The page after the query's cursor.
-    func page(in store: BookingStore) async throws -> SalesList {
+    /// - Parameter publisher: who asks; nil for an operator.
+    func page(in store: BookingStore, for publisher: String?) async throws -> SalesList {
         // The entry at the scan's limit is returned even if it is not wanted, because the next page begins there.
         let rows = try await store.run(
             """
             SELECT e.*, \(milliseconds: "e.at") AS at_ms, schedule_of(e.flight_id) AS schedule,
-                zones_of(e.flight_id) AS zones
+                zones_of(e.flight_id) AS zones,
+                CASE WHEN e.is_refund THEN e.cancelled_by ELSE \(.requestAuthor(of: "e")) END AS author
             FROM (
                 SELECT * FROM (
                     SELECT *, \(isWanted) AS is_wanted,
@@ -35,7 +38,11 @@ struct Ledger {
                 ORDER BY at, number, is_refund LIMIT \(constant: Self.maxPageSize)) e
             ORDER BY e.at, e.number, e.is_refund
             """)
-        let wanted = try rows.filter { try $0.bool("is_wanted") }.map(LedgerEntry.init)
+        let wanted = try rows.filter { try $0.bool("is_wanted") }.map { row in
+            var entry = try LedgerEntry(row)
+            entry.by = AuthorName.shown(try row.optionalString("author"), to: publisher)
+            return entry
+        }
         let page = Array(wanted.prefix(Page.count(of: wanted)))
         var end: LedgerEntry?
         if page.count < wanted.count {
@@ -97,7 +104,8 @@ struct Ledger {
             let isRefund: PostgresStatement = kind == .refund ? "true" : "false"
             return """
                 (SELECT \(time) AS at, number, \(isRefund) AS is_refund, request_id, destination, base_fare, discount,
-                    tax, pet_tax, total_price, publisher, group_id, flight_id, replaces, reason, replaced_by
+                    tax, pet_tax, total_price, publisher, group_id, flight_id, replaces, reason, replaced_by,
+                    cancelled_by, is_record
                 FROM bookings WHERE \(condition) \(limit))
                 """
         }
@@ -133,6 +141,7 @@ extension LedgerEntry {
         switch kind {
         case .sale:
             replaces = try row.optionalString("replaces")
+            recorded = try row.bool("is_record") ? true : nil
         case .refund:
             reason = try row.optionalString("reason")
             replacedBy = try row.optionalString("replaced_by")

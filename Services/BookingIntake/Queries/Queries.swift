@@ -69,7 +69,7 @@ struct Queries: Sendable {
     private func sales(_ query: Received<SalesQuery>) async throws -> Verdict {
         var filter = query.message
         if let publisher = query.publisher { filter.publisher = publisher }
-        return query.reply(try await Ledger(filter, clock).page(in: store))
+        return query.reply(try await Ledger(filter, clock).page(in: store, for: query.publisher))
     }
 
     private func destinations(_ query: Received<DestinationsQuery>) async throws -> Verdict {
@@ -102,7 +102,8 @@ struct Queries: Sendable {
     }
 
     /// Forwards a quote to pricing, with the current fare and taxes. A quote for a flight gets its reply here, because
-    /// earlier versions of pricing would not say whether the flight can be booked.
+    /// earlier versions of pricing would not say whether the flight can be booked. So does a quote with unknown fields,
+    /// whose names pricing does not get.
     private func quote(_ query: Received<QuoteRequest>, _ destination: Destination?, _ flight: SeatedFlight?) -> Verdict
     {
         let request = query.message
@@ -110,16 +111,16 @@ struct Queries: Sendable {
             return query.reply(CommandReply.failed(.unknownDestination, "'\(request.destination)' is not registered"))
         }
         let fared = QuoteFared(request, destination)
-        guard let flightID = request.flightID else {
+        if request.flightID == nil, query.ignored.isEmpty {
             let delivery = query.delivery
             return .done([
-                .between(services: RoutingKey.quoteFared, fared, causedBy: delivery, replyTo: delivery.message.replyTo)
+                .between(services: RoutingKey.quoteFared, fared, causedBy: delivery, replyTo: ReplyAddress(delivery))
             ])
         }
-        let refusal = SeatDemand(destination: request.destination).refusal(by: flight)
+        let refusal = request.flightID == nil ? nil : SeatDemand(destination: request.destination).refusal(by: flight)
         let fare = refusal == .wrongDestination ? nil : flight?.fare
         let price = fare?.price(hasPet: request.hasPet, hasPromotion: request.hasPromotion) ?? fared.price
-        var quote = Quote(destination: fared.destination, price: price, flightID: flightID)
+        var quote = Quote(destination: fared.destination, price: price, flightID: request.flightID)
         quote.currency = destination.currency
         quote.rawReason = refusal?.rawValue
         return query.reply(quote)

@@ -6,8 +6,9 @@ import CarameloHistory
 
 /// Decides whether a command's argument is a booking's number or its request id.
 ///
-/// A request id may consist of digits, and always takes precedence. With `--json`, digits are an id even if no booking
-/// has that id yet, because a script's command may overtake its request, and must not reach another customer's booking.
+/// A request id may consist of digits, and always takes precedence. A script's command may overtake its request, and must
+/// then not reach another customer's booking. So in a script, digits are a number only if no request id of the
+/// installation consists of digits, and never with `--json`.
 struct BookingName: ParsableArguments {
     enum Kind: String, ExpressibleByArgument, CaseIterable { case number, request }
 
@@ -20,12 +21,10 @@ struct BookingName: ParsableArguments {
 
     static let help = ArgumentHelp("The booking's number or request id.", valueName: "booking")
 
-    /// The time for a request that is still in the broker to be stored, before its id counts as unknown.
-    private static let requestDelay = Duration.seconds(2)
-
     @Option(
         help: ArgumentHelp(
-            "What <booking> is. By default it is a number only if no booking has that id, and never with --json.",
+            "What <booking> is. By default, digits are a number on a terminal if no booking has that id, "
+                + "in a script if no request id consists of digits, and never with --json.",
             valueName: "kind"))
     var by: Kind?
 
@@ -33,14 +32,15 @@ struct BookingName: ParsableArguments {
         if by == .number { return try await require(number: text, broker) }
         guard by == nil, !broker.json, let number = Self.number(in: text) else { return Target(id: text) }
         return try await broker.value { client throws(ClientError) in
-            guard let found = try? await Self.target(number: number, client, broker),
-                await Self.isUnknown(id: text, client, broker)
-            else { return Target(id: text) }
-            if broker.isInteractive { return found }
-            // Nobody confirms the booking. Where request ids are numbers too, a script means an id.
-            if Int(found.id) != nil { return Target(id: text) }
-            try? await Task.sleep(for: Self.requestDelay)
-            return await Self.isUnknown(id: text, client, broker) ? found : Target(id: text)
+            guard let found = try? await Self.find(number: number, client, broker) else { return Target(id: text) }
+            if found.hasNumericIDs == false { return found.target }
+            guard await Self.isUnknown(id: text, client, broker) else { return Target(id: text) }
+            if broker.isInteractive { return found.target }
+            Consent.warn([
+                "\(text.printable) is read as a request id, because request ids may consist of digits here. "
+                    + "For the booking with that number, add --by number."
+            ])
+            return Target(id: text)
         }
     }
 
@@ -64,21 +64,23 @@ struct BookingName: ParsableArguments {
             throw ValidationError("\(text.shown) is not a booking number.")
         }
         let found = try await broker.value { client throws(ClientError) in
-            try await Self.target(number: number, client, broker)
+            try await Self.find(number: number, client, broker)?.target
         }
         guard let found else { throw broker.report(.notFound("No booking has the number \(number).")) }
         return found
     }
 
     /// Uses `query.trip`, because publishers may not send `query.find`.
-    private static func target(number: Int, _ client: BookingClient, _ broker: Broker) async throws(ClientError)
-        -> Target?
-    {
-        let query = TripQuery(bookingNumber: number)
+    /// - Returns: the booking, and whether any request id consists of digits. Releases up to 1.0 do not tell the latter.
+    private static func find(
+        number: Int, _ client: BookingClient, _ broker: Broker
+    ) async throws(ClientError) -> (target: Target, hasNumericIDs: Bool?)? {
+        var query = TripQuery(bookingNumber: number)
+        query.withNumericIDs = true
         guard case .answered(let trip) = try await client.trip(query, of: broker.publisher, timeout: broker.timeout),
             let booking = trip.bookings.first(where: { $0.number == number })
         else { return nil }
-        return Target(id: booking.id, byNumber: BookingSummary(booking))
+        return (Target(id: booking.id, byNumber: BookingSummary(booking)), trip.hasNumericIDs)
     }
 
     private static func isUnknown(id: String, _ client: BookingClient, _ broker: Broker) async -> Bool {

@@ -39,7 +39,8 @@ extension Consent {
         let pointer = "\(other.title) has the id \(other.id)."
         if case .success(let own) = own {
             let warning = "\(id) is read as a request id, and means booking \(own.numberAndName). \(pointer)"
-            try require("\(action) booking \(own.numberAndName)?", despite: [warning], broker)
+            let advice = Int(id) == nil ? "" : " For that booking, add --by number."
+            try require("\(action) booking \(own.numberAndName)?", despite: [warning + advice], broker)
         } else {
             let warning = "\(id) is read as a request id\(isUnknown ? ", and no booking has it" : ""). \(pointer)"
             try require("Send the command for the id \(id)?", despite: [warning], broker)

@@ -56,7 +56,7 @@ extension Flights {
         private func showWhomToPhone() async {
             let list = try? await Manifest(of: id, hasLostSeats: true, broker)
             list?.write()
-            if list?.passengers.isEmpty == true { return }
+            if list?.isEmpty == true { return }
             Output.standard.line("As a workbook: bookings flight passengers \(id.printable) --output phone.xlsx")
         }
 

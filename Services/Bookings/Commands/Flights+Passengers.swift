@@ -2,6 +2,8 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloHistory
+import CarameloLanguages
 import CarameloWorkbook
 
 extension Flights {
@@ -10,6 +12,9 @@ extension Flights {
         static let configuration = CommandConfiguration(
             abstract: "List a flight's passengers, or those who lost their seats if it is cancelled.",
             discussion: """
+                Passengers whose flights are out of order after a delay or a move are also listed, so that you can \
+                call them.
+
                 Example:
                   bookings flight passengers AV9301-2040-12-01 --output gate.xlsx
                 """)
@@ -44,6 +49,10 @@ extension Flights {
         private let id: String
         private let hasLostSeats: Bool
         private(set) var passengers: [Passenger]
+        /// The passengers whose flights are out of order; nil if they could not be looked up.
+        private let outOfOrder: [Passenger]?
+
+        var isEmpty: Bool { passengers.isEmpty && outOfOrder?.isEmpty != false }
 
         init(of id: String, hasLostSeats: Bool, _ broker: Broker) async throws {
             var passengers: [Passenger] = []
@@ -56,13 +65,21 @@ extension Flights {
             self.id = id
             self.hasLostSeats = hasLostSeats
             self.passengers = passengers
+            outOfOrder =
+                broker.json ? [] : try await broker.value { await broker.queries(on: $0).passengersOutOfOrder(of: id) }
+            if outOfOrder == nil { Output.error.line("The passengers whose flights are out of order are omitted.") }
         }
 
+        /// The gate's list, or the list of all passengers to call.
         var sheet: Spreadsheet {
+            sheet(of: passengers + (hasLostSeats ? outOfOrder ?? [] : []), isForCalls: hasLostSeats)
+        }
+
+        private func sheet(of passengers: [Passenger], isForCalls: Bool) -> Spreadsheet {
             var sheet = Spreadsheet(
                 title: id, headings: ["Booking", "Passenger", "Age", "Pet", "Group", "E-mail", "Request"])
             // The publisher may know a missing phone number. The status keeps the list from the gate.
-            if hasLostSeats { sheet.headings += ["Publisher", "Status"] }
+            if isForCalls { sheet.headings += ["Publisher", "Status"] }
             // The column is last, so that the other columns have fixed positions for scripts.
             let hasPhones = passengers.contains { $0.phone != nil }
             if hasPhones { sheet.headings.append("Phone") }
@@ -72,7 +89,8 @@ extension Flights {
                     .text(passenger.hasPet ? "yes" : ""), .text(passenger.groupID ?? ""), .text(passenger.email),
                     .text(passenger.requestID),
                 ]
-                if hasLostSeats { row += [.text(passenger.publisher ?? ""), .text("flight cancelled")] }
+                let status = passenger.outOfOrder?.map { $0.phrase(in: .english) }.joined(separator: "; ")
+                if isForCalls { row += [.text(passenger.publisher ?? ""), .text(status ?? "flight cancelled")] }
                 if hasPhones { row.append(.text(passenger.phone ?? "")) }
                 sheet.rows.append(row)
             }
@@ -82,14 +100,24 @@ extension Flights {
         func write() {
             let output = Output.standard
             let count = NumberFormat.passengers(passengers.count)
-            if hasLostSeats, passengers.isEmpty { return output.line("Nobody has lost a seat.") }
-            if hasLostSeats { output.line("Passengers to call: \(count) without a seat") }
-            let sheet = sheet
+            if hasLostSeats, passengers.isEmpty {
+                output.line("Nobody has lost a seat.")
+            } else {
+                if hasLostSeats { output.line("Passengers to call: \(count) without a seat") }
+                write(sheet(of: passengers, isForCalls: hasLostSeats))
+                if !hasLostSeats { output.line(count) }
+            }
+            guard let outOfOrder, !outOfOrder.isEmpty else { return }
+            output.line(
+                "\nPassengers to call: \(NumberFormat.passengers(outOfOrder.count)) whose flights are out of order")
+            write(sheet(of: outOfOrder, isForCalls: true))
+        }
+
+        private func write(_ sheet: Spreadsheet) {
             let headings = sheet.headings.map { $0.uppercased() }
             var table = Table(headings.map { $0 == "BOOKING" || $0 == "AGE" ? .number($0) : .text($0) })
             for row in sheet.rows { table.add(row.map { .init($0.text) }) }
-            table.write(to: output)
-            if !hasLostSeats { output.line(count) }
+            table.write(to: .standard)
         }
     }
 }

@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloHistory
 import CarameloLanguages
 import CarameloTime
 
@@ -72,7 +73,7 @@ extension Flights {
             let needsZones = try details.hasLocalTimes(broker) || isDepartureLocal
             let registered = try await destinations(areRequired: needsZones)
             let before = try await stored(id, isRequired: needsZones)
-            let (details, originWarning) = details.withCheckedOrigin(before, among: registered)
+            let (details, originWarning) = try await details.withCheckedOrigin(before, among: registered, broker)
             let places = PlaceZones(registered).places(
                 from: details.originUpdate.applied(to: before?.origin), to: destination ?? before?.destination)
             let typedDeparture = try broker.validTime(departs, at: places.origin, for: "departs_at")
@@ -147,7 +148,8 @@ extension Flights {
                 return output.line("Nobody gets a mail.")
             }
             // Erased bookings have a seat, but no address.
-            let unreachable = await queries.passengers(of: id)?.count(where: { $0.email.isEmpty }) ?? 0
+            let unreachable =
+                await queries.passengers(PassengersQuery(flightID: id))?.count(where: \.email.isEmpty) ?? 0
             let mailed = max(before.seatsTaken - unreachable, 0)
             output.line("\(NumberFormat.passengers(mailed)) will get a mail with the new time.")
             if unreachable > 0 { output.line("\(NumberFormat.passengers(unreachable)) without an address will not.") }

@@ -3,6 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloHistory
+import CarameloLanguages
 
 /// `bookings status`
 struct Status: AsyncParsableCommand {
@@ -53,8 +54,15 @@ struct Status: AsyncParsableCommand {
         async let found = fetchHistory(of: booking, queries)
         let summary = await queries.summary(of: booking)
         summary.show()
+        if booking.outcome?.groupID != nil,
+            let flights = await queries.read(TripQuery(requestID: booking.id))?.outOfOrder
+        {
+            Consent.warn([flights.warning(in: .english)])
+        }
         let story = await found
-        story.write(of: summary, relatives: await queries.summaries(of: story.otherMembers))
+        let isPublisher = (try? await queries.connection.publisher()) != nil
+        story.write(
+            of: summary, relatives: await queries.summaries(of: story.otherMembers), isForPublisher: isPublisher)
     }
 
     private func warnOfNumber(_ id: String, _ queries: QueryClient) async {

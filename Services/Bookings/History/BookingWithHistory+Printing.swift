@@ -15,12 +15,14 @@ extension HistoryWords {
 
 extension BookingWithHistory {
     /// Writes what follows the booking's own facts.
-    /// - Parameter relatives: ``otherMembers`` with names and flights.
-    func write(of summary: BookingSummary, relatives: [BookingSummary]) {
+    /// - Parameters:
+    ///   - relatives: ``otherMembers`` with names and flights.
+    ///   - isForPublisher: whether the login is a publisher's, which may not check the installation's health.
+    func write(of summary: BookingSummary, relatives: [BookingSummary], isForPublisher: Bool) {
         let output = Output.standard
         let words = HistoryWords.terminal
         func heading(_ text: String) { output.line("\n" + output.styled(text, .bold)) }
-        for line in waitingLines(words) { output.line("    " + line.printable) }
+        for line in waitingLines(words, isForPublisher: isForPublisher) { output.line("    " + line.printable) }
         if let steps = history?.steps, !steps.isEmpty {
             heading("History")
             let details = HistoryWords.terminal(for: summary).details
@@ -45,12 +47,14 @@ extension BookingWithHistory {
     }
 
     /// Since when a pending booking waits and for what, and which commands wait for its outcome.
-    private func waitingLines(_ words: HistoryWords) -> [String] {
+    private func waitingLines(_ words: HistoryWords, isForPublisher: Bool) -> [String] {
         var lines: [String] = []
         if booking?.outcome == nil, let since = history?.request?.at {
             let length = Self.length(seconds: (Timestamp.now.milliseconds - since.milliseconds) / 1000)
             let hasLetter = letters.found.contains { $0.status == .open }
-            let advice = hasLetter ? "It has an open dead letter: see below." : "`bookings health` explains delays."
+            let help =
+                isForPublisher ? "The airline's operator can explain delays." : "`bookings health` explains delays."
+            let advice = hasLetter ? "It has an open dead letter: see below." : help
             lines = [words.wait(for: history?.waitsFor, since: since), "It was requested \(length) ago. \(advice)"]
         }
         if let commands = words.waitingCommands(history?.waitingCommands) { lines.append(commands) }

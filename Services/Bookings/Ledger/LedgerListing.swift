@@ -38,7 +38,7 @@ struct LedgerListing {
                 .init("  \(NumberFormat.count(sums.exchanges)) exchanged"), .init(currency.write(sums.exchanged)),
             ])
             table.add([
-                .init("  \(NumberFormat.count(sums.refunds - sums.exchanges)) paid back"),
+                .init("  \(NumberFormat.count(sums.refunds - sums.exchanges)) cancelled"),
                 .init(currency.write(sums.paidBack)),
             ])
         }

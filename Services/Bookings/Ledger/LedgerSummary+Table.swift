@@ -28,7 +28,7 @@ extension LedgerSummary {
 
     /// The columns that divide the refunds.
     private static func refundHeadings(_ unit: String) -> [String] {
-        ["Exchanges", "Exchanged" + unit, "Paid back" + unit]
+        ["Exchanges", "Exchanged" + unit, "Cancelled" + unit]
     }
 
     private var subjectHeadings: [String] {

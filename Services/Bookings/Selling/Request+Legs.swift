@@ -14,7 +14,7 @@ extension Request {
 
     /// A script's request is sent as it is typed if it needs no lookup, so that the script gets the services' outcome.
     var isSentAsTyped: Bool {
-        flights.isEmpty || flightIDs.count == 1 && !destinations.isEmpty && (broker.json || noWait)
+        !dryRun && (flights.isEmpty || flightIDs.count == 1 && !destinations.isEmpty && (broker.json || noWait))
     }
 
     func validate() throws {
@@ -30,28 +30,29 @@ extension Request {
         if flightIDs.count > 1, flightIDs.count * (companions.count + 1) > BookingGroup.sizes.upperBound {
             throw ValidationError("A trip has at most \(BookingGroup.sizes.upperBound) seats on all flights together.")
         }
-        guard expectedTotal != nil else { return }
-        if flightIDs.count > 1 { throw ValidationError("--expected-total can't be used with several flights.") }
+        if hold != nil, dryRun || expectedTotal != nil && flightIDs.count > 1 {
+            throw ValidationError("A hold has its own prices: omit \(dryRun ? "--dry-run" : "--expected-total").")
+        }
+        guard expectedTotal != nil, flightIDs.count < 2 else { return }
         if fare.pet, !companions.isEmpty {
             throw ValidationError("--expected-total can't be used with both --pet and --with: the prices differ.")
         }
     }
 
-    /// The legs to book, with the destinations of their flights.
-    func legs() async throws -> [Leg] {
+    /// The legs to book, with the destinations of their flights, and the warnings about these flights.
+    func legs() async throws -> (legs: [Leg], warnings: [String]) {
         let typed = destinations.last.map { [Leg(destination: $0, flightID: flights.first)] }
-        if isSentAsTyped, let typed { return typed }
+        if isSentAsTyped || flights.isEmpty, let typed { return (typed, []) }
         guard let itinerary = try await broker.itinerary(of: flightIDs) else {
             // The broker keeps the request until the services are back.
-            if flightIDs.count == 1, let typed { return typed }
+            if flightIDs.count == 1, let typed { return (typed, []) }
             Output.error.line("bookings: the flights could not be looked up. Nothing was sent.")
             throw ExitCode(2)
         }
         try itinerary.check(destinations: destinations)
         // A repeated request and a hold may already have their seats.
         if id == nil, hold == nil { try itinerary.check(seats: companions.count + 1) }
-        try consent.confirm("Book these flights?", despite: itinerary.warnings, broker)
-        return itinerary.flights.map { Leg(destination: $0.destination, flightID: $0.flightID) }
+        return (itinerary.flights.map { Leg(destination: $0.destination, flightID: $0.flightID) }, itinerary.warnings)
     }
 
     /// The fields of each request, leg by leg.

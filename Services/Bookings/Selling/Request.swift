@@ -24,7 +24,8 @@ struct Request: AsyncParsableCommand {
             --destination and a single flight is sent unchecked.
 
             Repeating a request with the same --id creates no duplicate, and shows the current state. An \
-            undeliverable address or flights that don't connect cause a warning, and a question on a terminal.
+            undeliverable address or flights that don't connect cause a warning, and a question on a terminal. A \
+            sale with several flights shows its total on a terminal, and takes place only at that total.
 
             Examples:
               bookings request --name "Ana Gómez" --age 34 --email ana@example.com \\
@@ -49,7 +50,10 @@ struct Request: AsyncParsableCommand {
     @Option(name: .customLong("destination"), help: "The destination; needed only without --flight.")
     var destinations: [String] = []
     @OptionGroup var fare: FareOptions
-    @Option(help: ArgumentHelp("Book only if each passenger's total price is this amount.", valueName: "amount"))
+    @Option(
+        help: ArgumentHelp(
+            "Book only if each passenger's total price is this amount; with several flights, the total of all bookings.",
+            valueName: "amount"))
     var expectedTotal: TypedAmount?
     @Option(
         help: ArgumentHelp("Take the seats and the fare from this hold of the same publisher.", valueName: "id"),
@@ -66,6 +70,8 @@ struct Request: AsyncParsableCommand {
     var id: String?
     @Flag(name: .customLong("no-wait"), help: "Only publish the request; don't wait for its outcome.")
     var noWait = false
+    @Flag(help: "Only show the prices and their total.")
+    var dryRun = false
     @OptionGroup var consent: Consent
     @OptionGroup var broker: Broker
 
@@ -87,8 +93,10 @@ struct Request: AsyncParsableCommand {
             "phone": contact.phone.map(FieldValue.text), "language": contact.language.map(FieldValue.text),
         ]
         try consent.check(address: email, broker)
-        let requests = requests(on: try await legs(), sharing: shared)
-        if !isSentAsTyped { try check(requests) }
+        let (legs, warnings) = try await legs()
+        let typed = requests(on: legs, sharing: shared)
+        if !isSentAsTyped { try check(typed) }
+        guard let requests = try await approve(typed, expecting: total, despite: warnings) else { return }
         if requests.count > 1 {
             return try await broker.requestGroup(requestID, requests, to: destinations.last, isWaiting: !noWait)
         }

@@ -1,12 +1,20 @@
+import CarameloClient
 import CarameloContract
 
 /// Checks the places in the options of `flight schedule` by the rules for a timetable.
 extension FlightDetails {
-    /// The options with the registered spelling of the origin, and the warnings about that spelling.
-    func withCheckedOrigin(_ before: Flight?, among registered: [Destination]) -> (FlightDetails, warnings: [String]) {
+    /// The options with the registered spelling of a new origin, and the warnings about the spelling. A spelling that
+    /// stored flights have is kept, because searches and changes compare origins exactly.
+    func withCheckedOrigin(
+        _ before: Flight?, among registered: [Destination], _ broker: Broker
+    ) async throws -> (FlightDetails, warnings: [String]) {
         guard let origin, origin != before?.origin else { return (self, []) }
         var origins = TimetableOrigins(registered: registered.map(\.destination))
         let (name, warning) = origins.check(origin)
+        if name != origin, name != before?.origin, try await broker.mayHaveFlights(from: origin) {
+            let kept = "The origin \(origin.shown) is kept, because other flights have that spelling."
+            return (self, [kept + " A search from \(name.shown) won't find these flights."])
+        }
         var checked = self
         checked.origin = name
         guard let text = warning?.text, name != before?.origin else { return (checked, []) }
@@ -24,5 +32,14 @@ extension FlightDetails {
             isLocal(arrival) && isRegistered ? places.destination.zoneWarning : nil,
         ]
         return warnings.compactMap { $0.map { $0 + "." } }.distinct
+    }
+}
+
+extension Broker {
+    /// False only if the services reply that no flight has this origin.
+    fileprivate func mayHaveFlights(from origin: String) async throws -> Bool {
+        var query = FlightsQuery()
+        query.origin = origin
+        return try await value { await queries(on: $0).read(query) }?.flights.isEmpty != true
     }
 }

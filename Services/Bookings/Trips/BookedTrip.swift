@@ -8,6 +8,8 @@ struct BookedTrip: Sendable {
     let groupID: String?
     /// By booking number, including cancelled, replaced and rejected bookings.
     let bookings: [BookingSummary]
+    /// The flights that a passenger can no longer take in their order.
+    var outOfOrder: [FlightConflict]?
     /// The time that decides which flights have departed.
     var now = Timestamp.now
 
@@ -17,6 +19,9 @@ struct BookedTrip: Sendable {
 
     /// ` of group family-7`; empty for a trip without a group.
     var ofGroup: String { groupID.map { " of group \($0.printable)" } ?? "" }
+
+    /// `, sold by shop-7`. The seller has taken the payment, and so usually makes the refund.
+    var soldBy: String { bookings.compactMap(\.outcome?.publisher).first.map { ", sold by \($0.printable)" } ?? "" }
 }
 
 extension BookingSummary {
@@ -41,6 +46,6 @@ extension [BookingSummary] {
 extension QueryClient {
     /// Adds the flights to a reply, as far as they can be looked up.
     func complete(_ trip: TripBookings) async -> BookedTrip {
-        BookedTrip(groupID: trip.groupID, bookings: await summaries(of: trip.bookings))
+        BookedTrip(groupID: trip.groupID, bookings: await summaries(of: trip.bookings), outOfOrder: trip.outOfOrder)
     }
 }

@@ -25,7 +25,7 @@ struct TripPlan: Encodable {
         guard !bookings.isEmpty else {
             return output.line("Nothing to do: the bookings are already \(goal.printable).")
         }
-        output.line(output.styled("\(verb) \(bookings.count.counted("booking"))\(trip.ofGroup):", .bold))
+        output.line(output.styled("\(verb) \(bookings.count.counted("booking"))\(trip.ofGroup)\(trip.soldBy):", .bold))
         let amounts = prices == nil ? ["PAID"] : ["PAID", "TODAY", "DIFFERENCE"]
         var table = Table(
             [.number("NUMBER"), .text("PASSENGER"), .text("FLIGHT"), .text("DEPARTURE")]

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloTime
 import CarameloHistory
 
@@ -29,7 +30,11 @@ extension BookedTrip {
         let output = Output.standard
         let paid = Installation.amount(confirmed.compactMap(\.outcome?.totalPrice).reduce(0, +))
         output.line(
-            output.styled("Trip\(ofGroup)", .bold) + ": \(confirmed.count.counted("confirmed booking")), \(paid)")
+            output.styled("Trip\(ofGroup)", .bold)
+                + ": \(confirmed.count.counted("confirmed booking")), \(paid)\(soldBy)")
+        if let outOfOrder {
+            output.line(output.styled("Warning: ", .yellow) + outOfOrder.warning(in: .english).printable)
+        }
         contacts.write(to: output, indent: 2)
         for leg in legs {
             output.line("\n" + heading(of: leg[0]))

@@ -46,6 +46,12 @@ extension English: TripWording {
         }
     }
 
+    func warning(outOfOrder conflicts: [FlightConflict]) -> String {
+        let list = conflicts.map { "flight \($0.later) departs before flight \($0.earlier) arrives" }
+        return "Your flights do not fit together: \(list.joined(separator: "; ")). "
+            + "Please contact us to change one of these flights."
+    }
+
     var withPet: String { "with a pet" }
 
     func flight(_ booking: BookingOutcome, departing: String?) -> String {

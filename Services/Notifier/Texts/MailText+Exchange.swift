@@ -19,7 +19,7 @@ extension MailText {
         }
         var sentences = moves.map {
             wording.move(
-                of: names($0.map(\.new)), from: flight($0[0].old), to: wording.flight($0[0].new, departing: nil))
+                of: names($0.map(\.new)), from: wording.flight($0[0].old, departing: nil), to: flight($0[0].new))
         }
         sentences += pets.map {
             wording.pet(

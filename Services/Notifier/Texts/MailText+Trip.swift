@@ -26,6 +26,9 @@ extension MailText {
             warning = warnings.isEmpty ? nil : warnings.joined(separator: " ")
             subject = (warnings.isEmpty ? "" : wording.earlierMark + " ") + Self.subject(of: members, wording).onOneLine
         }
+        if !trip.rest.conflicts.isEmpty {
+            warning = (wording.warning(outOfOrder: trip.rest.conflicts) + (warning.map { " " + $0 } ?? "")).onOneLine
+        }
         // Like a resent booking, a remaining booking is shown without former values.
         let remaining = trip.rest.upcoming.map {
             Notification(id: trip.id, kind: .resent, occurredAt: trip.occurredAt, booking: $0)

@@ -55,6 +55,12 @@ extension Spanish: TripWording {
         }
     }
 
+    func warning(outOfOrder conflicts: [FlightConflict]) -> String {
+        let list = conflicts.map { "el vuelo \($0.later) sale antes de que llegue el vuelo \($0.earlier)" }
+        return "Sus vuelos no son compatibles: \(list.joined(separator: "; ")). "
+            + "Comuníquese con nosotros para cambiar uno de estos vuelos."
+    }
+
     var withPet: String { "con mascota" }
 
     func flight(_ booking: BookingOutcome, departing: String?) -> String {

@@ -48,6 +48,8 @@ protocol TripWording {
     /// - Returns: nil if the singular also fits several bookings.
     func sentence(_ news: News, _ first: BookingOutcome, count: Int) -> String?
     func heading(_ heading: TripHeading) -> String
+    /// Asks the passenger to get in touch, because the flights can no longer be taken in their order.
+    func warning(outOfOrder conflicts: [FlightConflict]) -> String
 
     /// Follows a passenger's name.
     var withPet: String { get }

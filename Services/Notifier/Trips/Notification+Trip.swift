@@ -83,4 +83,6 @@ struct TripRest: Sendable {
     var upcoming: [BookingOutcome] = []
     /// Whether other bookings are not priced yet.
     var hasPending = false
+    /// The flights that the passengers can no longer take in their order.
+    var conflicts: [FlightConflict] = []
 }

@@ -19,6 +19,7 @@ extension Notifications {
         }
         var members: [Notification] = []
         var rest = TripRest(hasPending: view.members.contains(where: \.isPending))
+        rest.conflicts = FlightConflict.listed(view.members.compactMap(\.outOfOrder)) ?? []
         for (member, booking) in bookings {
             let hasNews = requestIDs.contains(member.requestID)
             if hasNews, let part = part(of: member, booking, for: event, delivery, at: view.askedAt) {

@@ -55,6 +55,12 @@ extension Pages {
                     table.html
                 }
             }
+            if !table.outOfOrder.isEmpty {
+                tag("section") {
+                    tag("h2") { visit.say("Whom to phone: flights out of order", "A quién llamar: vuelos en desorden") }
+                    table.outOfOrderHTML
+                }
+            }
             changes
         }
     }

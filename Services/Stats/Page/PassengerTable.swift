@@ -1,5 +1,6 @@
 import CarameloClient
 import CarameloContract
+import CarameloHistory
 import CarameloLanguages
 import CarameloLedger
 import CarameloWebPages
@@ -7,7 +8,9 @@ import CarameloWorkbook
 
 /// The passengers of a flight, on the page and as a file.
 struct PassengerTable {
-    private(set) var passengers: [Passenger] = []
+    private(set) var passengers: [Passenger]
+    /// The passengers whose flights are out of order.
+    let outOfOrder: [Passenger]
     private let flightID: String
     private let lostSeat: Bool
     private let visit: Visit
@@ -21,11 +24,9 @@ struct PassengerTable {
         self.visit = visit
         var query = PassengersQuery(flightID: flightID)
         query.lostSeat = lostSeat ? true : nil
-        repeat {
-            guard let page = await queries.read(query) else { return nil }
-            passengers += page.passengers
-            query.after = page.next
-        } while query.after != nil
+        guard let all = await queries.passengers(query), let others = await queries.passengersOutOfOrder(of: flightID)
+        else { return nil }
+        (passengers, outOfOrder) = (all, others)
         if lostSeat { return }
         let named = passengers.map { (name: Text.folded($0.passengerName), passenger: $0) }
         passengers = named.sorted { $0.name < $1.name }.map(\.passenger)
@@ -45,13 +46,28 @@ struct PassengerTable {
         }
     }
 
+    /// The passengers whose flights are out of order, with the same conflict in one table.
+    @HTMLBuilder var outOfOrderHTML: HTML {
+        let byConflict = Dictionary(grouping: outOfOrder) { ($0.outOfOrder ?? []).warning(in: visit.language) }
+        for (warning, passengers) in byConflict.sorted(by: { $0.key < $1.key }) {
+            tag("p", ["class": "alert"]) { warning }
+            peopleTable(headings) { for passenger in passengers { row(passenger, [:]) } }
+        }
+        if lostSeat, passengers.isEmpty { download.buttons }
+    }
+
+    /// The gate's list, or the list of all passengers to call. The latter has a note if a passenger still has a seat.
     var download: PageTable {
-        let rows: [[Spreadsheet.Cell]] = passengers.map { passenger in
-            [
+        let hasNotes = lostSeat && !outOfOrder.isEmpty
+        let headings = headings + (hasNotes ? [visit.say("Note", "Nota")] : [])
+        let rows: [[Spreadsheet.Cell]] = (passengers + (hasNotes ? outOfOrder : [])).map { passenger in
+            let note: [Spreadsheet.Cell] =
+                hasNotes ? [.text(passenger.outOfOrder?.warning(in: visit.language) ?? "")] : []
+            return [
                 .text(passenger.passengerName), .number(passenger.passengerAge),
                 .text(passenger.hasPet ? visit.say("yes", "sí") : ""), .text(passenger.groupID ?? ""),
                 .number(passenger.bookingNumber), .text(passenger.email), .text(passenger.phone ?? ""),
-            ]
+            ] + note
         }
         return PageTable(
             sheet: Spreadsheet(title: flightID, headings: headings, rows: rows), path: "/flights",

@@ -70,6 +70,9 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
         public package(set) var rawReason: String?
         /// The price that differs from the request's `expected_total`; only with the reason `price_changed`.
         public package(set) var currentTotal: Int?
+        /// What is wrong with the request; only with the reason `invalid_request`. If the problems of all lines exceed
+        /// the size of a message, the last lines have none, and `query.booking` returns them.
+        public package(set) var problems: [Problem]?
         /// ``rawReason`` as a case; nil if it is absent or unknown.
         public var reason: BookingOutcome.Reason? { rawReason.flatMap(BookingOutcome.Reason.init) }
 
@@ -88,6 +91,7 @@ public struct GroupAnswer: Codable, Sendable, Equatable {
             case totalPrice = "total_price"
             case rawReason = "reason"
             case currentTotal = "current_total"
+            case problems
         }
     }
 

@@ -56,6 +56,9 @@ public struct PassengersQuery: TableMessage {
     public var after: String?
     /// Whether to list instead those whose bookings ended because the flight was cancelled.
     public var lostSeat: Bool?
+    /// Whether to list only those whose flights are out of order. For a cancelled flight, these are among the passengers
+    /// who were moved to other flights. A page may be empty although further pages follow.
+    public var outOfOrder: Bool?
 
     /// A query without fields.
     public init() {}
@@ -71,6 +74,7 @@ public struct PassengersQuery: TableMessage {
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
         MessageField("after", \Self.after, Rules.page),
         MessageField("lost_seat", \Self.lostSeat, Rules.flag),
+        MessageField("out_of_order", \Self.outOfOrder, Rules.flag),
     ]
 }
 
@@ -96,6 +100,8 @@ public struct Passenger: Codable, Sendable, Equatable {
     public var phone: String?
     /// What the booking has cost, in minor units; absent unless it was confirmed.
     public var totalPrice: Int?
+    /// The flights that the passenger can no longer take in their order; only if the query asks for `out_of_order`.
+    public var outOfOrder: [FlightConflict]?
 
     /// A passenger as it is now.
     public init(
@@ -121,6 +127,7 @@ public struct Passenger: Codable, Sendable, Equatable {
         case hasPet = "has_pet"
         case groupID = "group_id"
         case publisher, phone
+        case outOfOrder = "out_of_order"
         case totalPrice = "total_price"
     }
 }

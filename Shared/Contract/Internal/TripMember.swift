@@ -42,6 +42,8 @@ package struct TripMember: Codable, Sendable, Equatable {
     package var version: String?
     /// Nil if the transaction has not affected the booking.
     package var news: News?
+    /// The first conflict between the booking's flight and another flight of its passenger.
+    package var outOfOrder: FlightConflict?
 
     package init(requestID: String, state: State) {
         self.requestID = requestID
@@ -51,6 +53,7 @@ package struct TripMember: Codable, Sendable, Equatable {
     private enum CodingKeys: String, CodingKey {
         case requestID = "request_id"
         case state, version, news
+        case outOfOrder = "out_of_order"
     }
 }
 

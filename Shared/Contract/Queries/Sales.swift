@@ -81,6 +81,10 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
     public var reason: String?
     /// In the refund of an exchange: the `request_id` of the new booking.
     public var replacedBy: String?
+    /// Who made the sale or the cancellation, as in the booking's history. A publisher sees only its own name.
+    public var by: String?
+    /// True in a sale that another system has made, and `booking.record` has brought in; otherwise absent.
+    public var recorded: Bool?
 
     /// Whether the row is one half of an exchange. Its refund is credited to the new booking, and not paid back.
     public var isExchange: Bool { replaces != nil || replacedBy != nil }
@@ -116,7 +120,7 @@ public struct LedgerEntry: Codable, Sendable, Equatable {
         case origin
         case departsAt = "departs_at"
         case originTimeZone = "origin_time_zone"
-        case replaces, reason
+        case replaces, reason, by, recorded
         case replacedBy = "replaced_by"
     }
 }

@@ -8,6 +8,8 @@ public struct TripQuery: TableMessage {
     public var bookingNumber: Int?
     /// ``TripBookings/next`` of the previous page; nil for the first page.
     public var after: String?
+    /// Asks for ``TripBookings/hasNumericIDs``.
+    package var withNumericIDs: Bool?
 
     /// A query without fields.
     public init() {}
@@ -27,6 +29,7 @@ public struct TripQuery: TableMessage {
         MessageField("request_id", \Self.requestID, Rules.requestID),
         MessageField("booking_number", \Self.bookingNumber, .integer(1...Contract.maxPosition)),
         MessageField("after", \Self.after, Rules.page),
+        MessageField("with_numeric_ids", \Self.withNumericIDs, Rules.flag),
     ]
 
     /// Reads a body, which must name one trip.
@@ -50,6 +53,10 @@ public struct TripBookings: Codable, Sendable, Equatable {
     public let bookings: [BookingStatus]
     /// Asks for the next page, as `after`; absent on the last page.
     public let next: String?
+    /// The flights that a passenger can no longer take in their order; absent if there are none. Each page has all.
+    public package(set) var outOfOrder: [FlightConflict]?
+    /// Whether any request id of the installation consists of digits, and so can be mistaken for a booking's number.
+    package var hasNumericIDs: Bool?
 
     /// A page.
     public init(groupID: String?, bookings: [BookingStatus], next: String?) {
@@ -61,5 +68,15 @@ public struct TripBookings: Codable, Sendable, Equatable {
     private enum CodingKeys: String, CodingKey {
         case groupID = "group_id"
         case bookings, next
+        case outOfOrder = "out_of_order"
+        case hasNumericIDs = "has_numeric_ids"
+    }
+
+    /// This page, preceded by the bookings of the earlier pages.
+    package func following(_ earlier: [BookingStatus]) -> TripBookings {
+        var trip = TripBookings(groupID: groupID, bookings: earlier + bookings, next: next)
+        trip.outOfOrder = outOfOrder
+        trip.hasNumericIDs = hasNumericIDs
+        return trip
     }
 }

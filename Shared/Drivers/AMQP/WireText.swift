@@ -33,6 +33,12 @@ enum WireText {
         }
     }
 
+    /// Stores U+0000 in the same way.
+    fileprivate static func escapingZero(_ text: String) -> String {
+        guard text.utf8.contains(0), let escaped = Unicode.Scalar(first) else { return text }
+        return String(String.UnicodeScalarView(text.unicodeScalars.map { $0.value == 0 ? escaped : $0 }))
+    }
+
     /// The original bytes of a text that was not UTF-8; `nil` for nearly all.
     static func bytes(_ text: String) -> [UInt8]? {
         var text = text
@@ -41,4 +47,9 @@ enum WireText {
             scalar.value >= first ? [UInt8(truncatingIfNeeded: scalar.value)] : Array(String(scalar).utf8)
         }
     }
+}
+
+extension String {
+    /// A property without U+0000, which PostgreSQL cannot store. The result is published as the same bytes.
+    package var asStorableProperty: String { WireText.escapingZero(self) }
 }

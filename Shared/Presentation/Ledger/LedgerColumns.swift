@@ -45,13 +45,14 @@ package struct LedgerColumns: Sendable {
         let amounts = LedgerAmount.allCases.map { $0.heading(currency, in: language) }
         let links = [
             Phrase("Reason", "Motivo"), Phrase("Replaces", "Reemplaza a"), Phrase("Replaced by", "Reemplazada por"),
+            Phrase("By", "Por"),
         ]
         return columns.map { $0.heading(in: language) } + amounts + links.map { $0(in: language) }
     }
 
     package func row(_ entry: LedgerEntry) -> [Spreadsheet.Cell] {
         let amounts = LedgerAmount.allCases.map { Spreadsheet.Cell.amount($0.value(in: entry)) }
-        let links = [entry.cause.map { $0(in: language) }, entry.replaces, entry.replacedBy]
+        let links = [entry.cause.map { $0(in: language) }, entry.replaces, entry.replacedBy, entry.by]
         return columns.map { $0.cell(entry) } + amounts + links.map { Spreadsheet.Cell.text($0 ?? "") }
     }
 }
@@ -92,6 +93,7 @@ extension LedgerEntry {
     /// Why the row exists; nil for an ordinary sale.
     package var cause: Phrase? {
         if isExchange { return Phrase("exchange", "cambio") }
+        if recorded == true { return Phrase("imported history", "historial importado") }
         if reason == BookingOutcome.Reason.flightCancelled.rawValue {
             return Phrase("flight cancelled", "vuelo cancelado")
         }

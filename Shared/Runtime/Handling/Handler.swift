@@ -70,7 +70,7 @@ package struct Handler: Sendable {
             var verdicts = valid.isEmpty ? [] : try await handle(valid)[...]
             for index in verdicts.indices.prefix(valid.count) where !valid[index].ignored.isEmpty {
                 IgnoredFields.count(valid[index].ignored, in: typed.route.key)
-                if typed.route.kind == .command { verdicts[index] = verdicts[index].ignoring(valid[index].ignored) }
+                verdicts[index] = verdicts[index].ignoring(valid[index].ignored, in: typed.route.kind)
             }
             return refusals.map { $0 ?? verdicts.popFirst() ?? .unhandled }
         }

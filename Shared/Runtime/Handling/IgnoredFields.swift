@@ -19,21 +19,24 @@ package enum IgnoredFields {
 }
 
 extension Verdict {
-    /// The same verdict with `ignored` in its reply `{"ok": true}`. Such replies have many types, so their JSON is
-    /// edited.
-    func ignoring(_ names: [String]) -> Verdict {
+    /// The same verdict with `ignored` in a command's reply `{"ok": true}`, or in a query's answer. Such replies have many
+    /// types, so their JSON is edited.
+    func ignoring(_ names: [String], in kind: Route.Kind) -> Verdict {
         guard !names.isEmpty, case .done(let messages, let replies) = self else { return self }
-        return .done(messages, replies: replies.map { $0.ignoring(names) })
+        return .done(messages, replies: replies.map { $0.ignoring(names, isAnswer: kind == .query) })
     }
 }
 
 extension Reply {
-    fileprivate func ignoring(_ names: [String]) -> Reply {
-        guard let object = try? JSON.object(body), object["ok"]?.bool == true, var draft = try? JSON.Draft(body) else {
-            return self
-        }
+    fileprivate func ignoring(_ names: [String], isAnswer: Bool) -> Reply {
+        guard let object = try? JSON.object(body, limit: .max), object["ok"]?.bool ?? isAnswer,
+            var draft = try? JSON.Draft(body)
+        else { return self }
         let earlier = object["ignored"]?.array?.compactMap(\.string) ?? []
         draft.set("ignored", to: JSON.encode(UnknownFields.listed(earlier + names)))
-        return Reply(to: address, correlationID: correlationID, traceparent: traceparent, type: type, body: draft.body)
+        let edited = draft.body
+        // An answer that fills a whole message must stay readable.
+        if edited.count > Contract.maximumBodySize, body.count <= Contract.maximumBodySize { return self }
+        return Reply(to: address, correlationID: correlationID, traceparent: traceparent, type: type, body: edited)
     }
 }

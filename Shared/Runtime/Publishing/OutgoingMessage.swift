@@ -106,14 +106,14 @@ extension OutgoingMessage {
     ///   - routingKey: its routing key on the main exchange, and its type.
     ///   - contents: its body.
     ///   - cause: the message that led to it, if any.
-    ///   - replyTo: the queue for a reply, if one is wanted.
+    ///   - replyTo: the address for a reply, if one is wanted.
     package static func between(
-        services routingKey: String, _ contents: some Encodable, causedBy cause: Delivery?, replyTo: String? = nil
+        services routingKey: String, _ contents: some Encodable, causedBy cause: Delivery?, replyTo: ReplyAddress? = nil
     ) -> OutgoingMessage {
         var message = AMQPMessage(
             json: JSON.encode(contents), type: routingKey, id: MessageID.random(), time: Timestamp.now.unixSeconds)
-        message.correlationID = cause?.message.correlationID
-        message.replyTo = replyTo
+        message.correlationID = replyTo?.correlationID ?? cause?.message.correlationID
+        message.replyTo = replyTo?.replyTo
         message.headers["traceparent"] = cause?.traceparent
         return OutgoingMessage(to: Exchange.main, routingKey: routingKey, message: message)
     }

@@ -20,20 +20,17 @@ package struct Reply: Sendable {
     }
 
     /// The same for a body that is already encoded, or that is encoded only if there is a `reply_to`.
-    static func to(
+    package static func to(
         _ query: Delivery, json: @autoclosure () -> [UInt8], refusal: String? = nil, asked: String? = nil
     ) -> [Reply] {
-        guard let address = query.message.replyTo, !address.isEmpty else { return [] }
+        guard let address = ReplyAddress(query) else { return [] }
         // Publishers ask by keys with their name.
         let type = asked ?? RouteTable.find(query.routingKey)?.route.key ?? query.routingKey
-        var reply = Reply(
-            to: address, correlationID: query.message.correlationID, traceparent: query.traceparent,
-            type: type + ".answer", body: json())
+        var reply = address.reply(type: type + ".answer", body: json(), causedBy: query)
         reply.refusal = refusal
         return [reply]
     }
 
-    /// A reply to a stored reply address.
     package init(
         to address: String, correlationID: String?, traceparent: AMQPValue? = nil, type: String, body: [UInt8]
     ) {

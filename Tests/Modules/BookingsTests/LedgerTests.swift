@@ -36,10 +36,11 @@ import Testing
             rows: [columns.row(try entry(.refund, flight: "=1+1", publisher: "-shop"))])
         let lines = lines(sheet.file(.csv(hasDecimalCommas: true, hasByteOrderMark: false)))
         #expect(
-            lines[0].hasPrefix("Fecha;Hora;") && lines[0].hasSuffix(";Total (COP);Motivo;Reemplaza a;Reemplazada por"))
+            lines[0].hasPrefix("Fecha;Hora;")
+                && lines[0].hasSuffix(";Total (COP);Motivo;Reemplaza a;Reemplazada por;Por"))
         #expect(
             lines[1] == "2026-11-30;21:30:05;UTC−5;reembolso;7;r-7;;'-shop;'=1+1;Pasto;Cali;2027-02-01;07:00;"
-                + "-100,00;-10,00;-5,50;-20,00;-115,50;cancelación;;")
+                + "-100,00;-10,00;-5,50;-20,00;-115,50;cancelación;;;")
     }
 
     @Test func sumsEachGroupingOverSeveralPages() throws {

@@ -74,7 +74,7 @@ struct ReceptionTests {
         #expect(try RouteTable.route(of: .replay).received(dryRun).ignored.isEmpty)
     }
 
-    @Test("a command's ok names them, a refusal and a query's answer don't")
+    @Test("a command's ok and a query's answer name them, and a refusal doesn't")
     func replies() async throws {
         let handlers = [
             Handler(\.bookingCancel) { received in
@@ -87,7 +87,7 @@ struct ReceptionTests {
         }
         let verdicts = try await Router(handlers: handlers, store: nil, storedKeys: [], logins: nil).handle(batch)
         let replies = try verdicts.map { try $0.answer(as: CommandReply.self) }
-        #expect(replies.map(\.ignored) == [["at", "why"], nil, nil])
+        #expect(replies.map(\.ignored) == [["at", "why"], nil, ["at", "why"]])
     }
 
     @Test("only names of our own fields become labels")

@@ -101,7 +101,7 @@ extension CommandResult {
             replies += Reply.to(delivery, exchange)
         }
         if let erasure {
-            let replyTo = delivery.message.replyTo
+            let replyTo = ReplyAddress(delivery)
             messages.append(
                 .between(services: RoutingKey.customerForgotten, erasure, causedBy: delivery, replyTo: replyTo))
         }

@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloPostgres
+import CarameloRuntime
 import Logging
 import Metrics
 

@@ -8,6 +8,31 @@ extension TripLeg {
     }
 }
 
+extension Trip {
+    /// The bookings whose passenger can no longer take the flights in the order in which they were sold, whatever has
+    /// caused that. Each conflict is listed for the bookings on both of its flights.
+    var conflicts: [(booking: Booking, flights: FlightConflict)] {
+        let named = seated.filter { $0.passengerName != nil }
+        let passengers = Dictionary(grouping: named) { $0.passengerName.map(Text.folded) }
+        return passengers.values.flatMap { bookings in
+            let seats = bookings.compactMap { booking -> TripLeg.Seat? in
+                TripLeg(booking).map { (nil, $0, soldDeparture(of: booking) ?? $0.departsAt, true) }
+            }
+            return TripLeg.outOfOrder(seats).flatMap { earlier, later in
+                let flights = FlightConflict(earlier: earlier.flightID, later: later.flightID)
+                return bookings.filter { [flights.earlier, flights.later].contains($0.flightID) }.map { ($0, flights) }
+            }
+        }
+    }
+
+    /// The conflicts of the bookings that have any, by booking number.
+    var conflictsByNumber: [Int: [FlightConflict]] {
+        Dictionary(grouping: conflicts, by: \.booking.number).compactMapValues {
+            FlightConflict.listed($0.map(\.flights))
+        }
+    }
+}
+
 extension BrokenTrip {
     /// A trip with other flights breaks if it loses a flight, or if its flights can no longer be taken in the order in
     /// which they were sold.

@@ -3,13 +3,25 @@ import CarameloPostgres
 
 extension GroupAnswer {
     init(_ groupID: String, _ bookings: [StoredBooking], ignoring names: [String]) {
-        self.init(groupID: groupID, bookings: bookings.map(Line.init))
+        self.init(groupID: groupID, bookings: Line.all(of: bookings))
         if !names.isEmpty { ignored = UnknownFields.listed(names) }
     }
 }
 
 extension GroupAnswer.Line {
-    fileprivate init(_ booking: StoredBooking) {
+    /// A line for each booking, with as many of the problems as fit a message.
+    fileprivate static func all(of bookings: [StoredBooking]) -> [Self] {
+        var lines = bookings.map(Self.init)
+        let problems = bookings.map { $0.request.problems.flatMap(StoredProblems.read) ?? [] }
+        if problems.allSatisfy(\.isEmpty) { return lines }
+        let fitting = Page.count(of: problems, size: Page.size - JSON.encode(lines).count)
+        for index in lines.indices.prefix(fitting) where !problems[index].isEmpty {
+            lines[index].problems = problems[index]
+        }
+        return lines
+    }
+
+    private init(_ booking: StoredBooking) {
         self.init(
             requestID: booking.requestID, status: booking.status.line, totalPrice: booking.settlement?.totalPrice,
             reason: nil)
@@ -27,7 +39,7 @@ extension PostgresConnection {
     ) throws(PostgresError) -> ExchangeAnswer {
         let trip = try trips(of: bookings.map(\.booking)).values.first
         return ExchangeAnswer(
-            groupID: groupID, bookings: bookings.map(GroupAnswer.Line.init),
+            groupID: groupID, bookings: GroupAnswer.Line.all(of: bookings),
             brokenTrip: trip.flatMap { BrokenTrip($0, afterMoving: Set(bookings.map(\.requestID))) }, ignored: names)
     }
 }

@@ -21,8 +21,8 @@ extension PostgresConnection {
         try run(
             """
             INSERT INTO group_askers (group_id, reply_to, correlation_id, ignored)
-            SELECT * FROM unnest(\(waiting.map(\.groupID))::text[], \(waiting.map(\.address.replyTo))::text[],
-                \(waiting.map(\.address.correlationID))::text[], \(ignored)::text[])
+            SELECT * FROM unnest(\(waiting.map(\.groupID))::text[], \(waiting.map(\.address.storedReplyTo))::text[],
+                \(waiting.map(\.address.storedCorrelationID))::text[], \(ignored)::text[])
             ON CONFLICT DO NOTHING
             """)
     }

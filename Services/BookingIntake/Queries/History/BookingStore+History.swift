@@ -30,13 +30,14 @@ extension PostgresConnection {
     fileprivate func history(of booking: StoredBooking, limit: Int) throws(PostgresError) -> StoredHistory {
         let row = try run(
             """
-            SELECT cancelled_by, erased_by, (
+            SELECT \(.requestAuthor(of: "b")) AS requested_by, cancelled_by, erased_by, (
                 SELECT (date_part('epoch', written_at) * 1000)::bigint FROM comments WHERE booking_number = b.number
             ) AS commented_ms
             FROM bookings b WHERE number = \(booking.number)
             """)[0]
         return StoredHistory(
-            booking: booking, cancelledBy: try row.optionalString("cancelled_by"),
+            booking: booking, requestedBy: try row.optionalString("requested_by"),
+            cancelledBy: try row.optionalString("cancelled_by"),
             erasedBy: try row.optionalString("erased_by"), commentedAt: try row.optionalTime("commented_ms"),
             changes: try changes(of: booking, limit: limit), mails: try mails(of: booking, limit: limit))
     }

@@ -31,11 +31,10 @@ extension HistoryStep {
         return step
     }
 
-    /// What a publisher sees: no author but itself, because the others are logins of the broker.
+    /// The step as a publisher may see it.
     func shown(to publisher: String?) -> HistoryStep {
-        guard let publisher, by != publisher, by != AuthorName.unverified(publisher) else { return self }
         var step = self
-        step.by = nil
+        step.by = AuthorName.shown(by, to: publisher)
         return step
     }
 }

@@ -11,6 +11,7 @@ struct StoredHistory: Sendable {
     }
 
     let booking: StoredBooking
+    let requestedBy: String?
     let cancelledBy: String?
     let erasedBy: String?
     let commentedAt: Timestamp?
@@ -43,7 +44,7 @@ struct StoredHistory: Sendable {
     }
 
     private var request: HistoryStep {
-        var step = HistoryStep(.requested, at: booking.request.acceptedAt, by: booking.publisher)
+        var step = HistoryStep(.requested, at: booking.request.acceptedAt, by: requestedBy)
         var details = original
         details.flightID = flight(before: changes)
         step.after = details.orNil

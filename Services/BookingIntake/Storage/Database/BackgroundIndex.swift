@@ -2,13 +2,14 @@ import CarameloConnections
 import CarameloPostgres
 import CarameloRuntime
 
-/// An index of the table `bookings`. Building one takes long with a large table, so an existing database gets it in
-/// the background and not in a migration.
+/// An index of a large table. Building such an index takes long, so an existing database gets it in the background and
+/// not in a migration.
 struct BackgroundIndex: Sendable {
     /// Its name in logs and metrics.
     let title: String
     let name: PostgresStatement
-    /// What follows `ON bookings`.
+    var table: PostgresStatement = "bookings"
+    /// What follows the table's name.
     let columns: PostgresStatement
 
     /// Finds the bookings of a flight. Until it is built, commands and queries about flights are slow.
@@ -25,29 +26,38 @@ struct BackgroundIndex: Sendable {
     static let refunds = BackgroundIndex(
         title: "index of refunds", name: "bookings_by_refund",
         columns: "(cancelled_at, number) WHERE cancelled_at IS NOT NULL")
-    static let all = [flights, addresses, sales, refunds]
+    /// Tells whether any request id consists of digits. Until it is built, that check can read the whole table.
+    static let numericIDs = BackgroundIndex(
+        title: "index of numeric ids", name: "bookings_with_numeric_ids", columns: "(number) WHERE \(.hasNumericID)")
+    /// Finds the bookings that were moved off a cancelled flight. Until it is built, that search reads all changes.
+    static let rebookings = BackgroundIndex(
+        title: "index of rebookings", name: "changes_of_cancelled_flights", table: "booking_changes",
+        columns: "((\(.formerFlight)), booking_number) WHERE reason = 'flight_cancelled'")
+    static let all = [flights, addresses, sales, refunds, numericIDs, rebookings]
 
     /// For a new database, within its migration. Replicas that start together would deadlock over a concurrent build.
-    var creation: PostgresStatement { "CREATE INDEX \(name) ON bookings \(columns)" }
+    var creation: PostgresStatement { "CREATE INDEX \(name) ON \(table) \(columns)" }
 
     /// Selects `indisvalid`, if the index exists.
     var validity: PostgresStatement { "SELECT indisvalid FROM pg_index WHERE indexrelid = to_regclass('\(name)')" }
 
-    private static let buildsInProgress: PostgresStatement = """
-        SELECT 1 FROM pg_stat_progress_create_index
-        WHERE datname = current_database() AND relid = to_regclass('bookings')
+    private var buildsInProgress: PostgresStatement {
         """
+        SELECT 1 FROM pg_stat_progress_create_index
+        WHERE datname = current_database() AND relid = to_regclass('\(table)')
+        """
+    }
 
     /// Only `indisvalid` shows success. Two concurrent builds can deadlock, and `IF NOT EXISTS` then accepts the
     /// invalid index that is left.
     fileprivate func build(on connection: PostgresConnection) async throws {
         while true {
             // An index is also invalid while another replica builds it.
-            while try await !connection.run(Self.buildsInProgress).isEmpty { try await Task.sleep(for: .seconds(5)) }
+            while try await !connection.run(buildsInProgress).isEmpty { try await Task.sleep(for: .seconds(5)) }
             let found = try await connection.run(validity)
             if try found.first?.bool("indisvalid") == true { return }
             if !found.isEmpty { try await connection.run("DROP INDEX CONCURRENTLY IF EXISTS \(name)") }
-            try await connection.run("CREATE INDEX CONCURRENTLY IF NOT EXISTS \(name) ON bookings \(columns)")
+            try await connection.run("CREATE INDEX CONCURRENTLY IF NOT EXISTS \(name) ON \(table) \(columns)")
             // Replicas that have collided must not try again at the same moment.
             try await Task.sleep(for: .milliseconds(.random(in: 0...500)))
         }

@@ -11,8 +11,7 @@ extension QueryClient {
         var trip: TripBookings?
         for _ in 0..<Self.maxTripPages {
             guard let page = await read(query) else { return nil }
-            trip = TripBookings(
-                groupID: page.groupID, bookings: (trip?.bookings ?? []) + page.bookings, next: page.next)
+            trip = page.following(trip?.bookings ?? [])
             guard let next = page.next else { break }
             query.after = next
         }

@@ -14,6 +14,7 @@ struct TripView {
     let visit: Visit
 
     @HTMLBuilder var html: HTML {
+        if let conflicts = trip.outOfOrder { tag("p", ["class": "alert"]) { conflicts.warning(in: visit.language) } }
         for leg in legs {
             tag("h3") { heading(of: leg.first?.outcome) }
             peopleTable(headings, style: "trip") { for booking in leg { row(booking) } }
@@ -31,6 +32,7 @@ struct TripView {
 
     private var totals: HTML {
         tag("dl", ["class": "facts"]) {
+            fact(visit.say("Sold by", "Vendido por"), outcomes.compactMap(\.publisher).first)
             fact(visit.say("Trip total", "Total del viaje"), total(of: .confirmed))
             if outcomes.contains(where: { $0.standing == .cancelled }) {
                 fact(visit.say("Cancelled", "Cancelado"), total(of: .cancelled))

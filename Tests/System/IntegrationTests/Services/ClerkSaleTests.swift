@@ -42,6 +42,64 @@ struct ClerkSaleTests {
         }
     }
 
+    @Test("a return trip's total is shown before the sale, and can be required")
+    func total() async throws {
+        try await withFlights { system in
+            let sale = "\(family) --flight OUT --flight BACK"
+            let plan = try await system.command("\(sale) --dry-run")
+            #expect(plan.contains(/Total +COP 400,000/) && plan.contains("Nothing was sent"), "\(plan)")
+            #expect(try await system.command("\(sale) --dry-run --json").contains(#""total":40000000"#))
+            let asked = try await system.onTerminal(sale, typing: "n\n", status: 1)
+            #expect(asked.contains(/(?s)400,000.*\[y\/N\]/), "\(asked)")
+            #expect(try await system.command("\(sale) --expected-total 200000", status: 1).contains("400,000"))
+            #expect(try await system.bookings("true") == 0)
+            #expect(try await system.command("\(sale) --expected-total 400000").contains("sold by bookings"))
+            #expect(try await system.bookings("promised_total = 10000000") == 4)
+        }
+    }
+
+    @Test("a trip whose flights are out of order is named wherever it is shown")
+    func outOfOrder() async throws {
+        try await withFlights { system in
+            try await system.command("\(family) --flight OUT --flight BACK --id f")
+            try await system.command(
+                "flight schedule LATE --origin Leticia --destination Cali --seats 5 --departs 2099-12-09T10:00")
+            try await system.command("flight cancel OUT --move-to LATE --yes")
+            for line in [
+                "trip show f", "status f.1", "flight passengers OUT", "flight passengers BACK", "flight cancel OUT",
+            ] {
+                let shown = try await system.command("\(line) \(patient)")
+                #expect(shown.contains("BACK departs before LATE arrives"), "\(line): \(shown)")
+            }
+        }
+    }
+
+    @Test("in a script, digits are no number once any request id consists of digits")
+    func numericIDs() async throws {
+        try await withFlights { system in
+            try await system.command("\(family) --flight OUT --id f")
+            try await system.command("status 1")
+            try await system.command("request --name Li --age 30 --email li@example.com --flight OUT --id 9000")
+            for line in ["status 1", "cancel 1 --timeout 2", "change 1 --email x@example.com --timeout 2"] {
+                #expect(try await system.command(line, status: 2).contains("--by number"), "\(line)")
+            }
+            #expect(try await system.bookings("status = 'confirmed' AND email = 'm@example.com'") == 2)
+            #expect(try await system.command("status 1 --by number").contains("Marta"))
+        }
+    }
+
+    @Test("flight schedule keeps the spelling of an origin that stored flights have")
+    func origin() async throws {
+        try await withFlights { system in
+            let values = "--destination Cali --seats 5 --departs 2099-12-09T10:00:00Z --json"
+            let old = #"{"flight_id": "A", "origin": "Bogota", "destination": "Cali", "seats": 1, "#
+            #expect(try await system.ask("flight.schedule", old + #""departs_at": "2099-01-01T00:00:00Z"}"#).ok)
+            #expect(try await system.command("flight schedule B --origin Bogota \(values)").contains("is kept"))
+            try await system.command("flight schedule C --origin Medellin \(values)")
+            #expect(try await system.stored("SELECT count(*) FROM flights WHERE origin IN ('Bogota', 'Medellín')") == 3)
+        }
+    }
+
     @Test("a typing mistake is refused before the services can mail a rejection")
     func mistakes() async throws {
         try await withFlights { system in
@@ -77,15 +135,6 @@ struct ClerkSaleTests {
             try await system.command("cancel 2")
             try await system.command("status f.2", status: 1)
             try await system.command("status f.1")
-        }
-    }
-
-    @Test("a script whose request ids are numbers never reaches another booking by its number")
-    func numericIDs() async throws {
-        try await withFlights { system in
-            try await system.command("request --name Ana --age 30 --email a@example.com --flight OUT --id 7000")
-            try await system.command("cancel 1 --timeout 3", status: 2)
-            try await system.command("status 7000")
         }
     }
 

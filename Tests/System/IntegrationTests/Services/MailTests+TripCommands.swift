@@ -50,7 +50,9 @@ extension MailTests {
             #expect(entries.map { $0.value.contains("METHOD:CANCEL") } == [false, false, true, true])
 
             #expect(
-                exchanged[0].parts[0].text.contains(/(?s)flight NEW to Cali replaces .*New: Flight NEW.*Still booked/))
+                exchanged[0].parts[0].text.contains(
+                    /(?s)flight NEW to Cali on [^.]*January 2.* replaces flight OUT to Cali\..*New: Flight NEW.*Still booked/
+                ))
 
             let dog =
                 #"{"keep_fare": true, "requests": [\#(request("dog", "BACK", #", "replaces": "d", "has_pet": true"#))]}"#
@@ -66,6 +68,31 @@ extension MailTests {
 
             let lost = try await mails(after: "flight.cancel", #"{"flight_id": "NEW"}"#, about: ["new-a", "new-b"])
             #expect(lost.map { $0.parts[0].text.contains("no other upcoming flight") } == [true])
+        }
+    }
+
+    @Test(
+        "warn a passenger whose flights are out of order",
+        arguments: [("en", "flight BACK departs before flight OUT"), ("es", "el vuelo BACK sale antes de que llegue")])
+    func outOfOrder(language: String, warning: String) async throws {
+        let server = try MailServer()
+        defer { server.stop() }
+        let settings = environment(server).merging(["NOTIFY_LOCALE": language]) { $1 }
+        try await TestSystem.with(["booking-intake", "pricing", "notifier"], environment: settings) { system in
+            func schedule(_ flight: String, day: Int) async throws {
+                try await system.command(
+                    "flight schedule \(flight) --destination Cali --departs 2100-01-0\(day)T14:00:00Z --seats 9")
+            }
+            func warnings() throws -> Int { try server.report().mails.count { $0.parts[0].text.contains(warning) } }
+            try await schedule("OUT", day: 1)
+            try await schedule("BACK", day: 5)
+            try await system.command(
+                "request --name Ana --age 30 --email a@example.com --flight OUT --flight BACK --id g")
+            try await eventually("the confirmation") { try await mailCount("g.1", system) == 1 }
+            #expect(try warnings() == 0)
+            try await schedule("OUT", day: 8)
+            try await eventually("the mail about the delay") { try await mailCount("g.1", system) == 2 }
+            #expect(try warnings() == 1)
         }
     }
 

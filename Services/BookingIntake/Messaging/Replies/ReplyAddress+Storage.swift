@@ -3,30 +3,16 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// Where the sender of a pending request waits for the outcome. It is stored, because any replica may get the price.
-/// The tables are `askers` and, for groups, `group_askers`.
-struct ReplyAddress: Sendable {
-    let replyTo: String
+/// The address of a pending request is stored, because any replica may get the price. The tables are `askers` and, for
+/// groups, `group_askers`.
+extension ReplyAddress {
+    var storedReplyTo: String { replyTo.asStorableProperty }
     /// Empty for none.
-    let correlationID: String
-
-    /// Nil if the sender wants no reply, or if the address has U+0000, which PostgreSQL can't store.
-    init?(_ delivery: Delivery) {
-        guard let replyTo = delivery.message.replyTo, !replyTo.isEmpty else { return nil }
-        self.replyTo = replyTo
-        correlationID = delivery.message.correlationID ?? ""
-        if replyTo.utf8.contains(0) || correlationID.utf8.contains(0) { return nil }
-    }
+    var storedCorrelationID: String { correlationID?.asStorableProperty ?? "" }
 
     init(_ row: PostgresRow) throws(PostgresError) {
-        replyTo = try row.string("reply_to")
-        correlationID = try row.string("correlation_id")
-    }
-
-    func reply(type: String, body: [UInt8], causedBy delivery: Delivery) -> Reply {
-        Reply(
-            to: replyTo, correlationID: correlationID.isEmpty ? nil : correlationID,
-            traceparent: delivery.traceparent, type: type, body: body)
+        let id = try row.string("correlation_id")
+        self.init(replyTo: try row.string("reply_to"), correlationID: id.isEmpty ? nil : id)
     }
 }
 
@@ -40,8 +26,8 @@ extension PostgresConnection {
             """
             WITH inserted AS (
                 INSERT INTO askers (booking_number, reply_to, correlation_id)
-                SELECT * FROM unnest(\(numbers)::bigint[], \(addresses.map(\.replyTo))::text[],
-                    \(addresses.map(\.correlationID))::text[])
+                SELECT * FROM unnest(\(numbers)::bigint[], \(addresses.map(\.storedReplyTo))::text[],
+                    \(addresses.map(\.storedCorrelationID))::text[])
                 ORDER BY 1 ON CONFLICT DO NOTHING)
             UPDATE bookings SET has_askers = true WHERE number = ANY(\(numbers)::bigint[]) AND NOT has_askers
             """)

@@ -1,0 +1,24 @@
+import CarameloPostgres
+import CarameloRuntime
+
+extension PostgresStatement {
+    /// Who requested a booking. A replacement belongs to the trip's publisher, but was requested by the author of the
+    /// exchange, who has cancelled the replaced booking. The author of a rejected exchange is not stored.
+    /// - Parameter booking: the alias of a row with `replaces`, `request_id` and `publisher`.
+    static func requestAuthor(of booking: PostgresStatement) -> PostgresStatement {
+        """
+        CASE WHEN \(booking).replaces IS NULL THEN \(booking).publisher ELSE (
+            SELECT former.cancelled_by FROM bookings former
+            WHERE former.request_id = \(booking).replaces AND former.replaced_by = \(booking).request_id) END
+        """
+    }
+}
+
+extension AuthorName {
+    /// The author as a publisher may see it: nil unless it is that publisher, because the others are logins of the broker.
+    /// - Parameter publisher: nil for an operator, who sees every author.
+    static func shown(_ author: String?, to publisher: String?) -> String? {
+        guard let publisher else { return author }
+        return author == publisher || author == unverified(publisher) ? author : nil
+    }
+}

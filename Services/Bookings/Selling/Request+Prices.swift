@@ -1,0 +1,43 @@
+import CarameloClient
+import CarameloCommandLine
+import CarameloContract
+
+/// Shows the prices of a sale before it is sent.
+extension Request {
+    typealias Fields = [String: FieldValue]
+
+    /// Checks the expected total, and asks on a terminal.
+    /// - Returns: the requests with the prices at which they may be booked; nil for a dry run.
+    /// - Throws: status 1 if the answer is no.
+    func approve(_ requests: [Fields], expecting total: Int?, despite warnings: [String]) async throws -> [Fields]? {
+        // A quote does not know the prices of a hold.
+        let isQuotedTrip = flightIDs.count > 1 && hold == nil
+        let isAsked = isQuotedTrip && broker.isInteractive && !consent.yes
+        guard dryRun || isAsked || isQuotedTrip && total != nil else {
+            try consent.confirm("Book these flights?", despite: warnings, broker)
+            return requests
+        }
+        let plan = try await quote(requests)
+        if let total { try plan.require(total, isOfAll: isQuotedTrip) }
+        if dryRun, broker.json { Output.standard.line(JSON.encode(plan)) }
+        if dryRun || isAsked, !broker.json { plan.write() }
+        if dryRun {
+            Consent.warn(warnings)
+            if !broker.json { Output.standard.line("Nothing was sent, because this is a dry run.") }
+            return nil
+        }
+        try consent.confirm("Book these flights?", despite: warnings, always: true, broker)
+        return zip(requests, plan.bookings).map { $0.merging(["expected_total": .number($1.totalPrice)]) { $1 } }
+    }
+
+    private func quote(_ fields: [Fields]) async throws -> SalePlan {
+        let requests = fields.compactMap { try? BookingRequest.read(JSON.encode($0)).valid }
+        let queries = requests.map {
+            QuoteRequest(
+                destination: $0.destination, hasPet: $0.hasPet, hasPromotion: $0.hasPromotion, flightID: $0.flightID)
+        }
+        guard requests.count == fields.count, let quotes = try await queries.quotes(by: { try await broker.stored($0) })
+        else { throw TripProblem(code: .unavailable, message: "There is no price for the bookings. Nothing was sent.") }
+        return SalePlan(requests, quotes)
+    }
+}

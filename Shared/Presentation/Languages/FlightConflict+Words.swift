@@ -1,0 +1,16 @@
+import CarameloContract
+
+extension FlightConflict {
+    /// `CM2 departs before CM1 arrives`
+    package var phrase: Phrase {
+        Phrase("\(later) departs before \(earlier) arrives", "\(later) sale antes de que llegue \(earlier)")
+    }
+}
+
+extension [FlightConflict] {
+    /// A sentence for clerks.
+    package func warning(in language: Language) -> String {
+        let list = map { $0.phrase(in: language) }.joined(separator: "; ")
+        return Phrase("The flights are out of order: \(list).", "Los vuelos están en desorden: \(list).")(in: language)
+    }
+}

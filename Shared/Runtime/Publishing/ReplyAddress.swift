@@ -1,0 +1,28 @@
+import CarameloAMQP
+import CarameloContract
+
+/// Where the sender of a message waits for the reply, and the id by which the sender recognizes that reply.
+package struct ReplyAddress: Sendable {
+    package let replyTo: String
+    package let correlationID: String?
+
+    package init(replyTo: String, correlationID: String?) {
+        self.replyTo = replyTo
+        self.correlationID = correlationID
+    }
+
+    /// Nil if the sender wants no reply. A message without a correlation id is identified by its message id, as
+    /// RabbitMQ's request clients for AMQP 1.0 expect.
+    package init?(_ delivery: Delivery) {
+        let message = delivery.message
+        guard let replyTo = message.replyTo, !replyTo.isEmpty else { return nil }
+        // The message id of a forwarded query is not the sender's.
+        var isForwarded: Bool { RouteTable.find(delivery.routingKey)?.route.senders.isEmpty == true }
+        let usesMessageID = message.correlationID?.isEmpty != false && !isForwarded
+        self.init(replyTo: replyTo, correlationID: (usesMessageID ? message.messageID : nil) ?? message.correlationID)
+    }
+
+    package func reply(type: String, body: [UInt8], causedBy delivery: Delivery) -> Reply {
+        Reply(to: replyTo, correlationID: correlationID, traceparent: delivery.traceparent, type: type, body: body)
+    }
+}
