@@ -11,6 +11,8 @@ import Synchronization
 /// Commands and queries carry the login as `user_id`. With a publisher's login they cover only that publisher's
 /// bookings; see ``publisher()``.
 public final class BookingClient: Sendable {
+    private typealias Observer = @Sendable (ConnectionEvent) -> Void
+
     /// RabbitMQ's direct reply-to: replies arrive on the channel that sent the query.
     private static let replyTo = "amq.rabbitmq.reply-to"
 
@@ -42,9 +44,7 @@ public final class BookingClient: Sendable {
     /// - Parameter isService: whether the client belongs to one of our services, whose login is never a publisher's.
     private init(
         addresses: [AMQPAddress], name: String, isService: Bool,
-        makeConnection: (sending PublishingRole, @escaping @Sendable (ConnectionEvent) -> Void) -> BrokerConnection<
-            PublishingRole
-        >
+        makeConnection: (sending PublishingRole, @escaping Observer) -> BrokerConnection<PublishingRole>
     ) {
         self.addresses = addresses
         self.name = name

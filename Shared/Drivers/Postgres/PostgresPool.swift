@@ -82,9 +82,8 @@ package final class PostgresPool: Sendable {
     }
 
     /// Lends a connection to `body`, which must not keep it. The task that has waited longest gets the next one.
-    /// - Throws: what `body` throws; `PostgresError` with `.timedOut` when no connection became free within 30 s, or the error
-    ///   of the login if no connection is open;
-    ///   `CancellationError` when the task was cancelled while it waited for one.
+    /// - Throws: what `body` throws; the error of the login if no connection is open; `PostgresError` with `.timedOut`
+    ///   when no connection became free within 30 s; `CancellationError` when the task was cancelled while it waited.
     package nonisolated(nonsending) func with<T>(
         _ body: nonisolated(nonsending) (PostgresConnection) async throws -> T
     ) async throws -> T {

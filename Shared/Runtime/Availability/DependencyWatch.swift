@@ -51,7 +51,9 @@ struct DependencyWatch: Sendable {
 
     /// Why a subscription's events or replies cannot be published, such as the broker's connection limit.
     private func brokerOutage(of consumer: Consumer) -> String? {
-        ([consumer.publisher.monitor] + broker.replier.monitors).lazy.compactMap(\.outage).first
+        // A lease is given up even by the only replica, so missing replies must not stop the ordered commands.
+        let forReplies = consumer.subscription.lease == nil ? broker.replier.monitors : []
+        return ([consumer.publisher.monitor] + forReplies).lazy.compactMap(\.outage).first
     }
 
     /// Whether the probe's result matters to a subscription.
