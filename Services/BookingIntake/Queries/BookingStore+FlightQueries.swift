@@ -10,8 +10,8 @@ extension BookingStore {
         return Dictionary(try rows.map { try SeatedFlight($0) }.map { ($0.stored.flightID, $0) }) { first, _ in first }
     }
 
-    /// A page of the passengers who have a seat on a flight, have lost one, or have flights that are out of order; `nil`
-    /// if the flight is not scheduled.
+    /// A page of the passengers who have a seat on a flight, have lost one, or have flights that are out of order;
+    /// `nil` if the flight is not scheduled.
     func passengers(_ query: PassengersQuery) async throws -> PassengerList? {
         guard let flight = try await flights([query.flightID]).values.first else { return nil }
         let after = query.after.flatMap { Int($0) } ?? 0

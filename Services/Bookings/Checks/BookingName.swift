@@ -6,8 +6,8 @@ import CarameloHistory
 
 /// Decides whether a command's argument is a booking's number or its request id.
 ///
-/// A request id may consist of digits, and always takes precedence. A script's command may overtake its request, and must
-/// then not reach another customer's booking. So in a script, digits are a number only if no request id of the
+/// A request id may consist of digits, and always takes precedence. A script's command may overtake its request, and
+/// must then not reach another customer's booking. So in a script, digits are a number only if no request id of the
 /// installation consists of digits, and never with `--json`.
 struct BookingName: ParsableArguments {
     enum Kind: String, ExpressibleByArgument, CaseIterable { case number, request }
@@ -71,7 +71,8 @@ struct BookingName: ParsableArguments {
     }
 
     /// Uses `query.trip`, because publishers may not send `query.find`.
-    /// - Returns: the booking, and whether any request id consists of digits. Releases up to 1.0 do not tell the latter.
+    /// - Returns: the booking, and whether any request id consists of digits. Releases up to 1.0 do not tell the
+    ///   latter.
     private static func find(
         number: Int, _ client: BookingClient, _ broker: Broker
     ) async throws(ClientError) -> (target: Target, hasNumericIDs: Bool?)? {

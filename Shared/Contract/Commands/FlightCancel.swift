@@ -56,8 +56,8 @@ public struct PassengersQuery: TableMessage {
     public var after: String?
     /// Whether to list instead those whose bookings ended because the flight was cancelled.
     public var lostSeat: Bool?
-    /// Whether to list only those whose flights are out of order. For a cancelled flight, these are among the passengers
-    /// who were moved to other flights. A page may be empty although further pages follow.
+    /// Whether to list only those whose flights are out of order. For a cancelled flight, these are among the
+    /// passengers who were moved to other flights. A page may be empty although further pages follow.
     public var outOfOrder: Bool?
 
     /// A query without fields.

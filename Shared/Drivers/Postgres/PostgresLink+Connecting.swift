@@ -60,7 +60,8 @@ extension PostgresLink {
         return link
     }
 
-    /// The first statement of a connection. A pooler accepts each login, but holds this statement until a session is free.
+    /// The first statement of a connection. A pooler accepts each login, but holds this statement until a session is
+    /// free.
     private func isWritable(within limit: Duration) throws(PostgresError) -> Bool {
         do {
             return try run(script: "SHOW transaction_read_only", within: limit).text(row: 0, column: 0) == "off"
@@ -94,8 +95,9 @@ extension PostgresLink {
 
     /// Whether a login was refused because of a connection limit.
     ///
-    /// PgBouncer names the setting, such as `(max_client_conn)`. PostgreSQL translates its messages, and libpq shows the
-    /// SQLSTATE of a login only if the verbosity was set before. So a login that the server has refused is repeated.
+    /// PgBouncer names the setting, such as `(max_client_conn)`. PostgreSQL translates its messages, and libpq shows
+    /// the SQLSTATE of a login only if the verbosity was set before. So a login that the server has refused is
+    /// repeated.
     private static func isAtLimit(_ failed: OpaquePointer, _ message: String) -> Bool {
         if message.contains("(max_") { return true }
         // Two spaces follow the severity of a server's message.

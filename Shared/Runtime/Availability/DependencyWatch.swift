@@ -2,8 +2,8 @@ import CarameloAMQP
 import CarameloContract
 import Logging
 
-/// Gives this replica's messages to the others while it can't reach its server, or has no connection on which to publish
-/// their results. It consumes again when the cause is gone.
+/// Gives this replica's messages to the others while it can't reach its server, or has no connection on which to
+/// publish their results. It consumes again when the cause is gone.
 ///
 /// A probe decides that, not the handlers. A handler also waits for a lock or a slow mail, and would wait as long in
 /// any other replica.

@@ -68,8 +68,8 @@ struct Consumers: Service, CustomStringConvertible {
             + service.clientConnections.all
     }
 
-    /// Opens the connections. The first declares the topology, on which the others rely. Consuming begins last, so that a
-    /// replica for which the broker has too few connections takes no message that it cannot finish.
+    /// Opens the connections. The first declares the topology, on which the others rely. Consuming begins last, so that
+    /// a replica for which the broker has too few connections takes no message that it cannot finish.
     private func connect() async {
         for stage in [supportingConnections.prefix(1), supportingConnections.dropFirst()] {
             for connection in stage { await connection.start() }

@@ -15,7 +15,8 @@ extension PostgresStatement {
 }
 
 extension AuthorName {
-    /// The author as a publisher may see it: nil unless it is that publisher, because the others are logins of the broker.
+    /// The author as a publisher may see it: nil unless it is that publisher, because the others are logins of the
+    /// broker.
     /// - Parameter publisher: nil for an operator, who sees every author.
     static func shown(_ author: String?, to publisher: String?) -> String? {
         guard let publisher else { return author }

@@ -65,8 +65,8 @@ struct BackgroundIndex: Sendable {
 }
 
 extension BookingStore {
-    /// Builds the missing indexes one after the other, and retries until all exist. The build needs a connection outside
-    /// of the pool.
+    /// Builds the missing indexes one after the other, and retries until all exist. The build needs a connection
+    /// outside of the pool.
     func buildIndexes(url: String, files: TLSFiles) async {
         let connection = PostgresConnection(
             url: url, applicationName: "booking-intake index", files: files, statementLimit: .seconds(86_400))

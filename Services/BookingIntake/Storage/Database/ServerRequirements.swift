@@ -49,7 +49,8 @@ struct ServerRequirements: Sendable {
             "the database's encoding is \(encoding), which cannot store every name: use a database with ENCODING 'UTF8'"
     }
 
-    /// Behind a pooler, sessions are shared, and so statements outside of a transaction block have the server's default.
+    /// Behind a pooler, sessions are shared, and so statements outside of a transaction block have the server's
+    /// default.
     var isolationProblem: String? {
         if isolation.hasPrefix("read ") { return nil }
         return
