@@ -14,7 +14,10 @@ extension Delivery {
         if replay == nil { for header in [FailureHeader.replay, FailureHeader.letter] { next.headers[header] = nil } }
         next.keepUnpublished()
         next.isPersistent = true
-        if next.messageID?.isEmpty != false { next.messageID = MessageID.random() }
+        if next.messageID?.isEmpty != false {
+            next.messageID = MessageID.random()
+            if next.replyTo != nil { next.headers[FailureHeader.generatedID] = .bool(true) }
+        }
         if next.type == nil { next.type = routingKey }
         // Without an `app_id`, publishing would add this service's, and it would count as the publisher.
         if next.appID == nil { next.appID = "unknown" }

@@ -30,6 +30,8 @@ package enum FailureHeader {
     package static let expiration = "caramelo-expiration"
     /// The `user_id` that the sender gave it.
     package static let userID = "caramelo-user-id"
+    /// Marks a `message_id` that the sender did not set, and that therefore does not identify the reply.
+    static let generatedID = "caramelo-generated-id"
     /// Replayed dead letters: the id of the replay. If such a message fails, it becomes a dead letter again at once.
     package static let replay = "caramelo-replay"
     /// Marks a message that was republished unchanged, so that the broker would not drop it for too many returns. It

@@ -16,9 +16,10 @@ package struct ReplyAddress: Sendable {
     package init?(_ delivery: Delivery) {
         let message = delivery.message
         guard let replyTo = message.replyTo, !replyTo.isEmpty else { return nil }
-        // The message id of a forwarded query is not the sender's.
+        // A service has set the message id of a forwarded query, and of a stored message that had none.
+        let isGenerated = message.headers[FailureHeader.generatedID] != nil
         var isForwarded: Bool { RouteTable.find(delivery.routingKey)?.route.senders.isEmpty == true }
-        let usesMessageID = message.correlationID?.isEmpty != false && !isForwarded
+        let usesMessageID = message.correlationID?.isEmpty != false && !isGenerated && !isForwarded
         self.init(replyTo: replyTo, correlationID: (usesMessageID ? message.messageID : nil) ?? message.correlationID)
     }
 
