@@ -74,7 +74,7 @@ struct DeadLetterTests {
 
             let summary = try await command(system, "summary")
             #expect(summary.contains("500 open"))
-            #expect(summary.contains("no_request_id") && summary.contains("timeout #"))
+            #expect(summary.contains("no_request_id") && summary.contains("timeout 12"))
 
             for (number, letter) in try await letters(system, "--reason", "no_request_id").enumerated() {
                 let id = letter["id"] as? String ?? ""

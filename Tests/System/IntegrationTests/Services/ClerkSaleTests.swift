@@ -47,7 +47,7 @@ struct ClerkSaleTests {
         try await withFlights { system in
             let sale = "\(family) --flight OUT --flight BACK"
             let plan = try await system.command("\(sale) --dry-run")
-            #expect(plan.contains(/Total +COP 400,000/) && plan.contains("Nothing was sent"), "\(plan)")
+            #expect(plan.contains(/Total +\$400,000\.00/) && plan.contains("Nothing was sent"), "\(plan)")
             #expect(try await system.command("\(sale) --dry-run --json").contains(#""total":40000000"#))
             let asked = try await system.onTerminal(sale, typing: "n\n", status: 1)
             #expect(asked.contains(/(?s)400,000.*\[y\/N\]/), "\(asked)")

@@ -22,9 +22,9 @@ struct LedgerExportTests {
             try await system.command("cancel a-1")
 
             let rows = lines(try await system.command("sales --output -"))
-            #expect(
-                rows.count == count + 2
-                    && rows.last?.hasSuffix(",-250000.00,0.00,-12500.00,0.00,-262500.00,cancellation,,") == true)
+            let refund = try #require(rows.last)
+            #expect(rows.count == count + 2)
+            #expect(refund.contains(/,-250000.00,0.00,-12500.00,0.00,-262500.00,cancellation,,,[^,]+$/), "\(refund)")
             #expect(lines(try await page(system, "/ledger?file=csv").body).dropFirst() == rows.dropFirst())
             #expect(lines(try await system.command("sales --json")).count > 1)
             #expect(try await system.command("sales").contains(/Sales +600\nRefunds +1\n/))
