@@ -39,7 +39,8 @@ class Client:
     def assert_event(self, event: str, booking: dict) -> None:
         """The event of an outcome has the contents of the answer, except the fields that only answers have."""
         body = self.listener.wait(lambda: self.listener.outcomes.get(booking["event_id"]), event)
-        assert json.loads(body) == {field: value for field, value in booking.items() if field not in ("phone", "change")}
+        only_in_answers = ("phone", "change", "ignored")
+        assert json.loads(body) == {field: value for field, value in booking.items() if field not in only_in_answers}
         assert booking["event"] == event
 
     def assert_dead_letter(self, key: str, body: Any, reason: str, queue: str = "booking-intake.requests") -> None:
