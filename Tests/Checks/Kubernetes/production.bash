@@ -136,7 +136,7 @@ upgrades_by_page() {
     local pod
     follow production 5
     pod=$(in_cluster get pods -l example.com/team=bookings,app.kubernetes.io/component=pricing -o 'jsonpath={.items[0].metadata.name}')
-    [[ $(in_cluster exec "$pod" -c pricing -- cat /work/state) == prepared ]]
+    [[ $(in_cluster exec "$pod" -c pricing -- cat /scratch/state) == prepared ]]
     doctor_ends Complete
 }
 

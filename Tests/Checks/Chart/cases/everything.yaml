@@ -19,12 +19,12 @@ services:
   candy-accounting:
     env: {CANDY_MAX_AGE: 11}
   stats:
-    extraVolumes: [{name: work, emptyDir: {}}]
-    extraVolumeMounts: [{name: work, mountPath: /work}]
+    extraVolumes: [{name: scratch, emptyDir: {}}]
+    extraVolumeMounts: [{name: scratch, mountPath: /scratch}]
     initContainers:
       - name: prepare
-        command: [sh, -c, echo prepared >/work/state]
-        volumeMounts: [{name: work, mountPath: /work}]
+        command: [sh, -c, echo prepared >/scratch/state]
+        volumeMounts: [{name: scratch, mountPath: /scratch}]
         resources: {requests: {cpu: 10m, memory: 16Mi}, limits: {memory: 16Mi}}
   dead-letter:
     autoscaling: {type: none}

@@ -3841,7 +3841,7 @@ spec:
         - command:
             - sh
             - -c
-            - echo prepared >/work/state
+            - echo prepared >/scratch/state
           name: prepare
           resources:
             limits:
@@ -3850,8 +3850,8 @@ spec:
               cpu: 10m
               memory: 16Mi
           volumeMounts:
-            - mountPath: /work
-              name: work
+            - mountPath: /scratch
+              name: scratch
           image: registry.example.com/caramelo@sha256:0000000000000000000000000000000000000000000000000000000000000000
           securityContext:
             allowPrivilegeEscalation: false
@@ -3958,8 +3958,8 @@ spec:
             - name: certificate
               mountPath: /etc/caramelo-certificate
               readOnly: true
-            - mountPath: /work
-              name: work
+            - mountPath: /scratch
+              name: scratch
       volumes:
         - name: ca
           secret:
@@ -3975,7 +3975,7 @@ spec:
           configMap:
             name: caramelo-stunnel
         - emptyDir: {}
-          name: work
+          name: scratch
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
