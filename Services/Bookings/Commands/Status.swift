@@ -54,10 +54,10 @@ struct Status: AsyncParsableCommand {
         async let found = fetchHistory(of: booking, queries)
         let summary = await queries.summary(of: booking)
         summary.show()
-        if booking.outcome?.groupID != nil,
-            let flights = await queries.read(TripQuery(requestID: booking.id))?.outOfOrder
-        {
-            Consent.warn([flights.warning(in: .english)])
+        if booking.outcome?.groupID != nil {
+            let trip = await queries.read(TripQuery(requestID: booking.id))
+            if trip == nil { Output.error.line("The order of the trip's flights could not be checked.") }
+            if let flights = trip?.outOfOrder { Consent.warn([flights.warning(in: .english)]) }
         }
         let story = await found
         let isPublisher = (try? await queries.connection.publisher()) != nil

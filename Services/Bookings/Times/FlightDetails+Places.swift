@@ -11,8 +11,8 @@ extension FlightDetails {
         guard let origin, origin != before?.origin else { return (self, []) }
         var origins = TimetableOrigins(registered: registered.map(\.destination))
         let (name, warning) = origins.check(origin)
-        if name != origin, name != before?.origin, try await broker.mayHaveFlights(from: origin) {
-            let kept = "The origin \(origin.shown) is kept, because other flights have that spelling."
+        if name != origin, name != before?.origin, let reason = try await broker.reasonToKeep(origin) {
+            let kept = "The origin \(origin.shown) is kept, because \(reason)."
             return (self, [kept + " A search from \(name.shown) won't find these flights."])
         }
         var checked = self
@@ -36,10 +36,12 @@ extension FlightDetails {
 }
 
 extension Broker {
-    /// False only if the services reply that no flight has this origin.
-    fileprivate func mayHaveFlights(from origin: String) async throws -> Bool {
+    /// Why an origin's spelling must not be corrected; nil if the services reply that no flight has that spelling.
+    fileprivate func reasonToKeep(_ origin: String) async throws -> String? {
         var query = FlightsQuery()
         query.origin = origin
-        return try await value { await queries(on: $0).read(query) }?.flights.isEmpty != true
+        let found = try await value { await queries(on: $0).read(query) }
+        guard let found else { return "the spelling of the stored flights could not be looked up" }
+        return found.flights.isEmpty ? nil : "other flights have that spelling"
     }
 }
