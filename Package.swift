@@ -200,7 +200,7 @@ let package = Package(
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloContract",
                 "CarameloHealth", "CarameloHistory", "CarameloLanguages", "CarameloLedger", "CarameloLocking",
                 "CarameloManagement", "CarameloTime", "CarameloWorkbook", arguments, signals,
-            ], path: "Services/Bookings", swiftSettings: strict),
+            ], path: "Services/CLI/Bookings", swiftSettings: strict),
     ]
 )
 
@@ -223,12 +223,12 @@ let bench = tool(
         .product(name: "Histogram", package: "hdrhistogram-swift"),
     ])
 let chaos = [
-    support("Services/Chaos/Model"),
+    support("Services/CLI/Chaos/Model"),
     support(
-        "Services/Chaos/Checking",
+        "Services/CLI/Chaos/Checking",
         ["CarameloAMQP", "CarameloClient", "CarameloContract", "CarameloModel", "CarameloHarness"]),
     tool(
-        "caramelo-chaos", in: "Services/Chaos/Command",
+        "caramelo-chaos", in: "Services/CLI/Chaos/Command",
         [
             "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
             "CarameloHealth", "CarameloLanguages", "CarameloModel", "CarameloPostgres", "CarameloRuntime",

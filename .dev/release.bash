@@ -1,4 +1,4 @@
-# Builds the files of a release, and publishes them. The scripts that pack them are in Services/Package.
+# Builds the files of a release, and publishes them. The scripts that pack them are in Shared/Packaging.
 
 readonly release_files=$local/release
 # Names the commit and the configuration of those files. A build with uncommitted changes has no commit.
@@ -24,7 +24,7 @@ package_command() {
     compile_products "$configuration"
     step "Packing"
     stage_programs "$configuration"
-    run Services/Package/build "$local/stage" "$local/package"
+    run Shared/Packaging/build "$local/stage" "$local/package"
 }
 
 compile_products() {
@@ -34,7 +34,7 @@ compile_products() {
 
 stage_programs() {
     rm -rf "$local/stage"
-    Services/Package/stage "$root/.build/$1" "$local/stage"
+    Shared/Packaging/stage "$root/.build/$1" "$local/stage"
 }
 
 has_current_release() { [[ -n $(clean_commit) && $(cat "$release_origin" 2>/dev/null) == "$(clean_commit) $1" ]]; }
@@ -48,12 +48,12 @@ pack_release() {
     mkdir -p "$release_files"
     step "Packing the Debian package and the archives"
     stage_programs "$1"
-    run Services/Package/build "$stage" "$release_files" >/dev/null
-    run Services/Package/archives "$stage" "$release_files"
+    run Shared/Packaging/build "$stage" "$release_files" >/dev/null
+    run Shared/Packaging/archives "$stage" "$release_files"
     cp "$stage/Package.resolved" "$release_files"
     cp "$stage/copyright" "$release_files/THIRD-PARTY-NOTICES.txt"
     step "Building the image"
-    "${as_root[@]}" Services/Package/image "$stage" "$release_files" >"$log" 2>&1 ||
+    "${as_root[@]}" Shared/Packaging/image "$stage" "$release_files" >"$log" 2>&1 ||
         fail_with_output "$log" "the image could not be built; all of the output is in ${log#"$root/"}"
     sums=$(cd "$release_files" && sha256sum -- *)
     say "$sums" >"$release_files/SHA256SUMS"

@@ -16,7 +16,7 @@ WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/source/.build,sharing=locked \
     CARAMELO_TARGETS=products swift build --build-system native -c release -debug-info-format none \
-    && Services/Package/stage .build/release /stage
+    && Shared/Packaging/stage .build/release /stage
 
 # ./dev release replaces this stage with the programs that it has compiled, so that Swift's image is not needed.
 FROM scratch AS stage

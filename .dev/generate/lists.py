@@ -81,10 +81,10 @@ def places() -> list[tuple[str, str, str]]:
         ("k8s/dev/kustomization.yaml", r"((?:^ +- [\w-]+=amqp:.*\n)+)",
          "".join(each("      - NAME=amqp://caramelo:caramelo@caramelo-rabbitmq:5672/\n", DEFAULT))),
         ("docker-compose.yml", r"dns_sd_configs:\n +- names: \[(.*)\]", ", ".join(ALL)),
-        ("Services/Package/stage", r"^readonly SERVICES=\((.*)\)", " ".join(ALL)),
-        ("Services/Package/caramelo.target", r"((?:^Wants=.*\n)+)", wanted_units()),
-        ("Services/Package/caramelo@.service", r"says which: (.*)\.$", ", ".join(ALL)),
-        ("Services/Package/maintainer/prerm", r"for service in (.*); do", " ".join(ALL)),
+        ("Shared/Packaging/stage", r"^readonly SERVICES=\((.*)\)", " ".join(ALL)),
+        ("Shared/Packaging/caramelo.target", r"((?:^Wants=.*\n)+)", wanted_units()),
+        ("Shared/Packaging/caramelo@.service", r"says which: (.*)\.$", ", ".join(ALL)),
+        ("Shared/Packaging/maintainer/prerm", r"for service in (.*); do", " ".join(ALL)),
     ]
 
 

@@ -20,7 +20,7 @@ SERVICE = "luggage:\n  queues: [luggage.checked]\n  servers: []\n  publishes: []
 
 @pytest.fixture
 def sources(checkout):
-    output_of("cp", "-r", "--parents", "k8s", "docker-compose.yml", "Services/Package", "Shared/AsyncAPI",
+    output_of("cp", "-r", "--parents", "k8s", "docker-compose.yml", "Shared/Packaging", "Shared/AsyncAPI",
               "Shared/Drivers/Management", checkout, cwd=ROOT)
     return checkout
 
@@ -57,7 +57,7 @@ def test_new_query_and_service(sources):
     assert ("stats.queries", "query.secrets") in [(row["destination"], row["routing_key"]) for row in definitions["bindings"]]
     assert "luggage.checked.quarantine" in [queue["name"] for queue in definitions["queues"]]
     assert r"luggage\\.checked" in (chart / "alerts.yaml").read_text()
-    assert "caramelo@luggage.service" in (sources / "Services/Package/caramelo.target").read_text()
+    assert "caramelo@luggage.service" in (sources / "Shared/Packaging/caramelo.target").read_text()
     assert "can't be a publisher's name" in failure_of(sources / "helm/publishers", "luggage")
 
 

@@ -36,7 +36,7 @@ def test_chart_values():
 
 
 def test_debian_settings():
-    assert {path.stem for path in ROOT.glob("Services/Package/settings/*.env")} == {*ALL, "common"}
+    assert {path.stem for path in ROOT.glob("Shared/Packaging/settings/*.env")} == {*ALL, "common"}
 
 
 def test_swift_harness():
