@@ -124,6 +124,7 @@ let package = Package(
 
         .plugin(name: "CarameloEmbedFiles", capability: .buildTool(), path: "Shared/EmbedFiles"),
         shared("Locking"),
+        shared("Tools/Random"),
         shared("Drivers/Connections", ["CarameloLocking"]),
         shared("Contract"),
         shared("Time", ["CarameloContract", "CarameloLocking"]),
@@ -139,13 +140,17 @@ let package = Package(
         shared("Client", ["CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloLocking"]),
         shared(
             "Presentation/CommandLine",
-            ["CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloContract", arguments]),
+            [
+                "CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloContract", "CarameloLanguages",
+                arguments,
+            ]),
         shared("Drivers/HTTP", ["CarameloCCurl", "CarameloConnections"]),
         .target(
             name: "CarameloManagement",
             dependencies: ["CarameloCCrypto", "CarameloConnections", "CarameloContract", "CarameloHTTP"],
             path: "Shared/Drivers/Management", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
-        shared("Presentation/Languages", ["CarameloCommandLine", "CarameloContract", "CarameloTime"]),
+        shared("Presentation/Languages", ["CarameloContract", "CarameloTime"]),
+        shared("Presentation/HTML", ["CarameloContract", "CarameloLanguages"]),
         shared("Presentation/Health", ["CarameloClient", "CarameloContract", "CarameloLanguages"]),
         shared("Presentation/History", ["CarameloClient", "CarameloContract", "CarameloLanguages", "CarameloTime"]),
         shared("Presentation/Ledger", ["CarameloContract", "CarameloLanguages", "CarameloTime", "CarameloWorkbook"]),
@@ -161,7 +166,7 @@ let package = Package(
         .target(
             name: "CarameloWebPages",
             dependencies: [
-                "CarameloCCrypto", "CarameloCommandLine", "CarameloContract", "CarameloLanguages", "CarameloLocking",
+                "CarameloCCrypto", "CarameloContract", "CarameloHTML", "CarameloLanguages", "CarameloLocking",
                 "CarameloRuntime", log,
             ],
             path: "Shared/Presentation/WebPages", swiftSettings: strict, plugins: ["CarameloEmbedFiles"]),
@@ -174,25 +179,26 @@ let package = Package(
             "Stats",
             [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloHealth", "CarameloHistory",
-                "CarameloLanguages", "CarameloLedger", "CarameloRedis", "CarameloWebPages", "CarameloWorkbook",
+                "CarameloHTML", "CarameloLanguages", "CarameloLedger", "CarameloRedis", "CarameloWebPages",
+                "CarameloWorkbook",
             ], hasFiles: true),
         service(
             "Assistant",
             [
-                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloHTTP",
+                "CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloHTTP",
                 "CarameloLanguages",
             ]),
         service(
             "Notifier",
             [
-                "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloLanguages",
+                "CarameloAMQP", "CarameloClient", "CarameloConnections", "CarameloLanguages",
                 "CarameloSMTP", lifecycle,
             ]),
         service(
             "DeadLetter",
             [
                 "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloCZlib",
-                "CarameloLanguages", "CarameloManagement", "CarameloWebPages", subprocess, system,
+                "CarameloHTML", "CarameloLanguages", "CarameloManagement", "CarameloWebPages", subprocess, system,
             ], hasFiles: true),
         .executableTarget(
             name: "CarameloBookings",
@@ -210,29 +216,30 @@ let harness = support(
     "Shared/Tools/Harness",
     [
         "CarameloAMQP", "CarameloClient", "CarameloCommandLine", "CarameloConnections", "CarameloContract",
-        "CarameloCGlibc", "CarameloHTTP", "CarameloPostgres", "CarameloRuntime", arguments, signals,
+        "CarameloCGlibc", "CarameloHTML", "CarameloHTTP", "CarameloLanguages", "CarameloPostgres", "CarameloRuntime",
+        arguments, signals,
     ])
 let demo = tool(
     "caramelo-demo", in: "Shared/Tools/Demo",
-    ["CarameloClient", "CarameloCommandLine", "CarameloContract", arguments])
+    ["CarameloClient", "CarameloCommandLine", "CarameloContract", "CarameloLanguages", "CarameloRandom", arguments])
 let bench = tool(
     "caramelo-bench", in: "Shared/Tools/Bench",
     [
         "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
-        "CarameloRuntime", "CarameloHarness", arguments,
+        "CarameloHTML", "CarameloLanguages", "CarameloRandom", "CarameloRuntime", "CarameloHarness", arguments,
         .product(name: "Histogram", package: "hdrhistogram-swift"),
     ])
 let chaos = [
     support("Services/CLI/Chaos/Model"),
     support(
         "Services/CLI/Chaos/Checking",
-        ["CarameloAMQP", "CarameloClient", "CarameloContract", "CarameloModel", "CarameloHarness"]),
+        ["CarameloAMQP", "CarameloClient", "CarameloContract", "CarameloModel", "CarameloHarness", "CarameloRandom"]),
     tool(
         "caramelo-chaos", in: "Services/CLI/Chaos/Command",
         [
             "CarameloAMQP", "CarameloChecking", "CarameloClient", "CarameloCommandLine", "CarameloContract",
             "CarameloHealth", "CarameloLanguages", "CarameloModel", "CarameloPostgres", "CarameloRuntime",
-            "CarameloHarness", arguments,
+            "CarameloHarness", "CarameloHTML", "CarameloRandom", arguments,
         ]),
 ]
 
@@ -244,9 +251,10 @@ let editTests = [
         "Tests/Support", ["CarameloAMQP", "CarameloContract", "CarameloHarness", "CarameloRuntime"],
         except: ["moving_address.py", "extra-server"]),
     tests("Connections", ["CarameloAMQP", "CarameloPostgres", "CarameloRedis", "CarameloSMTP", "CarameloSupport"]),
-    tests("Contract", ["CarameloClient", "CarameloSupport"]),
+    tests("Contract", ["CarameloClient", "CarameloRandom", "CarameloSupport"]),
     tests("AMQP"),
-    tests("CommandLine", ["CarameloContract"]),
+    tests("CommandLine", ["CarameloLanguages"]),
+    tests("Languages", ["CarameloContract", "CarameloRandom"]),
     tests("Time", ["CarameloContract", "CarameloSupport"]),
     tests(
         "Runtime",
@@ -257,14 +265,19 @@ let editTests = [
         ]),
     tests(
         "DeadLetter",
-        ["CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloRuntime", "CarameloSupport"]),
+        [
+            "CarameloAMQP", "CarameloConnections", "CarameloContract", "CarameloRandom", "CarameloRuntime",
+            "CarameloSupport",
+        ]),
     tests(
         "Stats",
         [
             "CarameloContract", "CarameloLanguages", "CarameloRedis", "CarameloRuntime", "CarameloSupport",
             "CarameloHistory", "CarameloTime", "CarameloWebPages", "CarameloWorkbook", log,
         ]),
-    tests("Assistant", ["CarameloContract", "CarameloLanguages", "CarameloTime"], except: ["questions.txt"]),
+    tests(
+        "Assistant", ["CarameloContract", "CarameloLanguages", "CarameloRandom", "CarameloTime"],
+        except: ["questions.txt"]),
     tests(
         "BookingIntake",
         [

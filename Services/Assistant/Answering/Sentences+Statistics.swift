@@ -1,4 +1,3 @@
-import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 

@@ -1,7 +1,7 @@
-import CarameloCommandLine
 import CarameloConnections
 import CarameloContract
 import CarameloHTTP
+import CarameloLanguages
 import Synchronization
 
 /// A client for the Chat Completions API of OpenAI, llama.cpp, Ollama and vLLM.

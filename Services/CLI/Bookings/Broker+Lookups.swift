@@ -1,6 +1,6 @@
 import CarameloClient
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 extension QueryClient {
     /// The flights that could be looked up, by id.

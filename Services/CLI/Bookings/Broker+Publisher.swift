@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// What `--publisher` means for each message. Every subcommand sends through here, so none can overlook the option.
 extension Broker {

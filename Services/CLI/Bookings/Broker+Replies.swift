@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Sends queries and commands, and prints their replies.
 extension Broker {

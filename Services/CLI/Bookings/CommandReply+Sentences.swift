@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 extension CommandReply {
     /// What a command that succeeded has not done, in sentences.

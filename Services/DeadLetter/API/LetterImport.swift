@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloClient
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloRuntime
 
 /// The operations that bulk work needs, in this process (``LetterAPI``) or over AMQP (``RemoteLetterAPI``).

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// `dead-letter summary`
 struct Summary: AsyncParsableCommand {

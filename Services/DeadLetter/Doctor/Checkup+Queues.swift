@@ -1,6 +1,6 @@
 import CarameloAMQP
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloManagement
 import CarameloRuntime
 

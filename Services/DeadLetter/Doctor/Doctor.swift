@@ -4,6 +4,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloConnections
 import CarameloContract
+import CarameloLanguages
 import CarameloManagement
 import CarameloRuntime
 import Glibc

@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// The differences between two bodies, line by line.
 struct BodyDiff {

@@ -1,6 +1,6 @@
 import CarameloAMQP
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloRuntime
 
 /// A dead letter: a message that could not be processed, complete, with where, when and why it failed.

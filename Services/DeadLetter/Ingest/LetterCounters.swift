@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloLocking
 import Metrics
 

@@ -1,5 +1,7 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloHTML
+import CarameloLanguages
 import CarameloRuntime
 import CarameloWebPages
 

@@ -1,5 +1,6 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloHTML
+import CarameloLanguages
 import CarameloWebPages
 
 /// A number of letters in words.

@@ -1,3 +1,4 @@
+import CarameloHTML
 import CarameloWebPages
 
 /// A bar chart over time, as SVG. Coordinates are percentages, so it fits any screen while its texts keep their size.

@@ -1,3 +1,4 @@
+import CarameloHTML
 import CarameloWebPages
 
 /// An entry of a description list; nothing if the value is missing.

@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloHTML
 import CarameloWebPages
 
 /// The route and the days that the URL of the flight list selects.

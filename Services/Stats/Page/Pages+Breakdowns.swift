@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloHTML
 import CarameloLanguages
 import CarameloRuntime
 import CarameloHistory

@@ -1,3 +1,4 @@
+import CarameloHTML
 import CarameloHealth
 import CarameloContract
 import CarameloLanguages

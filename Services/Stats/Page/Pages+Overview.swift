@@ -1,5 +1,6 @@
 import CarameloClient
 import CarameloContract
+import CarameloHTML
 import CarameloLanguages
 import CarameloRuntime
 import CarameloWebPages

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CarameloClient
 import CarameloConnections
+import CarameloLanguages
 
 /// The options of all commands that query services. It connects, prints errors and sets the exit status.
 package struct BrokerOptions: ParsableArguments, Sendable {

@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloLanguages
 
 /// Writes dead letters as a table. It writes page by page, so its columns have fixed widths.
 package struct LetterRows {

@@ -1,3 +1,5 @@
+import CarameloLanguages
+
 /// Shows the progress in one line of a terminal; elsewhere it writes a line for each quarter.
 package struct ProgressBar {
     private let title: String

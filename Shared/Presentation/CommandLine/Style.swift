@@ -1,3 +1,4 @@
+import CarameloLanguages
 import Glibc
 
 /// A colour or weight on a terminal.

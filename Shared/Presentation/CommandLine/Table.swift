@@ -1,3 +1,5 @@
+import CarameloLanguages
+
 /// Rows under headings, each column as wide as its widest cell.
 package struct Table: Sendable {
     /// A column's heading, and whether it has numbers, which are aligned on the right.

@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloHTML
 
 /// The fields of a query or a form, in their order.
 package struct Form: Sendable, ExpressibleByDictionaryLiteral {

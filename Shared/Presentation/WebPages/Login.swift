@@ -1,4 +1,5 @@
-import CarameloCommandLine
+import CarameloHTML
+import CarameloLanguages
 import CarameloRuntime
 import Logging
 

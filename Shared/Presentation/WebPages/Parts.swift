@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloHTML
 
 package enum ButtonRole: String, Sendable {
     /// What most people want to do next.

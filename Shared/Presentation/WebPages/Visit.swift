@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloHTML
 import CarameloLanguages
 import CarameloRuntime
 

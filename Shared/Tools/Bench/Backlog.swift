@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// How fast the services process a backlog that built up while none of them ran.
 struct Backlog: Codable, Sendable {

@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 import Foundation
 
 /// The benchmark command.

@@ -2,6 +2,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloHarness
+import CarameloLanguages
 
 /// The latency of `query.flights` by route, week and party size, with a number of stored flights.
 struct FlightSearch: Codable, Sendable {

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// Measures throughput and latency.
 struct LoadRun: Sendable {

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// A run with its own services on the private servers.
 struct PrivateRun: Sendable {

@@ -2,6 +2,7 @@ import CarameloAMQP
 import CarameloClient
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 import CarameloLocking
 
 /// A connection to one measured system: it sends commands and records their outcomes.

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// Fills the database as after five years of use.
 struct StoredBookings {

@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// A year of bookings of some earlier system, as its owners have them in a spreadsheet: with seasons, weekends and
 /// growth.

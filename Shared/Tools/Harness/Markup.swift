@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// HTML or SVG. Text that is interpolated into a literal is escaped; markup is not.
 package struct Markup: ExpressibleByStringInterpolation, Sendable {

@@ -3,6 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloHistory
+import CarameloLanguages
 
 /// Decides whether a command's argument is a booking's number or its request id.
 ///

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CarameloCommandLine
+import CarameloLanguages
 import Glibc
 
 /// The option of commands that warn of a likely slip. A person is asked; a script gets the warning and goes on.

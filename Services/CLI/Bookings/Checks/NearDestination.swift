@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Finds the registered destination that somebody has probably meant.
 enum NearDestination {

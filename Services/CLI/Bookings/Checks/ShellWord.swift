@@ -1,4 +1,4 @@
-import CarameloCommandLine
+import CarameloLanguages
 
 extension String {
     /// The text as one word of a command that people copy into a shell.

@@ -1,6 +1,6 @@
 import ArgumentParser
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloLocking
 
 /// The `transform` for an option that selects flights, legs or passengers, but can use only one value.

@@ -2,6 +2,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloHistory
+import CarameloLanguages
 
 extension QueryClient {
     /// The booking that a text names although it is not its id: by its number, or by its id as pasted from a mail.

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// The trips that are broken by cancelling or moving flights, or by moving a booking.
 struct BrokenTripList {

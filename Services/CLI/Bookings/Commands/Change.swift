@@ -3,6 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloHistory
+import CarameloLanguages
 
 /// `bookings change`
 struct Change: AsyncParsableCommand {

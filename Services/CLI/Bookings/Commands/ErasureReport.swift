@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// The reply to `customer.forget`, for people.
 struct ErasureReport: Decodable, Sendable {

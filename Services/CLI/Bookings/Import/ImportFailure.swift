@@ -1,5 +1,6 @@
 import CarameloClient
 import CarameloCommandLine
+import CarameloLanguages
 
 /// Why a list is not read to its end.
 struct ImportFailure: Error, Equatable {

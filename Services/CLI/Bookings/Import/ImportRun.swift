@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloTime
 
 /// One import, from the first byte to the last outcome.

@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloLocking
 import CarameloTime
 

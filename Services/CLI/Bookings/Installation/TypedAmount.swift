@@ -1,6 +1,6 @@
 import ArgumentParser
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// An amount as people type it into an option.
 struct TypedAmount: ExpressibleByArgument {

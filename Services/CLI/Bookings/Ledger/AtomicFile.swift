@@ -1,5 +1,6 @@
 import ArgumentParser
 import CarameloCommandLine
+import CarameloLanguages
 import Glibc
 
 /// A file that changes only when its new content is complete.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CarameloCommandLine
+import CarameloLanguages
 import CarameloWorkbook
 
 /// Streams a table to the target of an option `--output`: a file, or standard output for `-`.

@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// A further passenger, as given to `--with`: `Luis Gómez, 9`.
 struct Companion: ExpressibleByArgument {

@@ -1,5 +1,4 @@
 import CarameloClient
-import CarameloCommandLine
 import CarameloContract
 import CarameloLanguages
 

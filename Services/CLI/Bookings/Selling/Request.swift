@@ -3,6 +3,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloHistory
+import CarameloLanguages
 import CarameloTime
 import FoundationEssentials
 

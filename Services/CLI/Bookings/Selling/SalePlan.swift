@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// The prices of a sale that has not been sent. Its JSON form is the output of `request --dry-run --json`.
 struct SalePlan: Encodable {

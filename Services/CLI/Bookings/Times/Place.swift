@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloTime
 
 /// An origin or a destination, in whose time a departure or an arrival is read and shown.

@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Finds values of a flight that are valid, but probably mistaken. Values that don't change are not reported again.
 struct FlightPlausibility {

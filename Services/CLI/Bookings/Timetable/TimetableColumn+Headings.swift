@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Recognizes English and Spanish headings by their words. A heading with an unknown word names no column.
 extension TimetableColumn {

@@ -1,4 +1,4 @@
-import CarameloCommandLine
+import CarameloLanguages
 
 /// Summarizes the remarks, so that a mistake in thousands of rows takes one line.
 extension TimetablePlan {

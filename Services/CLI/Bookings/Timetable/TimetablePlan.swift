@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Compares a timetable with the stored flights. It finds the rows that booking-intake would refuse, so that a file
 /// with such a row is not applied in part.

@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloWorkbook
 
 /// Turns a row into a `flight.schedule`. A missing column keeps the stored value, and an empty cell removes it.

@@ -1,7 +1,7 @@
 import CarameloClient
-import CarameloCommandLine
 import CarameloContract
 import CarameloHistory
+import CarameloLanguages
 
 /// A trip as `query.trip` returns it, with the current times of its flights.
 struct BookedTrip: Sendable {

@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// The options of the commands that alter a trip, and the steps that these commands share.
 struct TripOptions: ParsableArguments {

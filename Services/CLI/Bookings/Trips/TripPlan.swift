@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloTime
 
 /// What a trip command is about to do. Its JSON form is the output of `--dry-run --json`.

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Why a command about a trip sends nothing.
 struct TripProblem: Error, Equatable {

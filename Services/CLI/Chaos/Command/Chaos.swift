@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 import Foundation
 
 /// The chaos command: breaks everything under load, and reports whether anything was lost or done twice.

@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 import Foundation
 
 /// What services and servers hold at one moment. Over hours it shows what piles up.

@@ -4,6 +4,7 @@ import CarameloClient
 import CarameloCommandLine
 import CarameloContract
 import CarameloHarness
+import CarameloLanguages
 import CarameloModel
 import Foundation
 

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 extension Verdict {
     /// Prints the counts and the first findings.

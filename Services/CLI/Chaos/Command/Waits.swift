@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// How many bookings waited for their outcomes, and for how long. Its property names are keys of `report.json`.
 struct Waits: Codable, Sendable, Equatable {

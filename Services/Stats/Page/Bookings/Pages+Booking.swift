@@ -1,5 +1,6 @@
 import CarameloClient
 import CarameloContract
+import CarameloHTML
 import CarameloRuntime
 import CarameloHistory
 import CarameloWebPages

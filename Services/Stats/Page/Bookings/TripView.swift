@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloHTML
 import CarameloHistory
 import CarameloLanguages
 import CarameloLedger

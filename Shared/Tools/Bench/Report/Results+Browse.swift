@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// The tables about the searches of `browse`. They have no rows if that kind was not measured.
 extension Results {

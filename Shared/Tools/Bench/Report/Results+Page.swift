@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 import Foundation
 
 extension Results {

@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 import Foundation
 
 extension Results {

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// How long one publisher's commands wait while booking-intake processes another publisher's backlog of the same kind.
 struct BacklogWait: Codable, Sendable {

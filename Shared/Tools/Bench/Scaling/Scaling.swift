@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// The results of `--scaling`.
 struct Scaling: Codable, Sendable {

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// The waiting times of callers during each disturbance. Its property names are the keys of `why.json`.
 struct WhyResults: Codable, Sendable {

@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Moves the family's return flight to the next day, at that flight's price.
 struct DateChange {

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Books a family's return trip, and prints its confirmation mail.
 struct FamilyTrip {

@@ -2,6 +2,7 @@ import ArgumentParser
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Compares the bookings, flights, mails, ledger and statistics with the timetable and the shop's payments.
 struct SaleVerdict {

@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 import CarameloTime
 
 /// What is open about the units of the columns that are used.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CarameloCommandLine
+import CarameloLanguages
 
 /// Asks a person about a list, and remembers the answers as options.
 struct ListDialogue {

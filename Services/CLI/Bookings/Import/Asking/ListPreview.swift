@@ -1,4 +1,5 @@
 import CarameloCommandLine
+import CarameloLanguages
 
 /// Shows on a terminal how a list is understood.
 enum ListPreview {

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 extension String {
     /// The text in NFC, trimmed, with single spaces and without invisible characters. Copying and exporting introduce

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Counts and reports what became of the rows of `bookings comment --file`.
 struct CommentResults {

@@ -1,6 +1,6 @@
 import ArgumentParser
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// What an amount of 1 stands for.
 enum AmountScale: String, CaseIterable, Sendable {

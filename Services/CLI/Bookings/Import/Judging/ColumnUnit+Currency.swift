@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// Compares the currency that a text names with the installation's.
 extension ColumnUnit {

@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// What a heading, a title or a cell's format says about values: their currency, scale or zone.
 struct ColumnUnit: Sendable, Equatable {

@@ -1,4 +1,5 @@
 import CarameloCommandLine
+import CarameloLanguages
 import CarameloWorkbook
 
 /// Where a row stands in its file.

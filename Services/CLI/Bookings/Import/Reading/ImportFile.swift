@@ -1,4 +1,5 @@
 import CarameloCommandLine
+import CarameloLanguages
 import Glibc
 
 /// Reads a file piece by piece, or standard input for `-`.

@@ -1,4 +1,5 @@
 import CarameloCommandLine
+import CarameloLanguages
 
 /// Shows how far an import is: in one line on a terminal, else in a new line now and then.
 struct ImportProgress {

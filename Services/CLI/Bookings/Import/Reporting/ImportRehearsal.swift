@@ -1,6 +1,7 @@
 import CarameloClient
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// What an import would send: the count and the sum, and the rows that it would not send.
 struct ImportRehearsal {

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// The last lines of an import.
 struct ImportSummary {

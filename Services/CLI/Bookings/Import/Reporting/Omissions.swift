@@ -1,4 +1,5 @@
 import CarameloCommandLine
+import CarameloLanguages
 
 /// Counts and names what a file has besides the rows that are checked: rows that are left out, other lines, and sheets.
 struct Omissions: Sendable {

@@ -1,4 +1,5 @@
 import CarameloCommandLine
+import CarameloLanguages
 
 /// Rows of one kind that people should look at. The first few are listed.
 struct RowList: Sendable {

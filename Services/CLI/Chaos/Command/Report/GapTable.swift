@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 extension Report {
     /// The order of the columns. Gaps that don't occur are left out.

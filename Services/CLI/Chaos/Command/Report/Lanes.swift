@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// Draws the faults of a run, with a lane for each kind of fault.
 struct Lanes {

@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 /// The geometry of the timeline's plot: panels below each other with the same time axis. Lengths are in pixels.
 struct Plot {

@@ -1,4 +1,4 @@
-import CarameloCommandLine
+import CarameloLanguages
 
 extension Verdict {
     /// The result in one line, such as `180,231 commands, 173 kills: nothing lost, nothing done twice`.

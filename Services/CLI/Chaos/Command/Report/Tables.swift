@@ -1,5 +1,5 @@
-import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 extension Report {
     /// Shows the counts and explains them.

@@ -1,5 +1,6 @@
 import CarameloCommandLine
 import CarameloHarness
+import CarameloLanguages
 
 extension Report {
     /// Draws the rates, the backlog and the faults over time.

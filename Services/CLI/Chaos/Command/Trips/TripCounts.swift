@@ -1,4 +1,4 @@
-import CarameloCommandLine
+import CarameloLanguages
 import CarameloModel
 
 /// What became of the trips of a run. The property names are keys of `report.json`.

@@ -1,12 +1,12 @@
-import CarameloCommandLine
 import CarameloContract
+import CarameloLanguages
 
 /// A piece of a page.
 ///
 /// Only ``init(text:)`` and ``tag(_:_:_:)`` make one, and both escape. So untrusted input can't become markup.
 package struct HTML: Sendable {
     /// As it is sent.
-    private(set) var markup = ""
+    package private(set) var markup = ""
 
     /// A text. Characters that can't be seen, or that change the direction of writing, are replaced.
     package init(text: String) {
@@ -30,7 +30,7 @@ package struct HTML: Sendable {
     }
 
     /// A field of several lines, which contains exactly this text.
-    static func textarea(_ attributes: KeyValuePairs<StaticString, String?>, _ text: String) -> HTML {
+    package static func textarea(_ attributes: KeyValuePairs<StaticString, String?>, _ text: String) -> HTML {
         var content = HTML()
         // Browsers leave out the first line break.
         content.markup = "\n" + text.asHTML

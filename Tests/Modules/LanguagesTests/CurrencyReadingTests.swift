@@ -1,7 +1,7 @@
 import CarameloContract
 import Testing
 
-@testable import CarameloCommandLine
+@testable import CarameloLanguages
 
 @Suite struct CurrencyReadingTests {
     @Test(arguments: [

@@ -1,7 +1,7 @@
 import CarameloContract
 import Testing
 
-@testable import CarameloCommandLine
+@testable import CarameloLanguages
 
 /// Seeded random amounts in every currency.
 @Suite struct CurrencyPropertyTests {

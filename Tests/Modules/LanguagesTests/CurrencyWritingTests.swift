@@ -1,4 +1,4 @@
-import CarameloCommandLine
+import CarameloLanguages
 import CarameloContract
 import Testing
 

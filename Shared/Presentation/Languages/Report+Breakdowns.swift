@@ -1,0 +1,19 @@
+import CarameloContract
+
+extension Report {
+    /// The reasons of rejections, the most frequent first.
+    package var rejectionsByCount: [(reason: String, count: Int)] {
+        let lines = (rejections ?? [:]).map { (reason: $0.key, count: $0.value) }
+        return lines.sorted { ($1.count, $0.reason) < ($0.count, $1.reason) }
+    }
+
+    /// The sales that these lines leave out: those of further publishers, and those without one. Nil if there are none.
+    package func salesBesides(_ lines: [PublisherLine], named name: String) -> PublisherLine? {
+        var rest = PublisherLine(publisher: name, bookings: bookingsConfirmed, collected: totalCollected)
+        for line in lines {
+            rest.bookings -= line.bookings
+            rest.collected -= line.collected
+        }
+        return rest.bookings > 0 ? rest : nil
+    }
+}
