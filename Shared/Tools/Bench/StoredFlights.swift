@@ -1,5 +1,6 @@
 import CarameloChecking
 import CarameloContract
+import CarameloRandom
 
 /// A timetable in which a search has 14 matches, whatever its size.
 ///
@@ -33,7 +34,7 @@ struct StoredFlights {
 
     /// A search for two seats on a random route and week, with the ids that it must return.
     func search(among count: Int, seed: Int) -> (query: FlightsQuery, matches: [String]) {
-        var random = Seeded(UInt64(seed))
+        var random = SeededGenerator(seed: UInt64(seed))
         let (period, origin) = random.number(0...count / Self.blockSize - 1).quotientAndRemainder(dividingBy: 10)
         let destination = random.number(0...9)
         let first = period * 50 + random.number(0...43)

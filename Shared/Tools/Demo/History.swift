@@ -1,5 +1,6 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloRandom
 
 /// A year of bookings of some earlier system, as its owners have them in a spreadsheet: with seasons, weekends and
 /// growth.
@@ -11,13 +12,13 @@ struct History {
 
     /// The file: values separated by semicolons, amounts in pesos.
     func table(seed: UInt64) -> String {
-        var random = SplitMix(state: seed)
+        var random = SeededGenerator(seed: seed)
         var lines = ["Fecha;Pasajero;Edad;Correo;Destino;Mascota;Tarifa;Descuento;Impuesto;Impuesto mascota"]
         for ago in (1...365).reversed() {
             let day = today.advanced(by: -ago)
             for (index, destination) in destinations.enumerated() {
                 let expected = Self.demand(of: index, on: day, ago: ago)
-                let count = Int(expected) + (random.below(1_000) < Int(expected * 1_000) % 1_000 ? 1 : 0)
+                let count = Int(expected) + (random.number(0...999) < Int(expected * 1_000) % 1_000 ? 1 : 0)
                 for _ in 0..<count { lines.append(row(day, destination, &random)) }
             }
         }
@@ -34,15 +35,15 @@ struct History {
         return 4 / Double(index + 1) * (0.4 + 1.6 * season) * weekend * (1 - Double(ago) / 1_000)
     }
 
-    private func row(_ day: Day, _ destination: Destination, _ random: inout SplitMix) -> String {
-        let hasPet = random.one(in: 8)
-        let hasPromotion = random.one(in: 5)
+    private func row(_ day: Day, _ destination: Destination, _ random: inout SeededGenerator) -> String {
+        let hasPet = random.number(1...8) == 1
+        let hasPromotion = random.happens(20)
         let price = Price.of(
             baseFare: destination.baseFare, tax: destination.tax, petTax: destination.petTax, hasPet: hasPet,
             hasPromotion: hasPromotion)
         let amounts = [price.baseFare, price.discount, price.tax, price.petTax].map { NumberFormat.count($0 / 100) }
-        let person = random.below(2_000)
-        return "\(day);\(Self.names[person % Self.names.count]);\(1 + random.below(79));cliente\(person)@example.com;"
+        let person = random.number(0...1_999)
+        return "\(day);\(Self.names[person % Self.names.count]);\(random.number(1...79));cliente\(person)@example.com;"
             + "\(destination.destination);\(hasPet ? "sí" : "no");\(amounts.joined(separator: ";"))"
     }
 }

@@ -1,21 +1,12 @@
 import CarameloContract
 import CarameloLanguages
+import CarameloRandom
 import Testing
 
 @testable import CarameloAssistant
 
 /// What the assistant says it has understood, and what it suggests, can be asked in turn.
 @Suite("Understood and suggested questions") struct UnderstoodTests {
-    /// The same numbers in every run.
-    private struct Generator: RandomNumberGenerator {
-        var state: UInt64 = 1
-
-        mutating func next() -> UInt64 {
-            state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-            return state ^ (state >> 32)
-        }
-    }
-
     private func check(_ questions: [String], _ sample: Sample) {
         let request = sample.interpret(questions).request
         for language in Language.allCases {
@@ -45,7 +36,7 @@ import Testing
         let questions = try Sample.lines().flatMap(\.questions).map(\.entries)
         let odd = ["?", "@", "a@", "31", "0", "1st", "9223372036854775807", "2026-02-30", "\u{0}", "👩‍👩‍👧", "１２", "y"]
         let words = questions.flatMap(\.self) + odd + odd + odd
-        var random = Generator()
+        var random = SeededGenerator(seed: 1)
         for _ in 0..<1_000 {
             var conversation: [String] = []
             for _ in 0..<Int.random(in: 1...2, using: &random) {

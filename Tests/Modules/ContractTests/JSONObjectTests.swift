@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloRandom
 import FoundationEssentials
 import Testing
 
@@ -118,7 +119,7 @@ import Testing
     /// No input causes a trap, and nothing is accepted that Foundation's laxer reader refuses.
     @Test func garbageIsHarmless() {
         struct Nothing: Decodable {}
-        var random = Seeded(state: 1)
+        var random = SeededGenerator(seed: 1)
         let sample = body(#"{"a":[1,-2.5e3,{"b":"\u00e9é"}],"c":true,"d":null,"e":"x\n"}"#)
         for _ in 0..<20_000 {
             var bytes = sample

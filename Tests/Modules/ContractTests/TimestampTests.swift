@@ -1,4 +1,5 @@
 import CarameloContract
+import CarameloRandom
 import FoundationEssentials
 import Testing
 
@@ -42,7 +43,7 @@ import Testing
     }
 
     @Test func agreesWithTheCLibrary() {
-        var random = Seeded(state: 2)
+        var random = SeededGenerator(seed: 2)
         for _ in 0..<20_000 {
             let time = Timestamp(
                 milliseconds: Int64.random(

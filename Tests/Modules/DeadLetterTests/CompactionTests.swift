@@ -1,5 +1,6 @@
 import CarameloAMQP
 import CarameloContract
+import CarameloRandom
 import CarameloRuntime
 import Testing
 
@@ -151,7 +152,7 @@ import Testing
     @Test(
         "a compacted state is the same, and later records have the same effect", arguments: 1...60)
     func expensiveSameState(seed: UInt64) throws {
-        var random = SplitMix(state: seed)
+        var random = SeededGenerator(seed: seed)
         var stream = Stream(isFormat1: seed.isMultiple(of: 2))
         for step in 0..<200 { stream.write(anything(step, stream.state, &random)) }
         // What was resolved in the first half expires.
@@ -177,7 +178,7 @@ import Testing
 
     @Test("a log that has letters gets those of another one, once", arguments: 61...90)
     func expensiveMerge(seed: UInt64) throws {
-        var random = SplitMix(state: seed)
+        var random = SeededGenerator(seed: seed)
         var stream = Stream(isFormat1: seed.isMultiple(of: 2))
         var other = Stream()
         for step in 0..<200 { stream.write(anything(step, stream.state, &random)) }
@@ -231,17 +232,5 @@ import Testing
         #expect(stream.write(.seal(before: .latest)) == nil)
         #expect(stream.state.letters.map(\.status) == [.open])
         #expect(stream.state.end == 2)
-    }
-}
-
-/// The same numbers for the same seed.
-private struct SplitMix: RandomNumberGenerator {
-    var state: UInt64
-    mutating func next() -> UInt64 {
-        state &+= 0x9e37_79b9_7f4a_7c15
-        var z = state
-        z = (z ^ (z >> 30)) &* 0xbf58_476d_1ce4_e5b9
-        z = (z ^ (z >> 27)) &* 0x94d0_49bb_1331_11eb
-        return z ^ (z >> 31)
     }
 }

@@ -1,22 +1,11 @@
 import CarameloContract
+import CarameloRandom
 import Testing
 
 @testable import CarameloLanguages
 
 /// Seeded random amounts in every currency.
 @Suite struct CurrencyPropertyTests {
-    private struct Seeded: RandomNumberGenerator {
-        var state: UInt64
-
-        mutating func next() -> UInt64 {
-            state &+= 0x9E37_79B9_7F4A_7C15
-            let mixed = (state ^ (state >> 30)) &* 0xBF58_476D_1CE4_E5B9
-            return (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
-        }
-
-        mutating func pick<Value>(_ values: [Value]) -> Value { values[Int.random(in: values.indices, using: &self)] }
-    }
-
     private static let letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
     private static let currencies = letters.flatMap { first in
         letters.flatMap { second in letters.compactMap { Currency(String([first, second, $0])) } }
@@ -28,7 +17,7 @@ import Testing
 
     @Test func printedAmountsAreReadBack() {
         #expect(Self.currencies.count > 100)
-        var random = Seeded(state: 1)
+        var random = SeededGenerator(seed: 1)
         for currency in Self.currencies {
             for digits in 1...14 {
                 let limit = (0..<digits).reduce(1) { limit, _ in limit * 10 }
@@ -53,7 +42,7 @@ import Testing
     }
 
     @Test func printedPesosAreReadBackFromEverySource() {
-        var random = Seeded(state: 2)
+        var random = SeededGenerator(seed: 2)
         for amount in (0..<200).map({ _ in Int.random(in: 0..<2_000_000, using: &random) * 100 }) {
             for notation in [Currency.Notation.english, .spanish] {
                 let text = Currency.cop.write(amount, notation, isShort: true)
@@ -63,7 +52,7 @@ import Testing
     }
 
     @Test func aMarkNeverChangesANumber() {
-        var random = Seeded(state: 3)
+        var random = SeededGenerator(seed: 3)
         var accepted = 0
         for currency in Self.currencies {
             let own = Self.marks.filter(currency.isMarked) + [currency.code, currency.code + "."]
@@ -89,7 +78,7 @@ import Testing
     }
 
     /// Groups of digits with any separators, valid or not.
-    private static func number(_ random: inout Seeded) -> String {
+    private static func number(_ random: inout SeededGenerator) -> String {
         func digits(_ counts: [Int]) -> String {
             (0..<random.pick(counts)).map { _ in "\(Int.random(in: 0...9, using: &random))" }.joined()
         }
@@ -99,4 +88,8 @@ import Testing
         }
         return text
     }
+}
+
+extension SeededGenerator {
+    fileprivate mutating func pick<Value>(_ values: [Value]) -> Value { values[number(0...values.count - 1)] }
 }

@@ -1,3 +1,4 @@
+import CarameloRandom
 import Foundation
 import Testing
 

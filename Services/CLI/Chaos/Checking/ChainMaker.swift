@@ -1,4 +1,5 @@
 import CarameloModel
+import CarameloRandom
 
 /// Makes random chains: commands about one booking, flight or fare that are sent without waiting for answers.
 package struct ChainMaker: Sendable {
@@ -9,7 +10,7 @@ package struct ChainMaker: Sendable {
         case answered
     }
 
-    private var random: Seeded
+    private var random: SeededGenerator
     private let prefix: String
     private let destination: String
     private let scope: Scope
@@ -23,7 +24,7 @@ package struct ChainMaker: Sendable {
     ///   - prefix: the prefix of all ids, flights and destinations.
     ///   - destination: where all bookings and flights go. Its fare must not change.
     package init(seed: UInt64, prefix: String, destination: String, scope: Scope = .everything) {
-        random = Seeded(~seed)
+        random = SeededGenerator(seed: ~seed)
         self.prefix = prefix
         self.destination = destination
         self.scope = scope

@@ -1,5 +1,6 @@
 import CarameloChecking
 import CarameloModel
+import CarameloRandom
 
 /// Makes the commands of a run from its seed alone.
 ///
@@ -15,7 +16,7 @@ struct Generator: Sendable {
     let hasDeadLetters: Bool
     /// Requests without a flight are rejected, so only a few are made.
     var requiresFlight = false
-    private var random: Seeded
+    private var random: SeededGenerator
     private var chains: ChainMaker
     private var serial = 0
     /// The latest requests, for duplicates and cancellations.
@@ -33,7 +34,7 @@ struct Generator: Sendable {
     private var revision = 1
 
     init(seed: UInt64, count: Int, prefix: String, hasDeadLetters: Bool = true, scope: ChainMaker.Scope = .everything) {
-        random = Seeded(seed)
+        random = SeededGenerator(seed: seed)
         chains = ChainMaker(seed: seed, prefix: prefix, destination: Self.destination(3, prefix), scope: scope)
         self.count = count
         self.prefix = prefix

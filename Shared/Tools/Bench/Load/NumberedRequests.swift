@@ -1,5 +1,6 @@
 import CarameloChecking
 import CarameloHarness
+import CarameloRandom
 
 /// Makes the requests of a run by number. The same number gives the same request, apart from the run's prefix.
 struct NumberedRequests: Sendable {
@@ -14,7 +15,7 @@ struct NumberedRequests: Sendable {
     /// Makes a valid request of one of 2,000 customers. About every seventh is for a child, and every seventh has a
     /// pet.
     func request(_ number: Int) -> SampleRequest {
-        var random = Seeded(UInt64(number))
+        var random = SeededGenerator(seed: UInt64(number))
         var request = SampleRequest()
         request.id = id(number)
         request.name = "Pasajero \(number)"

@@ -1,5 +1,6 @@
 import CarameloChecking
 import CarameloContract
+import CarameloRandom
 
 /// The flights that the customers of `browse` search and book: three routes with two flights a day, for 60 days.
 ///
@@ -65,7 +66,7 @@ struct Timetable: Sendable {
 
     /// Of every 50 searches, 40 cover a day, 8 a week and 2 a month. The route, the dates and the seats are random.
     private static func search(_ number: Int) -> (route: Int, days: Range<Int>, seats: Int) {
-        var random = Seeded(UInt64(number))
+        var random = SeededGenerator(seed: UInt64(number))
         let length = number.isMultiple(of: 25) ? 30 : number.isMultiple(of: 5) ? 7 : 1
         let first = random.number(0...days - length)
         return (random.number(0...routes - 1), first..<first + length, random.number(1...4))

@@ -1,6 +1,7 @@
 import CarameloChecking
 import CarameloContract
 import CarameloModel
+import CarameloRandom
 
 extension Generator {
     /// Cancels a confirmed booking, up to three times at once.

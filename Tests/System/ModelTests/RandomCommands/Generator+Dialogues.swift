@@ -1,5 +1,6 @@
 import CarameloChecking
 import CarameloModel
+import CarameloRandom
 
 extension Generator {
     /// Makes commands that wait for each other's answers. They have a destination, a flight and a customer of their

@@ -1,5 +1,6 @@
 import CarameloChecking
 import CarameloModel
+import CarameloRandom
 
 extension Generator {
     /// Makes a valid request to a known destination.

@@ -1,6 +1,7 @@
 import CarameloChecking
 import CarameloContract
 import CarameloModel
+import CarameloRandom
 
 /// Makes random commands, one phase after the other. The same seed gives the same commands as long as the answers are
 /// the same.
@@ -19,7 +20,7 @@ struct Generator {
     /// The destination of the trips, whose flights have their own fares.
     static let ofTrips = "Providencia"
 
-    var random: Seeded
+    var random: SeededGenerator
     private var chains: ChainMaker
     private var trips: TripMaker
     /// The number of customers: few enough that each books several times.
@@ -40,7 +41,7 @@ struct Generator {
     private(set) var allowsSlowMoves = false
 
     init(seed: UInt64, commands: Int) {
-        random = Seeded(seed)
+        random = SeededGenerator(seed: seed)
         chains = ChainMaker(seed: seed, prefix: "k", destination: Self.ofChains)
         trips = TripMaker(seed: seed, prefix: "t", destination: Self.ofTrips)
         trips.followsRequests = true

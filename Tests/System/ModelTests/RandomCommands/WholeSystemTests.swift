@@ -3,6 +3,7 @@ import CarameloChecking
 import CarameloClient
 import CarameloContract
 import CarameloModel
+import CarameloRandom
 import CarameloSupport
 import Foundation
 import Testing
@@ -15,7 +16,7 @@ struct WholeSystemTests {
 
     @Test("has the results that the contract requires after random commands")
     func randomCommands() async throws {
-        let seed = Seeded.seed
+        let seed = SeededGenerator.seed
         print(
             "Seed \(seed): CARAMELO_TEST_SEED=\(seed) sends the same commands again, but their order of arrival differs"
         )

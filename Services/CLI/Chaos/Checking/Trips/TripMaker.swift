@@ -1,4 +1,5 @@
 import CarameloModel
+import CarameloRandom
 
 /// Makes random trips from a seed: one to three passengers with an outbound leg and sometimes a return leg.
 package struct TripMaker: Sendable {
@@ -10,14 +11,14 @@ package struct TripMaker: Sendable {
     /// Whether commands may follow the request or group without waiting for its reply. After a fault they could arrive
     /// long before a request that is sent again.
     package var followsRequests = false
-    private var random: Seeded
+    private var random: SeededGenerator
     private let prefix: String
     private let destination: String
     private var serial = 0
 
     /// - Parameter prefix: the prefix of all ids and flights.
     package init(seed: UInt64, prefix: String, destination: String) {
-        random = Seeded(seed &+ 1)
+        random = SeededGenerator(seed: seed &+ 1)
         self.prefix = prefix
         self.destination = destination
     }

@@ -1,4 +1,5 @@
 import CarameloModel
+import CarameloRandom
 
 /// Writes the commands of one trip. It follows their effects, so that each command refers to the current bookings.
 ///
@@ -7,7 +8,7 @@ import CarameloModel
 struct TripScript {
     private(set) var trip: Trip
     private var state: TripState
-    private var random: Seeded
+    private var random: SeededGenerator
     private let destination: String
     private let email: String
     private let holdSeconds: Int?
@@ -24,7 +25,7 @@ struct TripScript {
     init(_ trip: Trip, to destination: String, email: String, holdSeconds: Int?, seed: UInt64) {
         self.trip = trip
         state = TripState(of: trip)
-        random = Seeded(seed)
+        random = SeededGenerator(seed: seed)
         self.destination = destination
         self.email = email
         self.holdSeconds = holdSeconds

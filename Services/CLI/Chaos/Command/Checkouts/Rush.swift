@@ -1,5 +1,6 @@
 import CarameloChecking
 import CarameloModel
+import CarameloRandom
 
 /// Customers who compete for the few seats of one flight, while its fare changes.
 struct Rush: Sendable, Hashable {
@@ -51,11 +52,11 @@ struct RushMaker: Sendable {
     var holdSeconds = defaultHoldSeconds
     private let prefix: String
     private let addresses: Int
-    private var random: Seeded
+    private var random: SeededGenerator
     private var made = 0
 
     init(seed: UInt64, beside generator: Generator) {
-        var random = Seeded(~seed)
+        var random = SeededGenerator(seed: ~seed)
         let destination = "\(generator.prefix) Isla en venta"
         flights = (0...generator.count / Self.ordersPerRush + 1).map { number in
             FlightChange(

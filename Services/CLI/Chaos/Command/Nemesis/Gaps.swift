@@ -1,6 +1,7 @@
 import CarameloChecking
 import CarameloClient
 import CarameloHarness
+import CarameloRandom
 import Foundation
 
 /// Kills services in the gaps between the steps of their work, in every gap again and again while there is time.
@@ -37,7 +38,7 @@ struct Gaps: Sendable {
         self.destination = destination
         self.stage = stage
         self.timeline = timeline
-        var numbers = Seeded(seed)
+        var numbers = SeededGenerator(seed: seed)
         let mixed = Self.all.shuffled(using: &numbers)
         order = (0...2).flatMap { rank in mixed.filter { $0.rank == rank } }
     }

@@ -1,6 +1,7 @@
 import CarameloChecking
 import CarameloContract
 import CarameloHarness
+import CarameloRandom
 import CarameloRuntime
 
 /// The faults of a run with their times and targets. They follow from the seed alone.
@@ -53,7 +54,7 @@ struct Schedule: Sendable {
     ) {
         lanes = Fault.Lane.allCases.map { lane in
             // Each lane has its own random numbers, so that it doesn't depend on the others.
-            let numbers = Seeded(seed &+ lane.rawValue &* 0x1_0000_0001)
+            let numbers = SeededGenerator(seed: seed &+ lane.rawValue &* 0x1_0000_0001)
             var draw = Draw(
                 numbers: numbers, seconds: seconds, replicas: replicas, hasCluster: hasCluster, areRare: areRare)
             let chosen = Fault.allCases.filter { $0.lane == lane && faults.contains($0) }
@@ -80,7 +81,7 @@ struct Schedule: Sendable {
 }
 
 private struct Draw {
-    var numbers: Seeded
+    var numbers: SeededGenerator
     let seconds: Double
     let replicas: Int
     let hasCluster: Bool

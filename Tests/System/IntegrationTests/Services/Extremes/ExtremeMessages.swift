@@ -1,4 +1,5 @@
 import CarameloChecking
+import CarameloRandom
 import CarameloSupport
 import Foundation
 
@@ -42,7 +43,7 @@ struct ExtremeMessage {
 
 /// Makes messages with extreme values, from the published schemas and examples.
 struct ExtremeMessages {
-    private var random: Seeded
+    private var random: SeededGenerator
     private var serial = 1_000
 
     /// JSON values at and beyond the limits of numbers, times, dates, texts and positions in lists.
@@ -70,7 +71,7 @@ struct ExtremeMessages {
     /// A well-formed id that stands for the value of one of ``letterFields``.
     static func placeholder(for field: String) -> String { "abcdefabcdefabc\(letterFields.firstIndex(of: field) ?? 0)" }
 
-    init(seed: UInt64) { random = Seeded(seed) }
+    init(seed: UInt64) { random = SeededGenerator(seed: seed) }
 
     /// For a key: its examples, each field with each extreme value in one example, and some messages with several.
     mutating func messages(for key: String) throws -> [ExtremeMessage] {

@@ -2,6 +2,7 @@ import CarameloAMQP
 import CarameloChecking
 import CarameloClient
 import CarameloContract
+import CarameloRandom
 import CarameloSupport
 import Foundation
 import Testing
@@ -10,7 +11,7 @@ import Testing
 struct ExtremeValueTests {
     @Test("with an extreme value in any of its fields", arguments: [Route.Kind.command, .query, .event])
     func extremes(kind: Route.Kind) async throws {
-        let seed = Seeded.seed
+        let seed = SeededGenerator.seed
         print("CARAMELO_TEST_SEED=\(seed) sends the same extreme values again")
         var messages = ExtremeMessages(seed: seed)
         try await TestSystem.with(
