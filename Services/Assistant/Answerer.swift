@@ -23,7 +23,7 @@ final class Answerer: Sendable {
         self.model = model
     }
 
-    func answer(_ received: Received<AskQuery>) async -> Verdict {
+    func answer(_ received: Received<AskQuery>) async -> Disposition {
         let query = received.message
         let delivery = received.delivery
         let count = inFlight.withLock { count in

@@ -34,7 +34,9 @@ struct BookingIntake: AsyncParsableCommand {
         await runService("booking-intake", defaultPort: 8081) { service in
             let url = service.settings.text(
                 "DATABASE_URL", default: "postgres://postgres@127.0.0.1:5432/bookings")
-            if let problem = PostgresConnection.problem(inURL: url) { throw WrongSetting("DATABASE_URL", problem) }
+            if let problem = PostgresConnection.problem(inURL: url) {
+                throw ConfigurationError("DATABASE_URL", problem)
+            }
             let logger = service.logger
             let clock = try service.settings.localClock()
             let store = BookingStore(
@@ -63,7 +65,7 @@ struct BookingIntake: AsyncParsableCommand {
 }
 
 extension SaleSettings {
-    fileprivate init(_ settings: Settings) throws(WrongSetting) {
+    fileprivate init(_ settings: Settings) throws(ConfigurationError) {
         self.init()
         currency = settings.currency
         pointAmount = try settings.integer(

@@ -13,7 +13,7 @@ struct Handlers: Sendable {
     private let counters = BookingCounters()
 
     /// - Parameter clock: has the time zone of the days in lists.
-    init(store: BookingStore, clock: LocalClock, retrySchedule: RetryLadder, failoverTime: Duration) {
+    init(store: BookingStore, clock: LocalClock, retrySchedule: RetrySchedule, failoverTime: Duration) {
         self.store = store
         self.clock = clock
         logins = Logins(store: store)

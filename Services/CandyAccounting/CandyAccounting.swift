@@ -54,7 +54,7 @@ struct Candies: Sendable {
         self.currency = currency
     }
 
-    func account(_ event: ReceivedEvent<CandyEvent>) throws -> Verdict {
+    func account(_ event: ReceivedEvent<CandyEvent>) throws -> Disposition {
         let delivery = event.delivery
         switch event.message {
         case .tooOld:
@@ -79,7 +79,7 @@ struct Candies: Sendable {
     }
 
     /// Adds the age limit for candies to a checkpoint, so that stats can detect missing candies.
-    func complete(_ received: Received<FiguresCheckpoint>) throws -> Verdict {
+    func complete(_ received: Received<FiguresCheckpoint>) throws -> Disposition {
         var checkpoint = received.message
         // stats would request the candies that are waiting again and again.
         guard try currency.learn(from: checkpoint) else { return .done() }

@@ -37,8 +37,8 @@ final class CandyCurrency: Sendable {
         throw DependencyUnavailable("the cost of candies", problem)
     }
 
-    /// The verdict for a message with a confirmed booking in another currency; nil if there is no such booking.
-    func refusal(of outcomes: [BookingOutcome]) throws -> Verdict? {
+    /// The disposition for a message with a confirmed booking in another currency; nil if there is no such booking.
+    func refusal(of outcomes: [BookingOutcome]) throws -> Disposition? {
         let foreign = outcomes.first { $0.status == .confirmed && Currency(known: $0.currency) != own }
         guard let foreign else { return nil }
         hasRefused.store(true, ordering: .relaxed)
@@ -46,6 +46,6 @@ final class CandyCurrency: Sendable {
         guard let found = installation.withLock({ $0 }) else { return .setAside }
         try checkSetting()
         let detail = "the booking \(foreign.bookingNumber) is not in the installation's currency, \(found)"
-        return Verdict(failure: Unreadable(.unexpectedFields, detail))
+        return Disposition(failure: Unreadable(.unexpectedFields, detail))
     }
 }

@@ -23,8 +23,8 @@ extension Delivery {
         return OutgoingMessage(to: "", routingKey: target ?? queue, message: message)
     }
 
-    /// The verdict for a mail that has not had its turn. It uses no attempt, and keeps ``mayHaveBeenSent``.
-    var requeued: Verdict { isRedelivered ? .done([unbundled()]) : .putBack }
+    /// The disposition for a mail that has not had its turn. It uses no attempt, and keeps ``mayHaveBeenSent``.
+    var requeued: Disposition { isRedelivered ? .done([unbundled()]) : .requeue }
 
     /// Whether a replica had it before, and may have mailed it.
     var mayHaveBeenSent: Bool { isRedelivered || (isFromOurselves && message.headers[Self.redeliveredHeader] != nil) }

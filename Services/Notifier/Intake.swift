@@ -15,7 +15,7 @@ enum Lookup: Sendable {
     case silent(for: Duration)
 }
 
-/// The queries and messages that notifier sends, apart from its verdicts. notifier stores nothing itself.
+/// The queries and messages that notifier sends, apart from its dispositions. notifier stores nothing itself.
 protocol Intake: Sendable {
     /// - Parameter tripAt: asks for the booking's `trip`, with the news of its latest event up to this time.
     func booking(_ requestID: String, tripAt: Timestamp?) async -> Lookup

@@ -19,7 +19,7 @@ struct Notifications: Sendable {
     private let currencyMismatch: CurrencyMismatch
     let skipped = SkippedDepartures()
 
-    init(mail: MailSettings?, intake: any Intake, retrySchedule: RetryLadder, currency: Currency, logger: Logger) {
+    init(mail: MailSettings?, intake: any Intake, retrySchedule: RetrySchedule, currency: Currency, logger: Logger) {
         let reports = MailReporter(intake)
         let retryQueues = RetryQueues(retrySchedule)
         self.reports = reports
@@ -53,7 +53,7 @@ struct Notifications: Sendable {
 
     /// Notifies the customer. Redeliveries of recent events are deduplicated.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
-    func handle(_ event: ReceivedEvent<Notification>) async throws -> Verdict {
+    func handle(_ event: ReceivedEvent<Notification>) async throws -> Disposition {
         let (notification, delivery) = (event.message, event.delivery)
         // Rejections and welcome mails have no currency.
         if let code = notification.booking.currency { currencyMismatch.check(code) }
@@ -67,8 +67,8 @@ struct Notifications: Sendable {
         }
         if delivery.wait > Self.maxWait { return delivery.requeued }
         if delivery.priority == .low, await !backlog.waitUntilGone() { return delivery.requeued }
-        if let verdict = await mailer.postponeIfPaused(notification, of: delivery) { return verdict }
-        if let verdict = try await mailTrip(of: notification, delivery, by: mailer) { return verdict }
+        if let disposition = await mailer.postponeIfPaused(notification, of: delivery) { return disposition }
+        if let disposition = try await mailTrip(of: notification, delivery, by: mailer) { return disposition }
         await lastMails.turns.begin(notification)
         defer { lastMails.turns.end(notification) }
         if mailed.contains(notification.id) { return .done() }
@@ -76,7 +76,7 @@ struct Notifications: Sendable {
     }
 
     private func checkAndSend(_ notification: Notification, of delivery: Delivery, by mailer: Mailer) async throws
-        -> Verdict
+        -> Disposition
     {
         guard needsCheck(notification, delivery) else { return try await send(notification, of: delivery, by: mailer) }
 
@@ -87,7 +87,7 @@ struct Notifications: Sendable {
                 // The exchange has made a trip of this booking.
                 var inTrip = notification
                 inTrip.booking.replacedBy = booking.replacedBy
-                if let verdict = try await mailTrip(of: inTrip, delivery, by: mailer) { return verdict }
+                if let disposition = try await mailTrip(of: inTrip, delivery, by: mailer) { return disposition }
             }
             // A redelivered mail may have gone out after those that have outdated it. So none of them replaces it.
             let isInDoubt = delivery.mayHaveBeenSent
@@ -105,9 +105,9 @@ struct Notifications: Sendable {
         case .lost:
             return done(notification, mail: "left out: the database has lost this outcome")
         case .silent where Task.isShuttingDownGracefully:
-            return .putBack
+            return .requeue
         case .silent(let time) where time < Self.maxOutage && notification.isOlder(than: Self.uncheckedSeconds):
-            return .tryForDays("booking-intake has not confirmed that this mail is still current")
+            return .retryForDays("booking-intake has not confirmed that this mail is still current")
         case .silent, .unknown:
             return try await send(notification, of: delivery, by: mailer)
         }
@@ -134,7 +134,7 @@ struct Notifications: Sendable {
     /// - Parameter eventID: the id of the event, if the mail may have another.
     func send(
         _ notification: Notification, for eventID: String? = nil, of delivery: Delivery, by mailer: Mailer
-    ) async throws -> Verdict {
+    ) async throws -> Disposition {
         guard let notification = notification.members.isEmpty ? notification.withoutPastDeparture() : notification
         else {
             skipped.insert(notification)
@@ -156,18 +156,18 @@ struct Notifications: Sendable {
             return done(notification, mail: "dropped: too many wait for this address")
         case .notSent:
             return delivery.requeued
-        case .inDoubt(let verdict):
+        case .inDoubt(let disposition):
             for part in notification.parts { lastMails.forget(part) }
-            return verdict
+            return disposition
         case .cutOff(let failure):
             for part in notification.parts { lastMails.forget(part) }
             throw failure
-        case .failed(let verdict), .postponed(let verdict):
-            return verdict
+        case .failed(let disposition), .postponed(let disposition):
+            return disposition
         }
     }
 
-    func done(_ notification: Notification, mail: String) -> Verdict {
+    func done(_ notification: Notification, mail: String) -> Disposition {
         for part in notification.parts {
             logger.info(part.message, metadata: part.metadata.merging(["mail": "\(mail)"]) { $1 })
         }

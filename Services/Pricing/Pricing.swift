@@ -29,13 +29,13 @@ struct Pricing: AsyncParsableCommand {
 private struct Prices: Sendable {
     let currency: CurrencyMismatch
 
-    func price(_ event: ReceivedEvent<BookingAccepted>) -> Verdict {
+    func price(_ event: ReceivedEvent<BookingAccepted>) -> Disposition {
         let accepted = event.message
         currency.check(accepted.currency)
         return .done([.event(BookingPriced(accepted, price: accepted.price), causedBy: event.delivery)])
     }
 
-    func quote(_ query: Received<QuoteFared>) -> Verdict {
+    func quote(_ query: Received<QuoteFared>) -> Disposition {
         currency.check(query.message.currency)
         return .done(replies: Reply.to(query.delivery, query.message.quote, asked: RoutingKey.queryQuote))
     }

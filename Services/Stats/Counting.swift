@@ -21,7 +21,7 @@ struct Counting: Sendable {
     }
 
     /// Step 4 of a booking: counts outcomes and candies. A batch is one atomic step.
-    private func count(_ batch: [ReceivedEvent<DeltaSet>]) async throws -> [Verdict] {
+    private func count(_ batch: [ReceivedEvent<DeltaSet>]) async throws -> [Disposition] {
         let foreign = try await projection.apply(batch.map(\.message))
         if foreign > 0 {
             // If the database has their currency, its next checkpoint causes a rebuild that counts them.
@@ -39,14 +39,14 @@ struct Counting: Sendable {
     }
 
     /// Only booking-intake's own checkpoint tells the currency: candy-accounting 0.5 forwards it without that field.
-    private func settled(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Verdict {
+    private func settled(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
         currency.learn(checkpoint.message.currency)
         return try await compare(checkpoint)
     }
 
     /// Handles `figures.settled` and `figures.checkpoint`. Reconciles Redis with what is settled in PostgreSQL, and
     /// asks booking-intake to replay the missing bookings.
-    private func compare(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Verdict {
+    private func compare(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
         let (rebuild, reason, missing, lostAt) = try await projection.compare(
             checkpoint.message,
             // The events of bookings that have just been settled may still be in flight.

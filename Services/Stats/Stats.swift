@@ -55,13 +55,13 @@ struct Stats: AsyncParsableCommand {
 
 extension RedisAddress {
     /// The address in `REDIS_URL`.
-    /// - Throws: ``WrongSetting`` if it is invalid.
-    init(of settings: Settings) throws(WrongSetting) {
+    /// - Throws: ``ConfigurationError`` if it is invalid.
+    init(of settings: Settings) throws(ConfigurationError) {
         do {
             self = try RedisAddress(
                 url: settings.text("REDIS_URL", default: "redis://127.0.0.1:6379/0"), files: settings.files)
         } catch {
-            throw WrongSetting("REDIS_URL", "\(error)")
+            throw ConfigurationError("REDIS_URL", "\(error)")
         }
     }
 }
@@ -70,7 +70,7 @@ extension RedisAddress {
 private func report(
     _ received: Received<ReportQuery>, _ projection: Projection, _ commentQueries: QueryClient
 ) async throws
-    -> Verdict
+    -> Disposition
 {
     var query = received.message
     if let publisher = received.publisher { query.publisher = publisher }

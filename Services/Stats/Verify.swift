@@ -156,7 +156,7 @@ func reporting(_ body: () async throws -> Void) async throws {
         try await body()
     } catch let error as ClientError {
         throw end(error, error.exitCode)
-    } catch let error as WrongSetting {
+    } catch let error as ConfigurationError {
         throw end(error, 78)
     } catch let error as RedisError {
         throw end(error, 69)

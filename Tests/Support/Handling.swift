@@ -41,20 +41,20 @@ package struct SampleMessage: Sendable {
     }
 }
 
-extension Verdict {
+extension Disposition {
     /// What is to be published.
     package var messages: [OutgoingMessage] { if case .done(let messages, _) = self { messages } else { [] } }
 
     package var replies: [Reply] {
         switch self {
         case .done(_, let replies), .deadLetter(_, _, let replies): replies
-        case .tryLater, .tryForDays, .putBack, .setAside, .stored: []
+        case .retry, .retryForDays, .requeue, .setAside, .stored: []
         }
     }
 
     package var isSetAside: Bool { if case .setAside = self { true } else { false } }
 
-    package var isRetry: Bool { if case .tryLater = self { true } else { false } }
+    package var isRetry: Bool { if case .retry = self { true } else { false } }
 
     /// Why it makes a dead letter; nil if it makes none.
     package var deadLetterReason: String? { if case .deadLetter(let reason, _, _) = self { reason } else { nil } }

@@ -20,17 +20,17 @@ final class Model: Sendable {
     private static let maxAnswerLength = 700
 
     /// - Returns: nil where `LLM_URL` is not set.
-    /// - Throws: `WrongSetting` if `LLM_URL` is invalid or `LLM_MODEL` is missing.
-    init?(_ settings: Settings, _ logger: Logger) throws(WrongSetting) {
+    /// - Throws: `ConfigurationError` if `LLM_URL` is invalid or `LLM_MODEL` is missing.
+    init?(_ settings: Settings, _ logger: Logger) throws(ConfigurationError) {
         let address = settings.text("LLM_URL", default: "")
         if address.isEmpty { return nil }
         do throws(ServerURL.Invalid) {
             _ = try ServerURL(address, schemes: ["http", "https"])
         } catch {
-            throw WrongSetting("LLM_URL", "\(error)")
+            throw ConfigurationError("LLM_URL", "\(error)")
         }
         let name = settings.text("LLM_MODEL", default: "")
-        if name.isEmpty { throw WrongSetting("LLM_MODEL", "is needed with LLM_URL") }
+        if name.isEmpty { throw ConfigurationError("LLM_MODEL", "is needed with LLM_URL") }
         let base = address.hasSuffix("/") ? String(address.dropLast()) : address
         let path = "/chat/completions"
         let key = settings.text("LLM_API_KEY", default: "")

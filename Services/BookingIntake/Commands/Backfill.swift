@@ -6,17 +6,17 @@ import CarameloRuntime
 struct Backfill: Sendable {
     let store: BookingStore
 
-    func handle(_ batch: [Received<BookingRecord>]) async throws -> [Verdict] {
+    func handle(_ batch: [Received<BookingRecord>]) async throws -> [Disposition] {
         try await store.locks.run(batch, key: { Subject.booking($0.message.request.requestID).key }, handle)
             .map { $0 ?? .setAside }
     }
 
-    private func handle(_ batch: [Received<BookingRecord>], lockWait: Duration) async throws -> [Verdict?] {
+    private func handle(_ batch: [Received<BookingRecord>], lockWait: Duration) async throws -> [Disposition?] {
         let records = batch.map { (record: $0.message, publisher: $0.sender) }
         let (stored, created) = try await store.record(records, lockWait: lockWait)
         // Among duplicates in this batch, only the first counts as new.
         var new = created
-        return zip(batch, stored).map { record, booking -> Verdict in
+        return zip(batch, stored).map { record, booking -> Disposition in
             let delivery = record.delivery
             guard let booking else {
                 if !record.message.problems.isEmpty { return .answer(delivery, .invalid(record.message.problems)) }

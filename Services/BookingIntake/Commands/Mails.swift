@@ -10,7 +10,7 @@ struct Mails: Sendable {
     var handlers: [Handler] { [Handler(\.bookingResend, resend), Handler(batches: \.mailReported, keep)] }
 
     /// `booking.resend`: hands the booking, as it is now, to notifier.
-    private func resend(_ command: Received<BookingResend>) async throws -> Verdict {
+    private func resend(_ command: Received<BookingResend>) async throws -> Disposition {
         let requestID = command.message.requestID
         guard let booking = try await store.booking(requestID) else { throw CommandReply.notFound(.booking(requestID)) }
         for state in booking.booking.states(hasDeparted: false) {
@@ -43,7 +43,7 @@ struct Mails: Sendable {
     }
 
     /// `mail.reported`: stores the reports for the history. Duplicates, and those of unknown bookings, are dropped.
-    private func keep(_ batch: [Received<MailReports>]) async throws -> [Verdict] {
+    private func keep(_ batch: [Received<MailReports>]) async throws -> [Disposition] {
         let reports = batch.flatMap(\.message.mails)
         let input = [
             InputColumn("booking_number", "bigint", .ints(reports.map(\.bookingNumber))),

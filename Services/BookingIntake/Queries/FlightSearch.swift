@@ -23,7 +23,7 @@ struct FlightSearch: Sendable {
         }
     }
 
-    func handle(_ batch: [Received<FlightsQuery>]) async throws -> [Verdict] {
+    func handle(_ batch: [Received<FlightsQuery>]) async throws -> [Disposition] {
         let queries = batch.map(\.message)
         let origins = try await store.destinations(named: queries.compactMap { $0.days == nil ? nil : $0.origin })
         let searches = queries.enumerated().map { place, query in

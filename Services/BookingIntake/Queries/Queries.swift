@@ -43,15 +43,15 @@ struct Queries: Sendable {
         ]
     }
 
-    private func currentBookings(_ batch: [Received<BookingQuery>]) async throws -> [Verdict] {
+    private func currentBookings(_ batch: [Received<BookingQuery>]) async throws -> [Disposition] {
         let found = try await store.bookings(where: "request_id = ANY(\(batch.map(\.message.requestID))::text[])")
         let bookings = Dictionary(found.map { ($0.requestID, $0) }) { first, _ in first }
-        var verdicts: [Verdict] = []
-        for query in batch { verdicts.append(try await verdict(on: query, bookings[query.message.requestID])) }
-        return verdicts
+        var dispositions: [Disposition] = []
+        for query in batch { dispositions.append(try await disposition(on: query, bookings[query.message.requestID])) }
+        return dispositions
     }
 
-    private func verdict(on query: Received<BookingQuery>, _ booking: StoredBooking?) async throws -> Verdict {
+    private func disposition(on query: Received<BookingQuery>, _ booking: StoredBooking?) async throws -> Disposition {
         let isVisible = query.publisher == nil || booking?.publisher == query.publisher
         if isVisible, query.message.withTrip == true, let booking, case .decided(var outcome) = booking.reply {
             outcome.trip = try await store.tripMembers(of: booking, at: query.message.tripAt)
@@ -60,19 +60,19 @@ struct Queries: Sendable {
         return query.reply(ifFound: isVisible ? booking?.reply : nil)
     }
 
-    private func bookings(_ query: Received<BookingsQuery>) async throws -> Verdict {
+    private func bookings(_ query: Received<BookingsQuery>) async throws -> Disposition {
         var filter = query.message
         if let publisher = query.publisher { filter.publisher = publisher }
         return query.reply(try await store.bookings(filter, clock))
     }
 
-    private func sales(_ query: Received<SalesQuery>) async throws -> Verdict {
+    private func sales(_ query: Received<SalesQuery>) async throws -> Disposition {
         var filter = query.message
         if let publisher = query.publisher { filter.publisher = publisher }
         return query.reply(try await Ledger(filter, clock).page(in: store, for: query.publisher))
     }
 
-    private func destinations(_ query: Received<DestinationsQuery>) async throws -> Verdict {
+    private func destinations(_ query: Received<DestinationsQuery>) async throws -> Disposition {
         var list =
             if let after = query.message.after {
                 try await store.destinationPage(after: after)
@@ -84,7 +84,7 @@ struct Queries: Sendable {
         return query.reply(list)
     }
 
-    private func settled(_ query: Received<SettledQuery>) async throws -> Verdict {
+    private func settled(_ query: Received<SettledQuery>) async throws -> Disposition {
         let last = try await store.lastBooking()
         let chunk = query.message.chunk
         var answer = SettledAnswer(lastBooking: last, settled: try await store.settled(chunk: chunk))
@@ -93,7 +93,7 @@ struct Queries: Sendable {
         return query.reply(answer)
     }
 
-    private func quotes(_ batch: [Received<QuoteRequest>]) async throws -> [Verdict] {
+    private func quotes(_ batch: [Received<QuoteRequest>]) async throws -> [Disposition] {
         let destinations = try await store.destinations(named: batch.map(\.message.destination))
         let flights = try await store.flights(batch.compactMap(\.message.flightID))
         return batch.map {
@@ -104,7 +104,8 @@ struct Queries: Sendable {
     /// Forwards a quote to pricing, with the current fare and taxes. A quote for a flight gets its reply here, because
     /// earlier versions of pricing would not say whether the flight can be booked. So does a quote with unknown fields,
     /// whose names pricing does not get.
-    private func quote(_ query: Received<QuoteRequest>, _ destination: Destination?, _ flight: SeatedFlight?) -> Verdict
+    private func quote(_ query: Received<QuoteRequest>, _ destination: Destination?, _ flight: SeatedFlight?)
+        -> Disposition
     {
         let request = query.message
         guard let destination else {

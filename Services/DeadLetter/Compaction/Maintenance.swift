@@ -17,7 +17,7 @@ actor Maintenance {
         log = api.log
         let service = api.service
         logger = service.logger
-        resultTimeout = service.retrySchedule.rungs.last?.milliseconds ?? 0
+        resultTimeout = service.retrySchedule.delays.last?.milliseconds ?? 0
     }
 
     nonisolated func job(_ broker: BrokerAccess) -> BackgroundJob {

@@ -84,7 +84,7 @@ struct Doctor: AsyncParsableCommand {
                 ServerURL(given, schemes: ["http", "https"]), login: (broker.user, broker.password),
                 tag: "monitoring or administrator", files: settings.files)
             let topology = Topology(
-                ladder: RetryLadder(fast: settings.fastRetry), isOperators: settings.checksTopology)
+                retrySchedule: RetrySchedule(fast: settings.fastRetry), isOperators: settings.checksTopology)
             return (api, vhost ?? broker.vhost, topology, try settings.brokerFailoverTime())
         } catch let wrong as ServerURL.Invalid {
             throw complain("\(url == nil ? "ADMIN_URL" : "--url"): \(wrong)", 2)

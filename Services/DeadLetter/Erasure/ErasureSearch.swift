@@ -26,7 +26,7 @@ final class ErasureSearch: Sendable {
 
     var handler: Handler { Handler(\.customerForgotten) { [self] received in enqueue(received) } }
 
-    private func enqueue(_ received: Received<CustomerForgotten>) -> Verdict {
+    private func enqueue(_ received: Received<CustomerForgotten>) -> Disposition {
         guard received.delivery.message.replyTo?.isEmpty == false else { return .done() }
         guard waiting.withLock({ $0.count }) < Self.maxWaiting else {
             return Self.reply(Self.unavailable, to: received)
@@ -50,11 +50,11 @@ final class ErasureSearch: Sendable {
             let person = requests[0].message
             let letters = try? await letters(about: PersonMatcher(person.email, bookings: person.emptied ?? []))
             if Task.isCancelled { return }
-            let verdicts = requests.map { request -> (Delivery, Verdict) in
+            let dispositions = requests.map { request -> (Delivery, Disposition) in
                 guard let letters else { return (request.delivery, Self.reply(Self.unavailable, to: request)) }
                 return (request.delivery, Self.reply(ErasureReply(request.message, letters: letters), to: request))
             }
-            try? await broker.conclude(verdicts, from: QueueName.letterOperations)
+            try? await broker.conclude(dispositions, from: QueueName.letterOperations)
         }
     }
 
@@ -71,7 +71,7 @@ final class ErasureSearch: Sendable {
         }
     }
 
-    private static func reply(_ body: some Encodable, to received: Received<CustomerForgotten>) -> Verdict {
+    private static func reply(_ body: some Encodable, to received: Received<CustomerForgotten>) -> Disposition {
         .done(replies: Reply.to(received.delivery, body, asked: RoutingKey.customerForget))
     }
 

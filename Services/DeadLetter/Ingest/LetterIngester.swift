@@ -18,9 +18,9 @@ struct LetterIngester: Sendable {
     init(log: ReplicatedLog, service: ServiceContext, deferralLimit: Int) {
         self.log = log
         logger = service.logger
-        let rung = service.retrySchedule.rungs.last
-        delay = rung?.name ?? ""
-        budget = DeferralBudget(limit: deferralLimit, delay: .milliseconds(rung?.milliseconds ?? 0))
+        let longest = service.retrySchedule.delays.last
+        delay = longest?.name ?? ""
+        budget = DeferralBudget(limit: deferralLimit, delay: .milliseconds(longest?.milliseconds ?? 0))
     }
 
     /// Throws while letters must stay in their queue. Each redelivery would count against the delivery limit.
@@ -31,7 +31,7 @@ struct LetterIngester: Sendable {
     /// Stores a batch. While the store is full, new letters are deferred, so that replay reports behind them are
     /// stored: those free memory. Beyond the budget for that, everything stays in the queue (backpressure).
     /// - Throws: `DependencyUnavailable` while the store can't be written, or letters must stay in the queue.
-    func ingest(_ batch: [Delivery]) async throws -> [Verdict] {
+    func ingest(_ batch: [Delivery]) async throws -> [Disposition] {
         guard try log.isFull else {
             budget.noteRoom()
             return try await stored(batch)
@@ -42,14 +42,14 @@ struct LetterIngester: Sendable {
         if waiting.contains(where: { $0 != nil }), !budget.spend(added.reduce(0, +)) {
             throw DependencyUnavailable("the store", DeferralBudget.Exhausted())
         }
-        var verdicts = try await stored(zip(batch, waiting).compactMap { $1 == nil ? $0 : nil })[...]
+        var dispositions = try await stored(zip(batch, waiting).compactMap { $1 == nil ? $0 : nil })[...]
         let count = waiting.count { $0 != nil }
         if count > 0 {
             logger.warning(
                 "letters are deferred: the store has reached DEAD_LETTER_MEMORY, or 1 GiB on disk",
                 metadata: ["count": "\(count)"])
         }
-        return waiting.map { message in message.map { Verdict.done([$0]) } ?? verdicts.removeFirst() }
+        return waiting.map { message in message.map { Disposition.done([$0]) } ?? dispositions.removeFirst() }
     }
 
     /// The message that redelivers a letter after the longest retry delay. `nil` for a duplicate and for a replay
@@ -68,7 +68,7 @@ struct LetterIngester: Sendable {
 
     private func isKnown(_ letter: Letter) throws -> Bool { try log.withState { $0.index[letter.id] != nil } }
 
-    private func stored(_ batch: [Delivery]) async throws -> [Verdict] {
+    private func stored(_ batch: [Delivery]) async throws -> [Disposition] {
         // Each body is in memory several times until its record is read back.
         if batch.count > 1, batch.reduce(0, { $0 + $1.body.count }) > Self.maxChunkBytes {
             let half = batch.count / 2

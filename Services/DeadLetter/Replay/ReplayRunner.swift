@@ -15,12 +15,12 @@ struct ReplayRunner: Sendable {
     init(_ api: LetterAPI) {
         log = api.log
         fetcher = api.fetcher
-        delay = api.service.retrySchedule.rungs[0].name
+        delay = api.service.retrySchedule.delays[0].name
     }
 
     /// Handles a message that requests a step.
     /// - Throws: `DependencyUnavailable` while the store can't be read or written.
-    func handle(_ delivery: Delivery) async throws -> Verdict {
+    func handle(_ delivery: Delivery) async throws -> Disposition {
         guard let asked = ReplayStep(delivery.message.headers), let known = try find(asked) else { return .done() }
         var isTaken = false
         if known.next?.number == asked.number {

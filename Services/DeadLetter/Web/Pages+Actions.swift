@@ -25,10 +25,10 @@ extension Pages {
 
     /// A form that acts on letters, which can be cancelled.
     func form(
-        _ visit: Visit, _ path: String, _ selection: LetterSelection, @HTMLBuilder _ fields: () -> HTML,
+        _ context: RequestContext, _ path: String, _ selection: LetterSelection, @HTMLBuilder _ fields: () -> HTML,
         @HTMLBuilder buttons: () -> HTML
     ) -> HTML {
-        visit.postForm(path) {
+        context.postForm(path) {
             // Times are fixed, and later letters are left out, so that the action applies to what was shown.
             selection.untilNow.form.hiddenFields
             fields()
@@ -40,13 +40,13 @@ extension Pages {
     }
 
     /// Asks for the reason of a discard.
-    func planDiscard(_ visit: Visit) async throws -> Response {
-        let selection = try LetterSelection(forAction: visit.query)
+    func planDiscard(_ context: RequestContext) async throws -> Response {
+        let selection = try LetterSelection(forAction: context.query)
         let letters = try await openLetters(selection)
-        return visit.page("Discard") {
+        return context.page("Discard") {
             intro("Discard", letters, selection, "They leave the list of unresolved letters. Undo restores them.")
             if letters > 0 {
-                form(visit, "/discard", selection) {
+                form(context, "/discard", selection) {
                     reasonField(isNeeded: true)
                 } buttons: {
                     button("Discard \(count(letters))", .danger)
@@ -55,18 +55,18 @@ extension Pages {
         }
     }
 
-    func discard(_ visit: Visit) async throws -> Response {
-        let request = try visit.letterRequest(LetterSelection(forAction: visit.form))
-        let action = try await api.discard(request.checked(), visit.action)
-        return visit.page("Discarded") {
+    func discard(_ context: RequestContext) async throws -> Response {
+        let request = try context.letterRequest(LetterSelection(forAction: context.form))
+        let action = try await api.discard(request.checked(), context.action)
+        return context.page("Discarded") {
             tag("h1") { "\(count(action.letters)) discarded" }
-            undoForm(visit, action.action) { linkButton("Back to the groups", "/", .primary) }
+            undoForm(context, action.action) { linkButton("Back to the groups", "/", .primary) }
         }
     }
 
     /// A button that undoes an action, beside links to other pages.
-    func undoForm(_ visit: Visit, _ action: String, @HTMLBuilder _ ways: () -> HTML) -> HTML {
-        visit.postForm("/undo", "actions") {
+    func undoForm(_ context: RequestContext, _ action: String, @HTMLBuilder _ ways: () -> HTML) -> HTML {
+        context.postForm("/undo", "actions") {
             hidden("undo", action)
             ways()
             button("Undo")
@@ -74,18 +74,18 @@ extension Pages {
     }
 
     /// Asks whether to undo an action, or the last one of a letter.
-    func planUndo(_ visit: Visit) throws -> Response {
-        let action = visit.query["action"]
-        let letter = visit.query["letter"]
+    func planUndo(_ context: RequestContext) throws -> Response {
+        let action = context.query["action"]
+        let letter = context.query["letter"]
         guard action != nil || letter != nil else { throw CommandReply.wrong("action", "is missing") }
-        return visit.page("Undo") {
+        return context.page("Undo") {
             tag("h1") { "Undo" }
             tag("p") {
                 action == nil
                     ? "This undoes the last edit or discard of letter \(letter ?? ""), for all letters that it changed."
                     : "This undoes the action for all letters that were not changed since."
             }
-            visit.postForm("/undo") {
+            context.postForm("/undo") {
                 hidden(action == nil ? "letter" : "undo", action ?? letter)
                 reasonField()
                 actions {
@@ -96,13 +96,13 @@ extension Pages {
         }
     }
 
-    func undo(_ visit: Visit) async throws -> Response {
-        var request = visit.letterRequest()
-        request.action = visit.form["undo"]
-        request.id = request.action == nil ? visit.form["letter"] : nil
-        let action = try await api.undo(request.checked(), visit.action)
+    func undo(_ context: RequestContext) async throws -> Response {
+        var request = context.letterRequest()
+        request.action = context.form["undo"]
+        request.id = request.action == nil ? context.form["letter"] : nil
+        let action = try await api.undo(request.checked(), context.action)
         if let letter = request.id { return .redirect(to: "/letters/\(letter)") }
-        return visit.page("Undone") {
+        return context.page("Undone") {
             tag("h1") { "\(count(action.letters)) restored" }
             actions { linkButton("Back to the groups", "/", .primary) }
         }

@@ -6,41 +6,42 @@ import CarameloWebPages
 
 extension Pages {
     /// Asks what to change in some letters.
-    func planChange(_ visit: Visit) async throws -> Response {
-        try await changeForm(visit, LetterSelection(forAction: visit.query), visit.query)
+    func planChange(_ context: RequestContext) async throws -> Response {
+        try await changeForm(context, LetterSelection(forAction: context.query), context.query)
     }
 
     /// Previews a bulk edit, or applies it after the preview.
-    func changed(_ visit: Visit) async throws -> Response {
-        let selection = try LetterSelection(forAction: visit.form)
-        if visit.form["do"] == "back" { return try await changeForm(visit, selection, visit.form) }
+    func changed(_ context: RequestContext) async throws -> Response {
+        let selection = try LetterSelection(forAction: context.form)
+        if context.form["do"] == "back" { return try await changeForm(context, selection, context.form) }
         do {
-            var request = visit.letterRequest(selection)
-            request.change = try BodyChange(visit.form)
-            request.anyway = visit.form["anyway"] == nil ? nil : true
+            var request = context.letterRequest(selection)
+            request.change = try BodyChange(context.form)
+            request.anyway = context.form["anyway"] == nil ? nil : true
             if request.change.isEmpty { throw CommandReply.wrong("body", "Specify a change.") }
-            request.dryRun = visit.form["do"] == "keep" ? nil : true
-            let changes = try await api.changeAll(request.checked(), visit.action)
-            return request.dryRun == true ? preview(visit, selection, changes) : changesMade(visit, selection, changes)
+            request.dryRun = context.form["do"] == "keep" ? nil : true
+            let changes = try await api.changeAll(request.checked(), context.action)
+            return request.dryRun == true
+                ? preview(context, selection, changes) : changesMade(context, selection, changes)
         } catch let refusal as CommandReply where refusal.code == .invalidRequest {
             // Such as a program that jq can't read.
             let problem = refusal.problems?.first?.inWords ?? refusal.detail
-            return try await changeForm(visit, selection, visit.form, problem: problem)
+            return try await changeForm(context, selection, context.form, problem: problem)
         }
     }
 
     private func changeForm(
-        _ visit: Visit, _ selection: LetterSelection, _ filled: Form, problem: String? = nil
+        _ context: RequestContext, _ selection: LetterSelection, _ filled: Form, problem: String? = nil
     ) async throws -> Response {
         let letters = try await openLetters(selection)
-        return visit.page("Edit") {
+        return context.page("Edit") {
             intro(
                 "Edit", letters, selection,
                 "The change applies to all selected letters, after a preview. The originals are kept, and undo restores them."
             )
             if let problem { alert(problem.sentence) }
             if letters > 0 {
-                form(visit, "/edit", selection) {
+                form(context, "/edit", selection) {
                     tickBox(
                         "Unpack the message", "unpack", isTicked: filled["unpack"] != nil,
                         explanation:
@@ -84,9 +85,9 @@ extension Pages {
     /// The fields of the form that say what is changed.
     private static let steps = ["unpack", "jq", "rename", "remove", "set"]
 
-    private func preview(_ visit: Visit, _ selection: LetterSelection, _ plan: LetterChanges) -> Response {
-        let anyway = visit.form["anyway"] != nil
-        return visit.page("Edit") {
+    private func preview(_ context: RequestContext, _ selection: LetterSelection, _ plan: LetterChanges) -> Response {
+        let anyway = context.form["anyway"] != nil
+        return context.page("Edit") {
             tag("h1") { plan.letters == 0 ? "Nothing would be changed" : "Review the changes" }
             if plan.letters > 0 {
                 tag("p", ["class": "good"]) {
@@ -103,14 +104,14 @@ extension Pages {
                 difference(example.lines)
                 list(example.problems)
             }
-            form(visit, "/edit", selection) {
-                for field in visit.form.fields where Self.steps.contains(field.name) {
+            form(context, "/edit", selection) {
+                for field in context.form.fields where Self.steps.contains(field.name) {
                     hidden(field.name, field.value)
                 }
                 if anyway || plan.left.contains(where: { $0.why.hasPrefix("still not valid") }) {
                     tickBox("Also change letters that would be invalid", "anyway", isTicked: anyway)
                 }
-                reasonField(visit.form["why"])
+                reasonField(context.form["why"])
             } buttons: {
                 if plan.letters > 0 { button("Edit \(count(plan.letters))", .primary, name: "do", value: "keep") }
                 button("Preview again", name: "do", value: "preview")
@@ -119,11 +120,13 @@ extension Pages {
         }
     }
 
-    private func changesMade(_ visit: Visit, _ selection: LetterSelection, _ changes: LetterChanges) -> Response {
-        visit.page("Edited") {
+    private func changesMade(_ context: RequestContext, _ selection: LetterSelection, _ changes: LetterChanges)
+        -> Response
+    {
+        context.page("Edited") {
             tag("h1") { "\(count(changes.letters)) edited" }
             list(changes.left)
-            undoForm(visit, changes.action) {
+            undoForm(context, changes.action) {
                 linkButton("Replay them…", selection.link(toActOn: "/replay"), .primary)
             }
         }

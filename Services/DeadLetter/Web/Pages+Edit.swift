@@ -5,35 +5,37 @@ import CarameloWebPages
 
 extension Pages {
     /// The form with the body of a letter.
-    func edit(_ visit: Visit) async throws -> Response {
-        let detail = try await detail(visit)
+    func edit(_ context: RequestContext) async throws -> Response {
+        let detail = try await detail(context)
         guard let bytes = detail.letter.bytes else { throw CommandReply.wrong("body", "is too large to be edited") }
-        return editor(visit, detail, EditableBody(bytes).text)
+        return editor(context, detail, EditableBody(bytes).text)
     }
 
     /// Previews an edit, or saves it after the preview.
-    func edited(_ visit: Visit) async throws -> Response {
-        let detail = try await detail(visit)
+    func edited(_ context: RequestContext) async throws -> Response {
+        let detail = try await detail(context)
         let body = EditableBody(detail.letter.bytes ?? [])
-        let text = try bodyWithFields(visit, detail.letter.routingKey)
-        if visit.form["do"] == "back" { return editor(visit, detail, text) }
+        let text = try bodyWithFields(context, detail.letter.routingKey)
+        if context.form["do"] == "back" { return editor(context, detail, text) }
         let new = try body.bytes(text)
-        if visit.form["do"] == "keep" {
-            var request = visit.letterRequest()
-            request.id = visit.id
+        if context.form["do"] == "keep" {
+            var request = context.letterRequest()
+            request.id = context.id
             request.newBody = new
-            request.anyway = visit.form["anyway"] == nil ? nil : true
-            _ = try await api.edit(request.checked(), visit.action)
+            request.anyway = context.form["anyway"] == nil ? nil : true
+            _ = try await api.edit(request.checked(), context.action)
             return .redirect(to: "/letters/\(detail.letter.id)")
         }
-        if new == detail.letter.bytes { return editor(visit, detail, text, problem: "Nothing was changed.") }
-        return comparison(visit, detail, text, new)
+        if new == detail.letter.bytes { return editor(context, detail, text, problem: "Nothing was changed.") }
+        return comparison(context, detail, text, new)
     }
 
-    private func editor(_ visit: Visit, _ detail: LetterDetail, _ text: String, problem: String? = nil) -> Response {
+    private func editor(_ context: RequestContext, _ detail: LetterDetail, _ text: String, problem: String? = nil)
+        -> Response
+    {
         let isHexadecimal = EditableBody(detail.letter.bytes ?? []).isHexadecimal
         let example = detail.problems.first { $0.field != "body" }?.field ?? "field"
-        return visit.page("Edit \(detail.letter.id)") {
+        return context.page("Edit \(detail.letter.id)") {
             crumbs("Letters", "/letters", detail.letter.id)
             tag("h1") { "Edit the body" }
             tag("p", ["class": "quiet"]) {
@@ -41,7 +43,7 @@ extension Pages {
             }
             if let problem { alert(problem) }
             list(detail.problems)
-            visit.postForm("/letters/\(detail.letter.id)/edit") {
+            context.postForm("/letters/\(detail.letter.id)/edit") {
                 codeField(
                     isHexadecimal ? "Body in hexadecimal" : "Body", "body", text,
                     lines: min(30, max(8, text.count { $0.isNewline } + 2)))
@@ -58,9 +60,11 @@ extension Pages {
         }
     }
 
-    private func comparison(_ visit: Visit, _ detail: LetterDetail, _ text: String, _ new: [UInt8]) -> Response {
+    private func comparison(_ context: RequestContext, _ detail: LetterDetail, _ text: String, _ new: [UInt8])
+        -> Response
+    {
         let problems = BodyCheck.problems(of: new, routingKey: detail.letter.routingKey)
-        return visit.page("Edit \(detail.letter.id)") {
+        return context.page("Edit \(detail.letter.id)") {
             crumbs("Letters", "/letters", detail.letter.id)
             tag("h1") { "Review the changes" }
             if problems.isEmpty {
@@ -70,7 +74,7 @@ extension Pages {
             }
             list(problems)
             difference(BodyDiff(old: detail.letter.bytes ?? [], new: new).lines)
-            visit.postForm("/letters/\(detail.letter.id)/edit") {
+            context.postForm("/letters/\(detail.letter.id)/edit") {
                 hidden("body", text)
                 reasonField()
                 if !problems.isEmpty { tickBox("Save the invalid body", "anyway", isRequired: true) }
@@ -84,10 +88,10 @@ extension Pages {
     }
 
     /// The body as it is being edited, with the fields that were filled in.
-    private func bodyWithFields(_ visit: Visit, _ routingKey: String) throws -> String {
-        let text = visit.form["body"] ?? ""
+    private func bodyWithFields(_ context: RequestContext, _ routingKey: String) throws -> String {
+        let text = context.form["body"] ?? ""
         var change = BodyChange()
-        change.set = try visit.form.pairs("set")
+        change.set = try context.form.pairs("set")
         if change.isEmpty { return text }
         do throws(Unreadable) {
             let changed = try change.withFields(Array(text.utf8), routingKey: routingKey)

@@ -6,12 +6,12 @@ import CarameloRuntime
 import CarameloWebPages
 
 extension Pages {
-    func groups(_ visit: Visit) async throws -> Response {
-        let selection = try LetterSelection(visit.query)
+    func groups(_ context: RequestContext) async throws -> Response {
+        let selection = try LetterSelection(context.query)
         let summary = try await api.summary(LetterQuestion(selection))
         let running = try api.replays().filter { $0.state != .finished }
         let isAll = selection.status == .all
-        return visit.page("Groups") {
+        return context.page("Groups") {
             tag("h1") { "What failed, and why" }
             tag("ul", ["class": "counts"]) {
                 for status in LetterStatus.allCases {

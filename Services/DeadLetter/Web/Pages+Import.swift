@@ -5,8 +5,8 @@ import CarameloWebPages
 
 extension Pages {
     /// Complete letters, as a file of JSON lines.
-    func export(_ visit: Visit) throws -> Response {
-        let first = LetterQuestion(try LetterSelection(visit.query))
+    func export(_ context: RequestContext) throws -> Response {
+        let first = LetterQuestion(try LetterSelection(context.query))
         return file(
             "dead-letters.jsonl", "application/jsonl; charset=utf-8",
             .pieces { [api] send in
@@ -25,15 +25,15 @@ extension Pages {
         Response(.ok, ["Content-Disposition": "attachment; filename=\"\(name)\""], type: type, body)
     }
 
-    func importForm(_ visit: Visit) -> Response {
-        visit.page("Import") {
+    func importForm(_ context: RequestContext) -> Response {
+        context.page("Import") {
             tag("h1") { "Import letters" }
             tag("p", ["class": "quiet"]) {
                 "Use the JSON lines that export writes. Unknown letters are open afterwards, whatever their status was. "
                     + "A different, valid body for an existing open letter is saved as an edit; "
                     + "undo reverts it."
             }
-            visit.postForm("/import", hasFile: true) {
+            context.postForm("/import", hasFile: true) {
                 field("A file", "file", type: "file", hint: "Up to 8 MiB; dead-letter import accepts larger files.")
                 codeField("Or paste lines", "lines", "", lines: 8)
                 actions {
@@ -45,9 +45,9 @@ extension Pages {
     }
 
     /// Imports all letters, or none if a line is not a letter.
-    func imported(_ visit: Visit) async throws -> Response {
+    func imported(_ context: RequestContext) async throws -> Response {
         // Split as bytes, since texts may contain other line ends.
-        let lines = (visit.form.all("file") + visit.form.all("lines")).flatMap { $0.utf8.split(separator: 0x0a) }
+        let lines = (context.form.all("file") + context.form.all("lines")).flatMap { $0.utf8.split(separator: 0x0a) }
         var letters: [ImportedLetter] = []
         for (index, line) in lines.enumerated() where !line.allSatisfy({ $0 <= 0x20 }) {
             guard let letter = ImportedLetter(Array(line)) else {
@@ -56,16 +56,16 @@ extension Pages {
             letters.append(letter)
         }
         guard !letters.isEmpty else { throw CommandReply.wrong("file", "contains no letters") }
-        var taken = LetterImport(api, try visit.letterRequest().checked(), action: visit.action, publish: publish)
+        var taken = LetterImport(api, try context.letterRequest().checked(), action: context.action, publish: publish)
         for letter in letters { try await taken.take(letter) }
         try await taken.finish()
         let result = taken
-        return visit.page("Imported") {
+        return context.page("Imported") {
             tag("h1") { "\(count(result.total)) imported" }
             tag("p", ["class": "quiet"]) { "\(result.summary). New letters appear among the open letters shortly." }
             list(result.changes.left)
             if result.changes.letters > 0 {
-                undoForm(visit, result.changes.action) { linkButton("View the letters", "/letters", .primary) }
+                undoForm(context, result.changes.action) { linkButton("View the letters", "/letters", .primary) }
             } else {
                 actions { linkButton("View the letters", "/letters", .primary) }
             }

@@ -8,14 +8,14 @@ import CarameloWebPages
 extension Pages {
     /// Everything that is known of the letter that the path names.
     /// - Parameter largest: a body with more bytes is left out.
-    func detail(_ visit: Visit, largest: Int = 1 << 20) async throws -> LetterDetail {
-        try await api.show(LetterQuestion(id: visit.id).checked(), largest: largest)
+    func detail(_ context: RequestContext, largest: Int = 1 << 20) async throws -> LetterDetail {
+        try await api.show(LetterQuestion(id: context.id).checked(), largest: largest)
     }
 
-    func letter(_ visit: Visit) async throws -> Response {
-        let detail = try await detail(visit)
+    func letter(_ context: RequestContext) async throws -> Response {
+        let detail = try await detail(context)
         let letter = detail.letter
-        return visit.page("Letter \(letter.id)") {
+        return context.page("Letter \(letter.id)") {
             crumbs("Letters", "/letters", letter.id)
             tag("h1") {
                 letter.detail.isEmpty ? letter.reason : letter.detail.cut(to: 300)
@@ -46,8 +46,8 @@ extension Pages {
     }
 
     /// The body as it is, as a file.
-    func body(_ visit: Visit) async throws -> Response {
-        let detail = try await detail(visit, largest: .max)
+    func body(_ context: RequestContext) async throws -> Response {
+        let detail = try await detail(context, largest: .max)
         return file("\(detail.letter.id).body", "application/octet-stream", .bytes(detail.letter.bytes ?? []))
     }
 

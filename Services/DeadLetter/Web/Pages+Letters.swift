@@ -9,16 +9,16 @@ extension Pages {
     private static let pageSize = 50
 
     /// Letters, filtered, page by page.
-    func letters(_ visit: Visit) async throws -> Response {
-        let selection = try LetterSelection(visit.query)
+    func letters(_ context: RequestContext) async throws -> Response {
+        let selection = try LetterSelection(context.query)
         var request = LetterQuestion(selection)
         request.limit = Self.pageSize
-        request.after = visit.query["after"].flatMap { Int($0) }
+        request.after = context.query["after"].flatMap { Int($0) }
         let found = try await api.list(request.checked())
         let isFirst = request.after == nil
-        return visit.page("Letters") {
+        return context.page("Letters") {
             tag("h1") { "Letters" }
-            filterForm(visit.query, selection)
+            filterForm(context.query, selection)
             tag("div", ["class": "toolbar"]) {
                 tag("p", ["class": "quiet"]) { caption(found, isFirst: isFirst) }
                 if !found.letters.isEmpty {

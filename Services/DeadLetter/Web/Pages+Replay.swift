@@ -6,10 +6,10 @@ import CarameloWebPages
 
 extension Pages {
     /// Shows what a replay would do, and asks how to do it.
-    func planReplay(_ visit: Visit) async throws -> Response {
-        let selection = try LetterSelection(forAction: visit.query)
+    func planReplay(_ context: RequestContext) async throws -> Response {
+        let selection = try LetterSelection(forAction: context.query)
         let plan = try await api.plan(LetterQuestion(selection.untilNow))
-        return visit.page("Replay") {
+        return context.page("Replay") {
             intro(
                 "Replay", plan.letters, selection,
                 "Messages keep their ids, so services deduplicate what already took effect."
@@ -21,7 +21,7 @@ extension Pages {
                 }
             }
             if plan.letters > 0 {
-                form(visit, "/replay", selection) {
+                form(context, "/replay", selection) {
                     if plan.letters > 1 { pace }
                     reasonField()
                 } buttons: {
@@ -50,28 +50,28 @@ extension Pages {
         }
     }
 
-    func beginReplay(_ visit: Visit) async throws -> Response {
+    func beginReplay(_ context: RequestContext) async throws -> Response {
         func number(_ name: String) throws(CommandReply) -> Int? {
-            guard let text = visit.form[name]?.trimmed, !text.isEmpty else { return nil }
+            guard let text = context.form[name]?.trimmed, !text.isEmpty else { return nil }
             guard let number = Int(text) else { throw .wrong(name, "must be a number") }
             return number
         }
-        var request = try visit.letterRequest(LetterSelection(forAction: visit.form))
-        request.pace = visit.form["pace"].flatMap(LetterQuestion.Pace.init(rawValue:))
+        var request = try context.letterRequest(LetterSelection(forAction: context.form))
+        request.pace = context.form["pace"].flatMap(LetterQuestion.Pace.init(rawValue:))
         request.rate = try number("rate")
         request.mostFailures = try number("most_failures")
-        return show(try await api.replay(request.checked(), visit.action))
+        return show(try await api.replay(request.checked(), context.action))
     }
 
-    func control(_ operation: LetterOperation, _ visit: Visit) async throws -> Response {
-        var request = visit.letterRequest()
-        request.replay = visit.id
-        return show(try await api.control(operation, request.checked(), visit.action))
+    func control(_ operation: LetterOperation, _ context: RequestContext) async throws -> Response {
+        var request = context.letterRequest()
+        request.replay = context.id
+        return show(try await api.control(operation, request.checked(), context.action))
     }
 
-    func replays(_ visit: Visit) throws -> Response {
+    func replays(_ context: RequestContext) throws -> Response {
         let replays = try api.replays()
-        return visit.page("Replays") {
+        return context.page("Replays") {
             tag("h1") { "Replays" }
             if replays.isEmpty { tag("p", ["class": "empty"]) { "No replays yet." } }
             tag("ul", ["class": "replays"]) {
@@ -94,10 +94,10 @@ extension Pages {
 
     private func show(_ replay: ReplayReport) -> Response { .redirect(to: Self.address(replay)) }
 
-    func replay(_ visit: Visit) throws -> Response {
-        let replay = try api.report(visit.id)
+    func replay(_ context: RequestContext) throws -> Response {
+        let replay = try api.report(context.id)
         let isRunning = replay.state == .running
-        return visit.page("Replay", refresh: isRunning ? 2 : nil) {
+        return context.page("Replay", refresh: isRunning ? 2 : nil) {
             crumbs("Replays", "/replays", replay.replay)
             tag("h1") {
                 "Replay of \(count(replay.letters)) "
@@ -118,8 +118,8 @@ extension Pages {
             if replay.state == .finished, replay.failed == 0 {
                 tag("p", ["class": "good"]) { "✔ All letters that were sent took effect." }
             }
-            if replay.state != .finished, visit.visitor.mayChange {
-                visit.postForm(Self.address(replay) + (isRunning ? "/pause" : "/resume"), "actions") {
+            if replay.state != .finished, context.visitor.mayChange {
+                context.postForm(Self.address(replay) + (isRunning ? "/pause" : "/resume"), "actions") {
                     button(isRunning ? "Stop" : "Resume", isRunning ? .danger : .primary)
                 }
             }
@@ -154,7 +154,7 @@ extension Pages {
     }
 
     /// The progress as JSON, for the script.
-    func progress(_ visit: Visit) throws -> Response {
-        Response(type: "application/json", .bytes(JSON.encode(try api.report(visit.id))))
+    func progress(_ context: RequestContext) throws -> Response {
+        Response(type: "application/json", .bytes(JSON.encode(try api.report(context.id))))
     }
 }

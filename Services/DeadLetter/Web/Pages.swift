@@ -12,8 +12,8 @@ struct Pages: Sendable {
     private let site: WebSite
     private let client: BookingClient
 
-    /// - Throws: `WrongSetting` for a token that is too short, or an invalid proxy address.
-    init(_ api: LetterAPI) throws(WrongSetting) {
+    /// - Throws: `ConfigurationError` for a token that is too short, or an invalid proxy address.
+    init(_ api: LetterAPI) throws(ConfigurationError) {
         self.api = api
         statisticsURL = try OtherPage.statistics.link(api.service.settings).first?.path
         client = BookingClient("dead-letter page", of: api.service)
@@ -62,7 +62,7 @@ struct Pages: Sendable {
     }
 }
 
-extension Visit {
+extension RequestContext {
     /// A request in the visitor's name, with the reason from the form.
     func letterRequest(_ selection: LetterSelection = LetterSelection()) -> LetterQuestion {
         var request = LetterQuestion(selection)

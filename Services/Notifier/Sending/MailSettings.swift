@@ -14,8 +14,8 @@ struct MailSettings: Sendable {
     let hourlyLimit: Int
 
     /// - Returns: nil if `SMTP_URL` is not set.
-    /// - Throws: ``WrongSetting`` for the first invalid setting, even if mailing is off.
-    init?(_ settings: Settings) throws(WrongSetting) {
+    /// - Throws: ``ConfigurationError`` for the first invalid setting, even if mailing is off.
+    init?(_ settings: Settings) throws(ConfigurationError) {
         style = try MailStyle(settings)
         hourlyLimit = try settings.integer("MAIL_HOURLY_LIMIT", default: 500, in: 1...1_000_000)
         let connections = try settings.integer("MAIL_CONNECTIONS", default: 8, in: 1...64)
@@ -30,10 +30,10 @@ struct MailSettings: Sendable {
                 tokenFile: tokenFile.isEmpty ? nil : tokenFile)
             server = SMTPClient(server: address, connections: connections)
         } catch {
-            throw WrongSetting("SMTP_URL", "\(error)")
+            throw ConfigurationError("SMTP_URL", "\(error)")
         }
         guard let sender else {
-            throw WrongSetting("MAIL_FROM", "the sender's address is required when SMTP_URL is set")
+            throw ConfigurationError("MAIL_FROM", "the sender's address is required when SMTP_URL is set")
         }
         self.sender = sender
     }
@@ -41,11 +41,11 @@ struct MailSettings: Sendable {
     /// The name for EHLO. Many servers refuse host names without a domain, as containers have them. The sender's domain
     /// is used then.
     /// - Returns: nil for this host's name.
-    private static func clientName(_ settings: Settings, _ sender: Mailbox?) throws(WrongSetting) -> String? {
+    private static func clientName(_ settings: Settings, _ sender: Mailbox?) throws(ConfigurationError) -> String? {
         let name = settings.text("MAIL_HELO", default: "")
         if name.isEmpty { return hostHasDomain ? nil : sender?.address.domain }
         guard SMTPServer.isClientName(name) else {
-            throw WrongSetting(
+            throw ConfigurationError(
                 "MAIL_HELO", "'\(name)' is neither a host like mail.example.com nor an address like [192.0.2.1]")
         }
         return name
@@ -56,11 +56,11 @@ struct MailSettings: Sendable {
         return gethostname(&name, name.count - 1) == 0 && name.contains(CChar(UInt8(ascii: ".")))
     }
 
-    private static func sender(_ settings: Settings) throws(WrongSetting) -> Mailbox? {
+    private static func sender(_ settings: Settings) throws(ConfigurationError) -> Mailbox? {
         let text = settings.text("MAIL_FROM", default: "")
         if text.isEmpty { return nil }
         guard let sender = Mailbox(text), !sender.address.isBeyondASCII else {
-            throw WrongSetting(
+            throw ConfigurationError(
                 "MAIL_FROM", "'\(text)' is neither an address like bookings@example.com nor Name <bookings@example.com>"
             )
         }

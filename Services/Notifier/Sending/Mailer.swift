@@ -11,12 +11,12 @@ final class Mailer: Sendable {
         /// The mail has waited too long for its turn, which is no failure.
         case notSent
         /// The mail waits in a retry queue because of throttling, which is no failure either.
-        case postponed(Verdict)
+        case postponed(Disposition)
         /// The server may have taken the mail.
-        case inDoubt(Verdict)
+        case inDoubt(Disposition)
         /// The same, and the server has gone since.
         case cutOff(DependencyUnavailable)
-        case failed(Verdict)
+        case failed(Disposition)
     }
 
     let settings: MailSettings
@@ -46,7 +46,7 @@ final class Mailer: Sendable {
 
     /// Postpones a mail that cannot be sent yet, which saves the queries that precede sending.
     /// - Returns: nil if the mail may be tried.
-    func postponeIfPaused(_ notification: Notification, of delivery: Delivery) async -> Verdict? {
+    func postponeIfPaused(_ notification: Notification, of delivery: Delivery) async -> Disposition? {
         guard let address = notification.email.flatMap(MailAddress.init) else { return nil }
         let pause = await settings.server.pause(
             for: address, priority: delivery.priority, wasThrottled: delivery.wasThrottled)
@@ -98,7 +98,7 @@ final class Mailer: Sendable {
         }
     }
 
-    /// The details of verdicts are logged and stored, so addresses in them are masked.
+    /// The details of dispositions are logged and stored, so addresses in them are masked.
     private func judge(_ result: SMTPResult, of notification: Notification, _ delivery: Delivery) -> Result {
         switch result {
         case .sent:
@@ -117,9 +117,9 @@ final class Mailer: Sendable {
         case .unanswered(let why):
             reports.add(notification, reason: MailReporter.putOff)
             return .inDoubt(
-                .tryLater(
+                .retry(
                     "the mail was transmitted, but the mail server did not confirm it: \(why.withMaskedAddresses)"))
-        case .interrupted: return .inDoubt(.putBack)
+        case .interrupted: return .inDoubt(.requeue)
         case .refused(.recipient(let reply)): return refused(notification, "recipient_refused", reply)
         case .refused(.content(let reply)): return refused(notification, "mail_refused", reply)
         }
@@ -127,7 +127,7 @@ final class Mailer: Sendable {
 
     private func putOff(_ notification: Notification, _ why: String) -> Result {
         reports.add(notification, reason: MailReporter.putOff)
-        return .failed(.tryForDays(why))
+        return .failed(.retryForDays(why))
     }
 
     private func refused(_ notification: Notification, _ reason: String, _ reply: String) -> Result {

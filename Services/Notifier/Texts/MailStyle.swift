@@ -25,8 +25,8 @@ struct MailStyle: Sendable {
         "Bogota": "Bogotá", "Panama": "Panamá", "Asuncion": "Asunción", "Cancun": "Cancún", "Sao_Paulo": "São Paulo",
     ]
 
-    /// - Throws: ``WrongSetting`` for the first invalid setting.
-    init(_ settings: Settings) throws(WrongSetting) {
+    /// - Throws: ``ConfigurationError`` for the first invalid setting.
+    init(_ settings: Settings) throws(ConfigurationError) {
         wording = try Self.wording(settings)
         airline = Mailbox(settings.text("MAIL_FROM", default: "")).flatMap { $0.name.isEmpty ? nil : $0.name }
         clock = try settings.localClock(overriddenBy: "NOTIFY_TIME_ZONE")
@@ -81,30 +81,30 @@ struct MailStyle: Sendable {
         return cities[name] ?? name.replacing("_", with: " ")
     }
 
-    private static func wording(_ settings: Settings) throws(WrongSetting) -> any Wording {
+    private static func wording(_ settings: Settings) throws(ConfigurationError) -> any Wording {
         let locale = settings.text("NOTIFY_LOCALE", default: "es")
         guard let wording = wordings.first(where: { $0.language == locale }) else {
-            throw WrongSetting("NOTIFY_LOCALE", "'\(locale)' is neither es nor en")
+            throw ConfigurationError("NOTIFY_LOCALE", "'\(locale)' is neither es nor en")
         }
         return wording
     }
 
-    private static func comments(_ settings: Settings) throws(WrongSetting) -> String? {
+    private static func comments(_ settings: Settings) throws(ConfigurationError) -> String? {
         let address = settings.text("MAIL_COMMENT_URL", default: "")
         if address.isEmpty { return nil }
         let isAddress = ["https://", "http://"].contains { address.hasPrefix($0) && address.count > $0.count }
         guard isAddress, address.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else {
-            throw WrongSetting(
+            throw ConfigurationError(
                 "MAIL_COMMENT_URL", "'\(address)' is not a URL like https://example.com/comment?booking={request_id}")
         }
         return address
     }
 
     /// Lines end with a line break, or with the characters `\n`, because not every settings file allows line breaks.
-    private static func footer(_ settings: Settings, _ variable: String) throws(WrongSetting) -> [String]? {
+    private static func footer(_ settings: Settings, _ variable: String) throws(ConfigurationError) -> [String]? {
         let text = settings.text(variable, default: "")
         guard text.unicodeScalars.count <= 2_000 else {
-            throw WrongSetting(variable, "it has more than 2,000 characters")
+            throw ConfigurationError(variable, "it has more than 2,000 characters")
         }
         let lines = text.replacing("\\n", with: "\n").split(
             omittingEmptySubsequences: false, whereSeparator: \.isNewline
@@ -115,10 +115,10 @@ struct MailStyle: Sendable {
         return Array(lines[first...last])
     }
 
-    private static func contact(_ settings: Settings) throws(WrongSetting) -> String? {
+    private static func contact(_ settings: Settings) throws(ConfigurationError) -> String? {
         let contact = settings.text("MAIL_CONTACT", default: "").onOneLine
         guard contact.unicodeScalars.count <= 300 else {
-            throw WrongSetting("MAIL_CONTACT", "it has more than 300 characters")
+            throw ConfigurationError("MAIL_CONTACT", "it has more than 300 characters")
         }
         return contact.isEmpty ? nil : contact
     }

@@ -8,7 +8,7 @@ extension Notifications {
     /// - Returns: nil if the event gets a mail about its booking alone.
     func send(
         _ view: TripView, newsOf requestIDs: [String], for event: Notification, _ delivery: Delivery, by mailer: Mailer
-    ) async throws -> Verdict? {
+    ) async throws -> Disposition? {
         guard let key = event.tripKey, lastMails.turns.beginIfIdle(key) else {
             return retryQueues.postpone(delivery, for: .trip)
         }
@@ -30,18 +30,18 @@ extension Notifications {
         }
         guard !members.isEmpty, members.count + rest.upcoming.count > 1 else { return nil }
         let trip = event.trip(members, rest: rest, checkedAt: view.askedAt)
-        let verdict: Verdict
+        let disposition: Disposition
         if !delivery.mayHaveBeenSent, members.allSatisfy({ lastMails.covers($0, since: event.occurredAt) }) {
             // The other events of the transaction wait for a report.
             if event.kind != .followUp { reports.add(trip, reason: nil) }
-            verdict = done(trip, mail: "left out: another mail already has the current state")
+            disposition = done(trip, mail: "left out: another mail already has the current state")
         } else {
-            verdict = try await send(trip, for: event.id, of: delivery, by: mailer)
+            disposition = try await send(trip, for: event.id, of: delivery, by: mailer)
             if mailed.contains(event.id) { await cancelWhenGracefulShutdown { await confirm(trip, view, event) } }
         }
         // Other replicas wait for these reports, so publish them before the event is acknowledged.
         await cancelWhenGracefulShutdown { await reports.publish() }
-        return verdict
+        return disposition
     }
 
     /// What the mail says of one booking. Its id is that of its report.

@@ -11,7 +11,7 @@ extension Notifications {
     private static let maxSilence = Duration.seconds(30)
 
     /// - Returns: nil if the notification gets a mail about its booking alone.
-    func mailTrip(of event: Notification, _ delivery: Delivery, by mailer: Mailer) async throws -> Verdict? {
+    func mailTrip(of event: Notification, _ delivery: Delivery, by mailer: Mailer) async throws -> Disposition? {
         guard let key = event.tripKey else { return nil }
         if mailed.contains(event.id) { return .done() }
         guard lastMails.turns.isIdle(key) else { return retryQueues.postpone(delivery, for: .trip) }
@@ -21,7 +21,7 @@ extension Notifications {
             await intake.booking(event.booking.requestID, tripAt: event.tripTime)
         }
         if case .silent(let time) = lookup, time < Self.maxSilence, delivery.priority != .high {
-            return Task.isShuttingDownGracefully ? .putBack : .tryForDays("booking-intake does not return the trip")
+            return Task.isShuttingDownGracefully ? .requeue : .retryForDays("booking-intake does not return the trip")
         }
         guard case .found(let present) = lookup, var view = TripView(present, askedAt: askedAt) else { return nil }
 
@@ -61,8 +61,8 @@ extension Notifications {
         }
     }
 
-    func wait(_ delivery: Delivery, _ reason: String) -> Verdict {
-        isOverdue(delivery) ? .tryForDays(reason) : retryQueues.postpone(delivery, for: .trip)
+    func wait(_ delivery: Delivery, _ reason: String) -> Disposition {
+        isOverdue(delivery) ? .retryForDays(reason) : retryQueues.postpone(delivery, for: .trip)
     }
 
     private func isOverdue(_ delivery: Delivery) -> Bool {
@@ -75,7 +75,7 @@ extension Notifications {
     private func leaveOut(
         _ event: Notification, _ delivery: Delivery, _ present: BookingOutcome, because reason: String
     )
-        -> Verdict
+        -> Disposition
     {
         if delivery.mayHaveBeenSent, event.booking.fingerprint != present.fingerprint, let key = event.tripKey {
             lastMails.checkLater([event.booking], ofMail: key)

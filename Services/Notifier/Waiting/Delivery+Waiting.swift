@@ -28,7 +28,7 @@ extension Delivery {
     }
 
     /// The event, addressed to a retry queue.
-    func postponed(for reason: WaitReason, by delay: RetryLadder.Rung) -> OutgoingMessage {
+    func postponed(for reason: WaitReason, by delay: RetrySchedule.Delay) -> OutgoingMessage {
         let now = Int64(Timestamp.now.milliseconds)
         var next = unbundled().message
         if timeWaited(for: reason) == nil { next.headers[reason.rawValue] = .int(now) }

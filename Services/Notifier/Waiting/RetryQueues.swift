@@ -13,25 +13,25 @@ final class RetryQueues: Sendable {
         let delay: Duration
     }
 
-    private let schedule: RetryLadder
+    private let schedule: RetrySchedule
     /// When the waiting mails return, earliest first.
     private let returns = Locked<[Key: ArraySlice<ContinuousClock.Instant>]>([:])
 
     /// The average time between two returns from a full retry queue.
     private static let spacing = Duration.milliseconds(10)
 
-    init(_ schedule: RetryLadder) { self.schedule = schedule }
+    init(_ schedule: RetrySchedule) { self.schedule = schedule }
 
     /// - Parameter pause: how long the mail is known to have to wait.
     func postpone(
         _ delivery: Delivery, for reason: WaitReason, pause: Duration = .zero, now: ContinuousClock.Instant = .now
-    ) -> Verdict {
-        let rungs = schedule.rungs
-        let shortest = rungs.lastIndex { .milliseconds($0.milliseconds) <= pause } ?? 0
-        let rung = rungs[shortest...].first { rung in
-            reserve(Key(queue: delivery.queue, reason: reason, delay: .milliseconds(rung.milliseconds)), now: now)
+    ) -> Disposition {
+        let delays = schedule.delays
+        let shortest = delays.lastIndex { .milliseconds($0.milliseconds) <= pause } ?? 0
+        let delay = delays[shortest...].first { delay in
+            reserve(Key(queue: delivery.queue, reason: reason, delay: .milliseconds(delay.milliseconds)), now: now)
         }
-        return .done([delivery.postponed(for: reason, by: rung ?? rungs[rungs.count - 1])])
+        return .done([delivery.postponed(for: reason, by: delay ?? delays[delays.count - 1])])
     }
 
     /// - Returns: false if the retry queue is full.

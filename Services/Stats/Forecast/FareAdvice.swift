@@ -52,14 +52,14 @@ struct FareAdvice {
     }
 
     /// A sentence with the numbers behind the advice.
-    var why: Phrase {
+    var why: LocalizedText {
         if historyDays < Self.minHistoryDays {
             let only =
                 historyDays == 1
-                ? Phrase("There is only 1 day", "Solo hay 1 día")
-                : Phrase("There are only \(historyDays) days", "Solo hay \(historyDays) días")
+                ? LocalizedText("There is only 1 day", "Solo hay 1 día")
+                : LocalizedText("There are only \(historyDays) days", "Solo hay \(historyDays) días")
             return only
-                + Phrase(
+                + LocalizedText(
                     " of history; advice needs \(Self.minHistoryDays).",
                     " de historia; para aconsejar hacen falta \(Self.minHistoryDays)."
                 )
@@ -68,20 +68,20 @@ struct FareAdvice {
         let low = whole(expected.low)
         let high = whole(expected.high)
         let usual = whole(usual)
-        let coming = Phrase(
+        let coming = LocalizedText(
             "\(low) to \(high) bookings are expected in \(Self.days) days",
             "Se esperan de \(low) a \(high) reservas en \(Self.days) días")
-        if kind == .keep { return coming + Phrase("; \(usual) are usual.", "; lo usual son \(usual).") }
+        if kind == .keep { return coming + LocalizedText("; \(usual) are usual.", "; lo usual son \(usual).") }
         let track =
             record.times == 0
-            ? Phrase("In the past year there was no such case.", "En el último año no hubo un caso así.")
-            : Phrase(
+            ? LocalizedText("In the past year there was no such case.", "En el último año no hubo un caso así.")
+            : LocalizedText(
                 "In the past year such advice would have been right \(record.right) of \(record.times) times.",
                 "En el último año este consejo habría acertado \(record.right) de \(record.times) veces.")
         let compared =
             kind == .raise
-            ? Phrase(", more than the usual \(usual). ", ", más que las \(usual) usuales. ")
-            : Phrase(", fewer than the usual \(usual). ", ", menos que las \(usual) usuales. ")
+            ? LocalizedText(", more than the usual \(usual). ", ", más que las \(usual) usuales. ")
+            : LocalizedText(", fewer than the usual \(usual). ", ", menos que las \(usual) usuales. ")
         return coming + compared + track
     }
 }

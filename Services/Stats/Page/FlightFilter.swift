@@ -39,9 +39,9 @@ struct FlightFilter {
         ["from": "\(days.lowerBound)", "to": "\(days.upperBound)", "origin": origin, "destination": destination]
     }
 
-    @HTMLBuilder func routeFields(_ visit: Visit) -> HTML {
-        placeField(visit.say("Origin", "Origen"), "origin", origin, suggesting: origins)
-        placeField(visit.say("Destination", "Destino"), "destination", destination, suggesting: destinations)
+    @HTMLBuilder func routeFields(_ context: RequestContext) -> HTML {
+        placeField(context.localized("Origin", "Origen"), "origin", origin, suggesting: origins)
+        placeField(context.localized("Destination", "Destino"), "destination", destination, suggesting: destinations)
     }
 
     @HTMLBuilder private func placeField(
@@ -52,9 +52,9 @@ struct FlightFilter {
     }
 
     /// The text for an empty list.
-    func noFlights(_ visit: Visit) -> String {
-        guard hasRoute else { return visit.say("No flights are scheduled.", "No hay vuelos programados.") }
-        return visit.say(
+    func noFlights(_ context: RequestContext) -> String {
+        guard hasRoute else { return context.localized("No flights are scheduled.", "No hay vuelos programados.") }
+        return context.localized(
             "No flights match. Check the dates and the spelling of the places.",
             "Ningún vuelo coincide. Revise las fechas y cómo están escritos los lugares.")
     }

@@ -10,21 +10,21 @@ struct FlightTable {
     private let flights: [Flight]
     private let filter: FlightFilter
     private let clock: LocalClock
-    private let visit: Visit
+    private let context: RequestContext
 
-    init(_ flights: [Flight], _ filter: FlightFilter, _ clock: LocalClock, _ visit: Visit) {
+    init(_ flights: [Flight], _ filter: FlightFilter, _ clock: LocalClock, _ context: RequestContext) {
         self.flights = flights
         self.filter = filter
         self.clock = clock
-        self.visit = visit
+        self.context = context
     }
 
     var html: HTML {
         let headings = [
-            visit.say("Flight", "Vuelo"), visit.say("Route", "Ruta"),
-            visit.say("Departure and arrival", "Salida y llegada"),
-            visit.say("Price", "Precio") + " (\(visit.currency))", visit.say("Seats", "Puestos"),
-            visit.say("Load factor", "Ocupación"),
+            context.localized("Flight", "Vuelo"), context.localized("Route", "Ruta"),
+            context.localized("Departure and arrival", "Salida y llegada"),
+            context.localized("Price", "Precio") + " (\(context.currency))", context.localized("Seats", "Puestos"),
+            context.localized("Load factor", "Ocupación"),
         ]
         return tag("table", ["class": "flights"]) {
             tag("thead") { tag("tr") { for heading in headings { tag("th", ["scope": "col"]) { heading } } } }
@@ -37,13 +37,13 @@ struct FlightTable {
             tag("td") { link(flight.flightID, flightPath(flight.flightID)) }
             tag("td") { route(from: flight.origin, to: flight.destination) }
             tag("td", ["class": "number"]) { times(of: flight) }
-            tag("td", ["class": "number"]) { flight.totalPrice.map(visit.words.amount) ?? "" }
+            tag("td", ["class": "number"]) { flight.totalPrice.map(context.words.amount) ?? "" }
             tag("td") { availability(of: flight) }
             tag("td", ["class": "number"]) {
                 if let percent = flight.loadPercent {
                     tag("span", ["class": "load"]) {
                         tag("meter", ["max": "100", "value": "\(percent)", "aria-hidden": "true"]) {}
-                        visit.words.percent(Double(percent) / 100)
+                        context.words.percent(Double(percent) / 100)
                     }
                 }
             }
@@ -51,7 +51,7 @@ struct FlightTable {
     }
 
     private func times(of flight: Flight) -> HTML {
-        let times = RouteTimes(flight: flight, clock: clock, language: visit.language)
+        let times = RouteTimes(flight: flight, clock: clock, language: context.language)
         let lines = times.span(from: flight.departsAt, to: flight.arrivesAt)
         return HTML {
             for (index, line) in lines.enumerated() {
@@ -65,13 +65,13 @@ struct FlightTable {
         if flight.rawStatus != nil, flight.status != .scheduled {
             tag("span", ["class": flight.status == .cancelled ? "badge cancelled" : "badge"]) { status(of: flight) }
         } else if flight.hasSaleEnded {
-            tag("span", ["class": "badge pending"]) { visit.say("sale ended", "venta cerrada") }
+            tag("span", ["class": "badge pending"]) { context.localized("sale ended", "venta cerrada") }
         } else {
-            let free = visit.words.count(flight.availableSeats)
-            let seats = visit.words.count(flight.seats)
-            visit.say("\(free) of \(seats) free", "\(free) de \(seats) libres")
+            let free = context.words.count(flight.availableSeats)
+            let seats = context.words.count(flight.seats)
+            context.localized("\(free) of \(seats) free", "\(free) de \(seats) libres")
             if let held = flight.seatsHeld, held > 0 {
-                ", \(visit.words.count(held)) " + visit.say("held", held == 1 ? "apartado" : "apartados")
+                ", \(context.words.count(held)) " + context.localized("held", held == 1 ? "apartado" : "apartados")
             }
         }
     }
@@ -79,9 +79,9 @@ struct FlightTable {
     /// A status of a later release is shown as it is on the wire.
     private func status(of flight: Flight) -> String {
         switch flight.status {
-        case .scheduled: visit.say("scheduled", "programado")
-        case .departed: visit.say("departed", "ya salió")
-        case .cancelled: visit.say("cancelled", "cancelado")
+        case .scheduled: context.localized("scheduled", "programado")
+        case .departed: context.localized("departed", "ya salió")
+        case .cancelled: context.localized("cancelled", "cancelado")
         case nil: flight.rawStatus ?? ""
         }
     }
@@ -93,32 +93,37 @@ struct FlightTable {
         }
         // Programs read these files, so new columns go at the end.
         var columns: [(heading: String, cell: (Flight) -> Cell?)] = [
-            (visit.say("Flight", "Vuelo"), { Cell.text($0.flightID) }),
-            (visit.say("Departure", "Salida"), { time($0.departsAt, in: $0.originTimeZone) }),
-            (visit.say("Destination", "Destino"), { Cell.text($0.destination) }),
-            (visit.say("Seats", "Puestos"), { Cell.number($0.seats) }),
-            (visit.say("Free", "Libres"), { Cell.number($0.availableSeats) }),
-            (visit.say("Status", "Estado"), { Cell.text(status(of: $0)) }),
-            (visit.say("Origin", "Origen"), { $0.origin.map(Cell.text) }),
-            (visit.say("Arrival", "Llegada"), { time($0.arrivesAt, in: $0.destinationTimeZone) }),
-            (visit.say("Taken", "Ocupados"), { Cell.number($0.seatsTaken) }),
-            (visit.say("Held", "Apartados"), { $0.seatsHeld.map(Cell.number) }),
-            (visit.say("Load factor (%)", "Ocupación (%)"), { $0.loadPercent.map(Cell.number) }),
-            (visit.say("Price", "Precio"), { $0.totalPrice.map(Cell.amount) }),
-            (visit.say("Own fare", "Tarifa propia"), { $0.baseFare.map(Cell.amount) }),
-            (visit.say("Own taxes", "Impuestos propios"), { $0.tax.map(Cell.amount) }),
-            (visit.say("End of sale", "Cierre de venta"), { time($0.saleEndsAt, in: $0.originTimeZone) }),
+            (context.localized("Flight", "Vuelo"), { Cell.text($0.flightID) }),
+            (context.localized("Departure", "Salida"), { time($0.departsAt, in: $0.originTimeZone) }),
+            (context.localized("Destination", "Destino"), { Cell.text($0.destination) }),
+            (context.localized("Seats", "Puestos"), { Cell.number($0.seats) }),
+            (context.localized("Free", "Libres"), { Cell.number($0.availableSeats) }),
+            (context.localized("Status", "Estado"), { Cell.text(status(of: $0)) }),
+            (context.localized("Origin", "Origen"), { $0.origin.map(Cell.text) }),
+            (context.localized("Arrival", "Llegada"), { time($0.arrivesAt, in: $0.destinationTimeZone) }),
+            (context.localized("Taken", "Ocupados"), { Cell.number($0.seatsTaken) }),
+            (context.localized("Held", "Apartados"), { $0.seatsHeld.map(Cell.number) }),
+            (context.localized("Load factor (%)", "Ocupación (%)"), { $0.loadPercent.map(Cell.number) }),
+            (context.localized("Price", "Precio"), { $0.totalPrice.map(Cell.amount) }),
+            (context.localized("Own fare", "Tarifa propia"), { $0.baseFare.map(Cell.amount) }),
+            (context.localized("Own taxes", "Impuestos propios"), { $0.tax.map(Cell.amount) }),
+            (context.localized("End of sale", "Cierre de venta"), { time($0.saleEndsAt, in: $0.originTimeZone) }),
         ]
         if flights.contains(where: { $0.originTimeZone != nil || $0.destinationTimeZone != nil }) {
             func name(_ zone: String?) -> Cell? { .text(clock.ofPlace(in: zone).name) }
-            columns.append((visit.say("Origin time zone", "Zona horaria del origen"), { name($0.originTimeZone) }))
             columns.append(
-                (visit.say("Destination time zone", "Zona horaria del destino"), { name($0.destinationTimeZone) }))
+                (context.localized("Origin time zone", "Zona horaria del origen"), { name($0.originTimeZone) }))
+            columns.append(
+                (
+                    context.localized("Destination time zone", "Zona horaria del destino"),
+                    { name($0.destinationTimeZone) }
+                ))
         }
         let rows: [[Cell]] = flights.map { flight in columns.map { $0.cell(flight) ?? .text("") } }
         return PageTable(
-            sheet: Spreadsheet(title: visit.say("Flights", "Vuelos"), headings: columns.map(\.heading), rows: rows),
-            path: "/flights", query: filter.form, words: visit.words)
+            sheet: Spreadsheet(
+                title: context.localized("Flights", "Vuelos"), headings: columns.map(\.heading), rows: rows),
+            path: "/flights", query: filter.form, words: context.words)
     }
 }
 

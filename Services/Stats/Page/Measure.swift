@@ -8,46 +8,46 @@ enum Measure: String, CaseIterable {
     case takings, bookings, cancellations, children, candies, pets, points
 
     /// The heading of amounts that later cancellations and exchanges reduce, unlike the revenue.
-    static let stillBooked = Phrase("Value still booked", "Valor vigente")
-    static let reductionNote = Phrase(
+    static let stillBooked = LocalizedText("Value still booked", "Valor vigente")
+    static let reductionNote = LocalizedText(
         "Bookings, children, candies, pets, points and the value still booked omit what was cancelled or exchanged later. "
             + "The revenue of a past period does not change.",
         "Las reservas, los niños, los dulces, las mascotas, los puntos y el valor vigente omiten lo que se canceló o "
             + "cambió después. Los ingresos de un periodo pasado no cambian.")
 
-    var name: Phrase {
+    var name: LocalizedText {
         switch self {
-        case .takings: Phrase("Revenue", "Ingresos")
-        case .bookings: Phrase("Bookings", "Reservas")
-        case .cancellations: Phrase("Cancelled or exchanged", "Canceladas o cambiadas")
-        case .children: Phrase("Children under 12", "Niños menores de 12")
-        case .candies: Phrase("Candies", "Dulces")
-        case .pets: Phrase("Pets", "Mascotas")
-        case .points: Phrase("Loyalty points", "Puntos de fidelidad")
+        case .takings: LocalizedText("Revenue", "Ingresos")
+        case .bookings: LocalizedText("Bookings", "Reservas")
+        case .cancellations: LocalizedText("Cancelled or exchanged", "Canceladas o cambiadas")
+        case .children: LocalizedText("Children under 12", "Niños menores de 12")
+        case .candies: LocalizedText("Candies", "Dulces")
+        case .pets: LocalizedText("Pets", "Mascotas")
+        case .points: LocalizedText("Loyalty points", "Puntos de fidelidad")
         }
     }
 
     /// What exactly is counted.
-    var explanation: Phrase {
+    var explanation: LocalizedText {
         switch self {
         case .takings:
-            Phrase(
+            LocalizedText(
                 "The sales minus the refunds of this period, taxes included, as in the ledger.",
                 "Las ventas menos los reembolsos de este periodo, con impuestos, como en el libro de ventas."
             )
         case .bookings:
-            Phrase(
+            LocalizedText(
                 "Bookings made in this period, without those that were cancelled or exchanged since.",
                 "Reservas hechas en este periodo, sin las que se cancelaron o cambiaron después.")
         case .cancellations:
-            Phrase(
+            LocalizedText(
                 "Bookings that were cancelled or exchanged in this period, whenever they were made.",
                 "Reservas que se cancelaron o cambiaron en este periodo, sin importar cuándo se hicieron.")
-        case .children: Phrase("Passengers younger than 12.", "Pasajeros menores de 12 años.")
+        case .children: LocalizedText("Passengers younger than 12.", "Pasajeros menores de 12 años.")
         case .candies:
-            Phrase("Candies for the children on board.", "Dulces para los niños a bordo.")
-        case .pets: Phrase("Passengers who bring a pet.", "Pasajeros que viajan con mascota.")
-        case .points: Phrase("Points that customers have earned.", "Puntos que ganaron los clientes.")
+            LocalizedText("Candies for the children on board.", "Dulces para los niños a bordo.")
+        case .pets: LocalizedText("Passengers who bring a pet.", "Pasajeros que viajan con mascota.")
+        case .points: LocalizedText("Points that customers have earned.", "Puntos que ganaron los clientes.")
         }
     }
 

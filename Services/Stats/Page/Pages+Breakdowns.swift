@@ -9,86 +9,89 @@ import CarameloWorkbook
 /// Sales by publisher, and rejections by reason.
 extension Pages {
     /// All publishers with bookings.
-    func publishers(_ visit: Visit) async throws -> Response {
-        try await breakdown(visit, listsPublishers: true) { publisherTable($0, $1, visit) }
+    func publishers(_ context: RequestContext) async throws -> Response {
+        try await breakdown(context, listsPublishers: true) { publisherTable($0, $1, context) }
     }
 
-    func rejections(_ visit: Visit) async throws -> Response {
-        try await breakdown(visit, listsPublishers: false) { rejectionTable($0, $1, visit) }
+    func rejections(_ context: RequestContext) async throws -> Response {
+        try await breakdown(context, listsPublishers: false) { rejectionTable($0, $1, context) }
     }
 
     private func breakdown(
-        _ visit: Visit, listsPublishers: Bool, _ makeTable: (Report, TimeChoice) -> PageTable
+        _ context: RequestContext, listsPublishers: Bool, _ makeTable: (Report, TimeChoice) -> PageTable
     ) async throws -> Response {
-        let choice = try TimeChoice(visit.query, today: today)
-        let now = try await report(choice.days, visit, listsPublishers: listsPublishers)
+        let choice = try TimeChoice(context.query, today: today)
+        let now = try await report(choice.days, context, listsPublishers: listsPublishers)
         let table = makeTable(now, choice)
-        if let format = visit.query["file"] { return try table.file(format) }
-        return visit.page(table.sheet.title, refresh: 60) {
-            tag("h1") { visit.words.range(choice.days) }
-            timeMenu(choice, visit)
+        if let format = context.query["file"] { return try table.file(format) }
+        return context.page(table.sheet.title, refresh: 60) {
+            tag("h1") { context.words.range(choice.days) }
+            timeMenu(choice, context)
             tag("div", ["id": "live"]) {
-                rebuildingNote(now.rebuilding, visit)
-                tag("section") { titled(table, visit) }
+                rebuildingNote(now.rebuilding, context)
+                tag("section") { titled(table, context) }
             }
         }
     }
 
     /// Both tables for the first page.
     /// - Parameter limit: the maximum number of publishers to show. A link leads to all of them.
-    func breakdowns(_ now: Report, _ choice: TimeChoice, _ visit: Visit, limit: Int) -> HTML {
+    func breakdowns(_ now: Report, _ choice: TimeChoice, _ context: RequestContext, limit: Int) -> HTML {
         let count = now.publishers?.count ?? 0
         return tag("div", ["class": "pair"]) {
             tag("section") {
-                titled(publisherTable(now, choice, visit, limit: limit), visit)
+                titled(publisherTable(now, choice, context, limit: limit), context)
                 if count > limit {
                     tag("p") {
                         link(
-                            visit.say("All \(count) channels", "Los \(count) canales"),
-                            visit.link("/publishers", choice))
+                            context.localized("All \(count) channels", "Los \(count) canales"),
+                            context.link("/publishers", choice))
                     }
                 }
             }
-            tag("section") { titled(rejectionTable(now, choice, visit), visit) }
+            tag("section") { titled(rejectionTable(now, choice, context), context) }
         }
     }
 
-    @HTMLBuilder private func titled(_ table: PageTable, _ visit: Visit) -> HTML {
+    @HTMLBuilder private func titled(_ table: PageTable, _ context: RequestContext) -> HTML {
         tag("h2") { table.sheet.title }
         if table.sheet.rows.isEmpty {
-            nothing(false, visit.say("None in this period.", "No hay en este periodo."), visit)
+            nothing(false, context.localized("None in this period.", "No hay en este periodo."), context)
         } else {
             table.html
         }
     }
 
     /// The last row has what the others leave out, so that the rows add up to the total.
-    private func publisherTable(_ now: Report, _ choice: TimeChoice, _ visit: Visit, limit: Int = .max) -> PageTable {
+    private func publisherTable(_ now: Report, _ choice: TimeChoice, _ context: RequestContext, limit: Int = .max)
+        -> PageTable
+    {
         var lines = Array((now.publishers ?? []).prefix(limit))
-        if let rest = now.salesBesides(lines, named: visit.say("(others)", "(otros)")) { lines.append(rest) }
+        if let rest = now.salesBesides(lines, named: context.localized("(others)", "(otros)")) { lines.append(rest) }
         return PageTable(
             sheet: Spreadsheet(
-                title: visit.say("Sales by channel", "Ventas por canal"),
+                title: context.localized("Sales by channel", "Ventas por canal"),
                 headings: [
-                    visit.say("Channel", "Canal"), visit.say("Bookings", "Reservas"),
-                    Measure.stillBooked(in: visit.language),
+                    context.localized("Channel", "Canal"), context.localized("Bookings", "Reservas"),
+                    Measure.stillBooked(in: context.language),
                 ], rows: lines.map { [.text($0.publisher), .number($0.bookings), .amount($0.collected)] }),
-            path: "/publishers", query: choice.form + ["destination": visit.destination], words: visit.words)
+            path: "/publishers", query: choice.form + ["destination": context.destination], words: context.words)
     }
 
-    private func rejectionTable(_ now: Report, _ choice: TimeChoice, _ visit: Visit) -> PageTable {
-        let words = HistoryWords(language: visit.language, clock: forecasts.clock)
+    private func rejectionTable(_ now: Report, _ choice: TimeChoice, _ context: RequestContext) -> PageTable {
+        let words = HistoryWords(language: context.language, clock: forecasts.clock)
         let rows: [[Spreadsheet.Cell]] = now.rejectionsByCount.map { line in
             let text =
                 line.reason == Report.unknownReason
-                ? visit.say("reason not recorded", "no se registró el motivo")
+                ? context.localized("reason not recorded", "no se registró el motivo")
                 : words.reason(ofOutcome: line.reason)
             return [.text(text.prefix(1).uppercased() + text.dropFirst()), .number(line.count)]
         }
         return PageTable(
             sheet: Spreadsheet(
-                title: visit.say("Rejected requests", "Solicitudes rechazadas"),
-                headings: [visit.say("Reason", "Motivo"), visit.say("Requests", "Solicitudes")], rows: rows),
-            path: "/rejections", query: choice.form + ["destination": visit.destination], words: visit.words)
+                title: context.localized("Rejected requests", "Solicitudes rechazadas"),
+                headings: [context.localized("Reason", "Motivo"), context.localized("Requests", "Solicitudes")],
+                rows: rows),
+            path: "/rejections", query: choice.form + ["destination": context.destination], words: context.words)
     }
 }

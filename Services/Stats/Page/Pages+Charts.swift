@@ -10,31 +10,31 @@ extension Pages {
     /// The chart of a measure over time. A chart by day continues with the forecast, if there is one.
     /// - Parameter daysAhead: how many days to forecast, if the period includes today.
     func chart(
-        of measure: Measure, _ choice: TimeChoice, _ visit: Visit, daysAhead: Int? = nil
+        of measure: Measure, _ choice: TimeChoice, _ context: RequestContext, daysAhead: Int? = nil
     ) async throws -> HTML {
         guard let unit = choice.unit else { return HTML() }
         let first = min(choice.days.lowerBound, choice.days.upperBound.advanced(by: 1 - Self.minDays))
         let days = first...choice.days.upperBound
-        let periods = try await report(days, visit, by: unit).periods ?? []
+        let periods = try await report(days, context, by: unit).periods ?? []
         var forecast: Forecast?
         if unit == .day, choice.includesToday {
             let days = daysAhead ?? max(7, min(28, choice.length / 2))
-            forecast = try await forecastCache.forecast(ForecastQuery(days: days, destination: visit.destination))
+            forecast = try await forecastCache.forecast(ForecastQuery(days: days, destination: context.destination))
         }
-        let bars = bars(of: measure, periods, forecast, unit, visit.words)
-        let name = measure.name(in: visit.language)
-        let title = "\(name) \(Self.phrase(unit)(in: visit.language))"
+        let bars = bars(of: measure, periods, forecast, unit, context.words)
+        let name = measure.name(in: context.language)
+        let title = "\(name) \(Self.phrase(unit)(in: context.language))"
         let hasForecast = bars.contains { $0.forecast != nil }
-        let currency = visit.currency == .cop ? "pesos" : visit.currency.code
+        let currency = context.currency == .cop ? "pesos" : context.currency.code
         return tag("figure") {
             tag("figcaption") {
-                tag("h2") { title + (measure.isAmount ? visit.say(", in ", ", en ") + currency : "") }
-                if hasForecast { legend(visit) }
+                tag("h2") { title + (measure.isAmount ? context.localized(", in ", ", en ") + currency : "") }
+                if hasForecast { legend(context) }
             }
             BarChart(
-                bars: bars, summary: "\(title): \(visit.words.range(days))",
-                minStep: measure.isAmount && !visit.currency.hasNegligibleCents ? 100 : 1,
-                axis: { visit.words.short(measure.isAmount ? $0 / 100 : $0) }
+                bars: bars, summary: "\(title): \(context.words.range(days))",
+                minStep: measure.isAmount && !context.currency.hasNegligibleCents ? 100 : 1,
+                axis: { context.words.short(measure.isAmount ? $0 / 100 : $0) }
             ).html
         }
     }
@@ -73,19 +73,19 @@ extension Pages {
         return past + expected.keys.sorted().filter { day in last.map { day > $0 } ?? true }.map { bar($0, nil) }
     }
 
-    static func phrase(_ unit: ReportUnit) -> Phrase {
+    static func phrase(_ unit: ReportUnit) -> LocalizedText {
         switch unit {
-        case .day: Phrase("by day", "por día")
-        case .week: Phrase("by week", "por semana")
-        case .month: Phrase("by month", "por mes")
+        case .day: LocalizedText("by day", "por día")
+        case .week: LocalizedText("by week", "por semana")
+        case .month: LocalizedText("by month", "por mes")
         }
     }
 
-    private func legend(_ visit: Visit) -> HTML {
+    private func legend(_ context: RequestContext) -> HTML {
         tag("p", ["class": "legend"]) {
-            tag("span", ["class": "of-bar"]) { visit.say("so far", "hasta ahora") }
+            tag("span", ["class": "of-bar"]) { context.localized("so far", "hasta ahora") }
             tag("span", ["class": "of-band"]) {
-                visit.say("expected in 8 of 10 cases", "lo esperado en 8 de 10 casos")
+                context.localized("expected in 8 of 10 cases", "lo esperado en 8 de 10 casos")
             }
         }
     }

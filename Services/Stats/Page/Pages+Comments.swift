@@ -11,54 +11,60 @@ extension Pages {
     /// Each destination costs one query.
     private static let maxDestinations = 12
 
-    func comments(_ visit: Visit) async throws -> Response {
-        let choice = try TimeChoice(visit.query, today: today)
+    func comments(_ context: RequestContext) async throws -> Response {
+        let choice = try TimeChoice(context.query, today: today)
         let query = ReportQuery(
-            destination: visit.destination, from: choice.days.lowerBound, to: choice.days.upperBound, by: choice.unit)
+            destination: context.destination, from: choice.days.lowerBound, to: choice.days.upperBound, by: choice.unit)
         let all = await commentQueries.commentStatistics(query)
-        let latest = await queries.read(CommentsQuery(destination: visit.destination, days: choice.days))
-        let table = await commentTable(all, choice, visit)
-        if let format = visit.query["file"] { return try table.file(format) }
-        return visit.page(visit.say("Comments", "Comentarios")) {
-            tag("h1") { visit.destination ?? visit.say("Comments", "Comentarios") }
-            timeMenu(choice, visit)
+        let latest = await queries.read(CommentsQuery(destination: context.destination, days: choice.days))
+        let table = await commentTable(all, choice, context)
+        if let format = context.query["file"] { return try table.file(format) }
+        return context.page(context.localized("Comments", "Comentarios")) {
+            tag("h1") { context.destination ?? context.localized("Comments", "Comentarios") }
+            timeMenu(choice, context)
             if let statistics = all?.comments {
-                tag("p") { summary(statistics, all?.complaints ?? [], visit) }
+                tag("p") { summary(statistics, all?.complaints ?? [], context) }
                 tag("p", ["class": "quiet"]) {
-                    visit.say(
+                    context.localized(
                         "One comment in four is misclassified, so compare totals, and read the comments themselves.",
                         "Uno de cada cuatro comentarios se interpreta mal: compare las sumas y lea los comentarios.")
                 }
                 table.html
             } else {
                 nothing(
-                    all == nil, visit.say("No comments in this period.", "No hay comentarios en este periodo."), visit)
+                    all == nil, context.localized("No comments in this period.", "No hay comentarios en este periodo."),
+                    context)
             }
             for comment in latest?.comments.prefix(20) ?? [] {
                 tag("blockquote") {
                     tag("p") { comment.text }
                     tag("p", ["class": "quiet"]) {
                         "\(comment.destination), \(time(comment.at))\(comment.rating.map { ", \($0)/5" } ?? "") · "
-                        link(visit.say("See the booking", "Ver la reserva"), bookingPath(comment.requestID))
+                        link(context.localized("See the booking", "Ver la reserva"), bookingPath(comment.requestID))
                     }
                 }
             }
         }
     }
 
-    private func summary(_ statistics: CommentFigures, _ complaints: [CommentTopic], _ visit: Visit) -> String {
-        let topics = complaints.prefix(3).map { $0.name(in: visit.language) }.joined(separator: ", ")
+    private func summary(_ statistics: CommentFigures, _ complaints: [CommentTopic], _ context: RequestContext)
+        -> String
+    {
+        let topics = complaints.prefix(3).map { $0.name(in: context.language) }.joined(separator: ", ")
         let why =
             topics.isEmpty
-            ? "" : visit.say(" Complaints are mostly about: \(topics).", " Las quejas son sobre todo de: \(topics).")
-        return "\(visit.words.count(statistics.count, "comment", "comentario")), balance \(statistics.balance) %." + why
+            ? ""
+            : context.localized(" Complaints are mostly about: \(topics).", " Las quejas son sobre todo de: \(topics).")
+        return "\(context.words.count(statistics.count, "comment", "comentario")), balance \(statistics.balance) %."
+            + why
     }
 
     /// The balance of each month or day; and of each destination, unless one is chosen.
-    private func commentTable(_ all: OpinionAnswer?, _ choice: TimeChoice, _ visit: Visit) async -> PageTable {
+    private func commentTable(_ all: OpinionAnswer?, _ choice: TimeChoice, _ context: RequestContext) async -> PageTable
+    {
         var lines = (all?.periods ?? [:]).sorted { $0.key > $1.key }
-        if visit.destination == nil {
-            let places = (try? await report(choice.days, visit))?.destinations.prefix(Self.maxDestinations) ?? []
+        if context.destination == nil {
+            let places = (try? await report(choice.days, context))?.destinations.prefix(Self.maxDestinations) ?? []
             for place in places {
                 let query = ReportQuery(
                     destination: place.destination, from: choice.days.lowerBound, to: choice.days.upperBound)
@@ -69,10 +75,11 @@ extension Pages {
         }
         return PageTable(
             sheet: Spreadsheet(
-                title: visit.say("Comments", "Comentarios"),
+                title: context.localized("Comments", "Comentarios"),
                 headings: [
-                    visit.say("Of", "De"), visit.say("Comments", "Comentarios"), visit.say("Praise", "Elogios"),
-                    visit.say("Complaints", "Quejas"), visit.say("Balance, %", "Balance, %"),
+                    context.localized("Of", "De"), context.localized("Comments", "Comentarios"),
+                    context.localized("Praise", "Elogios"),
+                    context.localized("Complaints", "Quejas"), context.localized("Balance, %", "Balance, %"),
                 ],
                 rows: lines.map { name, statistics in
                     [
@@ -80,7 +87,7 @@ extension Pages {
                         .number(statistics.negative),
                         .number(statistics.balance),
                     ]
-                }), path: "/comments", query: choice.form + ["destination": visit.destination], words: visit.words)
+                }), path: "/comments", query: choice.form + ["destination": context.destination], words: context.words)
     }
 }
 
@@ -94,17 +101,17 @@ extension CommentTopic {
     fileprivate func name(in language: Language) -> String {
         let name =
             switch self {
-            case .price: Phrase("price", "precio")
-            case .punctuality: Phrase("punctuality", "puntualidad")
-            case .cancellation: Phrase("cancellation and refunds", "cancelación y reembolsos")
-            case .staff: Phrase("staff", "personal")
-            case .baggage: Phrase("baggage", "equipaje")
-            case .pets: Phrase("pets", "mascotas")
-            case .children: Phrase("children", "niños")
-            case .comfort: Phrase("comfort", "comodidad")
-            case .food: Phrase("food", "comida")
-            case .booking: Phrase("booking and payment", "reserva y pago")
-            case .airport: Phrase("the airport", "el aeropuerto")
+            case .price: LocalizedText("price", "precio")
+            case .punctuality: LocalizedText("punctuality", "puntualidad")
+            case .cancellation: LocalizedText("cancellation and refunds", "cancelación y reembolsos")
+            case .staff: LocalizedText("staff", "personal")
+            case .baggage: LocalizedText("baggage", "equipaje")
+            case .pets: LocalizedText("pets", "mascotas")
+            case .children: LocalizedText("children", "niños")
+            case .comfort: LocalizedText("comfort", "comodidad")
+            case .food: LocalizedText("food", "comida")
+            case .booking: LocalizedText("booking and payment", "reserva y pago")
+            case .airport: LocalizedText("the airport", "el aeropuerto")
             }
         return name(in: language)
     }

@@ -7,25 +7,25 @@ import CarameloWebPages
 extension Pages {
     /// For a page whose amounts come from Redis.
     func showingStatistics(_ page: @escaping Routes.Handler) -> Routes.Handler {
-        { visit in
+        { context in
             var found = try await projection.storedCurrency()
             if found == nil { found = await currency.find(asking: queries.connection) }
-            return try await page(labelled(visit, found))
+            return try await page(labelled(context, found))
         }
     }
 
     /// For a page whose amounts come from booking-intake. Such a page also works without Redis.
     func showingSales(_ page: @escaping Routes.Handler) -> Routes.Handler {
-        { visit in
+        { context in
             var found = await currency.find(asking: queries.connection)
             if found == nil { found = try? await projection.storedCurrency() }
-            return try await page(labelled(visit, found))
+            return try await page(labelled(context, found))
         }
     }
 
-    private func labelled(_ visit: Visit, _ currency: Currency?) -> Visit {
-        var visit = visit
-        visit.currency = currency ?? projection.configuredCurrency
-        return visit
+    private func labelled(_ context: RequestContext, _ currency: Currency?) -> RequestContext {
+        var context = context
+        context.currency = currency ?? projection.configuredCurrency
+        return context
     }
 }

@@ -11,39 +11,39 @@ extension Pages {
     private static let flightsPerPage = 25
 
     /// One page of the flights, by default of the coming days; or the flight that the URL names.
-    func flights(_ visit: Visit) async throws -> Response {
-        if let id = visit.query["id"] { return try await flight(id, visit) }
-        let choice = try TimeChoice(visit.query, today: today)
+    func flights(_ context: RequestContext) async throws -> Response {
+        if let id = context.query["id"] { return try await flight(id, context) }
+        let choice = try TimeChoice(context.query, today: today)
         let hasDates = choice.span == nil
         let days = hasDates ? choice.days : today...today.advanced(by: Self.daysAhead)
         let unfiltered = await queries.read(FlightsQuery(days: days))
-        let filter = FlightFilter(visit.query, days: days, sample: unfiltered?.flights ?? [])
-        let format = visit.query["file"]
+        let filter = FlightFilter(context.query, days: days, sample: unfiltered?.flights ?? [])
+        let format = context.query["file"]
         if let format, unfiltered != nil, let flights = try await allFlights(filter.query) {
-            return try FlightTable(flights, filter, forecasts.clock, visit).download.file(format)
+            return try FlightTable(flights, filter, forecasts.clock, context).download.file(format)
         }
         var query = filter.query
-        query.after = visit.query["after"]
+        query.after = context.query["after"]
         var list = format == nil ? unfiltered : nil
         if list != nil, filter.hasRoute || query.after != nil { list = try await flightPage(query) }
         var fares = ChangesQuery()
         fares.destination = filter.destination
-        let changes = filter.destination == nil ? HTML {} : await changes(fares, visit)
-        let title = visit.say("Flights", "Vuelos")
-        return visit.page(title, format == nil ? .ok : .serviceUnavailable, refresh: 60) {
+        let changes = filter.destination == nil ? HTML {} : await changes(fares, context)
+        let title = context.localized("Flights", "Vuelos")
+        return context.page(title, format == nil ? .ok : .serviceUnavailable, refresh: 60) {
             tag("h1") {
                 hasDates
-                    ? "\(title): \(visit.words.range(days))"
-                    : visit.say("Flights of the coming 30 days", "Vuelos de los próximos 30 días")
+                    ? "\(title): \(context.words.range(days))"
+                    : context.localized("Flights of the coming 30 days", "Vuelos de los próximos 30 días")
             }
             tag("form", ["class": "filters", "action": "/flights"]) {
-                filter.routeFields(visit)
-                dateFields(days, visit)
+                filter.routeFields(context)
+                dateFields(days, context)
             }
             if let list, !list.flights.isEmpty {
-                tag("div", ["id": "live"]) { results(list, filter, visit) }
+                tag("div", ["id": "live"]) { results(list, filter, context) }
             } else {
-                nothing(list == nil, filter.noFlights(visit), visit)
+                nothing(list == nil, filter.noFlights(context), context)
             }
             changes
         }
@@ -55,18 +55,18 @@ extension Pages {
         return form.link("/flights")
     }
 
-    @HTMLBuilder private func results(_ list: FlightList, _ filter: FlightFilter, _ visit: Visit) -> HTML {
+    @HTMLBuilder private func results(_ list: FlightList, _ filter: FlightFilter, _ context: RequestContext) -> HTML {
         let shown = Array(list.flights.prefix(Self.flightsPerPage))
         let next = shown.count < list.flights.count ? shown.last.map { FlightCursor(after: $0).text } : list.next
-        let table = FlightTable(shown, filter, forecasts.clock, visit)
+        let table = FlightTable(shown, filter, forecasts.clock, context)
         table.html
         actions {
-            if visit.query["after"] != nil {
-                linkButton(visit.say("First page", "Primera página"), filter.form.link("/flights"))
+            if context.query["after"] != nil {
+                linkButton(context.localized("First page", "Primera página"), filter.form.link("/flights"))
             }
             if let next {
                 let form: Form = filter.form + ["after": next]
-                linkButton(visit.say("Later flights", "Vuelos siguientes"), form.link("/flights"), .primary)
+                linkButton(context.localized("Later flights", "Vuelos siguientes"), form.link("/flights"), .primary)
             }
         }
         table.download.buttons

@@ -5,42 +5,43 @@ import CarameloWebPages
 /// The words for a flight's status.
 extension Pages {
     /// The departure and the seats, in sentences.
-    func summary(of flight: Flight, _ visit: Visit) -> String {
-        let departure = times(of: flight, visit).short(flight.departsAt, at: .origin)
-        let seats = visit.words.count(flight.seats)
+    func summary(of flight: Flight, _ context: RequestContext) -> String {
+        let departure = times(of: flight, context).short(flight.departsAt, at: .origin)
+        let seats = context.words.count(flight.seats)
         switch flight.status {
         case .cancelled:
-            return visit.say(
+            return context.localized(
                 "This flight is cancelled. It was to depart at \(departure).",
                 "Este vuelo está cancelado. Iba a salir el \(departure).")
         case .departed:
-            let taken = visit.words.count(flight.seatsTaken)
-            return visit.say(
+            let taken = context.words.count(flight.seatsTaken)
+            return context.localized(
                 "Departed at \(departure), with \(taken) of \(seats) seats taken.",
                 "Salió el \(departure), con \(taken) de \(seats) puestos ocupados.")
         case .scheduled, nil:
-            let free = visit.words.count(flight.availableSeats)
-            let sale = flight.hasSaleEnded ? visit.say(" The sale has ended.", " La venta ya cerró.") : ""
-            return visit.say(
+            let free = context.words.count(flight.availableSeats)
+            let sale = flight.hasSaleEnded ? context.localized(" The sale has ended.", " La venta ya cerró.") : ""
+            return context.localized(
                 "Departs at \(departure). \(free) of \(seats) seats are free.\(sale)",
                 "Sale el \(departure). Quedan \(free) de \(seats) puestos.\(sale)")
         }
     }
 
     /// Says who is on the list of a cancelled flight.
-    func whoLostSeats(_ visit: Visit) -> String {
-        visit.say(
+    func whoLostSeats(_ context: RequestContext) -> String {
+        context.localized(
             "Their bookings were cancelled with the flight. Those who were moved are on the list of their new flight.",
             "Sus reservas se cancelaron con el vuelo. Quienes pasaron a otro vuelo están en la lista de ese vuelo.")
     }
 
     /// The text for an empty passenger list.
-    func noPassengers(on flight: Flight, _ visit: Visit) -> String {
+    func noPassengers(on flight: Flight, _ context: RequestContext) -> String {
         switch flight.status {
         case .cancelled:
-            visit.say("No booking was cancelled with this flight.", "Ninguna reserva se canceló con este vuelo.")
-        case .departed: visit.say("This flight has no passengers.", "No tiene pasajeros.")
-        case .scheduled, nil: visit.say("Nobody has a seat yet.", "Todavía nadie tiene puesto.")
+            context.localized(
+                "No booking was cancelled with this flight.", "Ninguna reserva se canceló con este vuelo.")
+        case .departed: context.localized("This flight has no passengers.", "No tiene pasajeros.")
+        case .scheduled, nil: context.localized("Nobody has a seat yet.", "Todavía nadie tiene puesto.")
         }
     }
 }

@@ -9,10 +9,10 @@ import CarameloWebPages
 /// The page of one flight, with its passengers.
 extension Pages {
     /// The text for an empty list, or a note that booking-intake did not reply.
-    func nothing(_ isUnanswered: Bool, _ text: String, _ visit: Visit) -> HTML {
+    func nothing(_ isUnanswered: Bool, _ text: String, _ context: RequestContext) -> HTML {
         tag("p", ["class": "empty"]) {
             isUnanswered
-                ? visit.say(
+                ? context.localized(
                     "booking-intake does not reply, or stats has no permission to query it.",
                     "booking-intake no responde, o stats no tiene permiso para preguntarle.")
                 : text
@@ -22,43 +22,47 @@ extension Pages {
     /// The time in `REPORT_TIME_ZONE`: `2026-12-01 09:30`.
     func time(_ time: Timestamp) -> String { forecasts.clock.wallTime(time).withoutZone }
 
-    func times(of flight: Flight?, _ visit: Visit) -> RouteTimes {
-        RouteTimes(flight: flight, clock: forecasts.clock, language: visit.language)
+    func times(of flight: Flight?, _ context: RequestContext) -> RouteTimes {
+        RouteTimes(flight: flight, clock: forecasts.clock, language: context.language)
     }
 
-    func flight(_ id: String, _ visit: Visit) async throws -> Response {
+    func flight(_ id: String, _ context: RequestContext) async throws -> Response {
         let flight: Flight
         switch await queries.ask(FlightQuery(flightID: id)) {
         case .success(let found): flight = found
-        case .failure(.rejected): return missingFlight(id, isUnknown: true, visit)
-        case .failure: return missingFlight(id, isUnknown: false, visit)
+        case .failure(.rejected): return missingFlight(id, isUnknown: true, context)
+        case .failure: return missingFlight(id, isUnknown: false, context)
         }
-        let format = visit.query["file"]
+        let format = context.query["file"]
         // A plain download is the gate's list, so it must never have those who lost their seats.
-        let lostSeat = flight.status == .cancelled && (format == nil || visit.query["lost_seat"] != nil)
-        guard let table = await PassengerTable(of: id, lostSeat: lostSeat, queries, visit) else {
-            return missingFlight(id, isUnknown: false, visit)
+        let lostSeat = flight.status == .cancelled && (format == nil || context.query["lost_seat"] != nil)
+        guard let table = await PassengerTable(of: id, lostSeat: lostSeat, queries, context) else {
+            return missingFlight(id, isUnknown: false, context)
         }
         if let format { return try table.download.file(format) }
-        let changes = await changes(ChangesQuery(flightID: id), of: flight, visit)
-        return visit.page(id) {
+        let changes = await changes(ChangesQuery(flightID: id), of: flight, context)
+        return context.page(id) {
             tag("h1") { "\(id), \(route(from: flight.origin, to: flight.destination))" }
-            tag("p", ["class": lostSeat ? "note" : nil]) { summary(of: flight, visit) }
-            if flight.status != .cancelled { facts(of: flight, revenue: table.revenue, visit) }
+            tag("p", ["class": lostSeat ? "note" : nil]) { summary(of: flight, context) }
+            if flight.status != .cancelled { facts(of: flight, revenue: table.revenue, context) }
             tag("section") {
                 tag("h2") {
-                    lostSeat ? visit.say("Whom to phone", "A quién llamar") : visit.say("Passengers", "Pasajeros")
+                    lostSeat
+                        ? context.localized("Whom to phone", "A quién llamar")
+                        : context.localized("Passengers", "Pasajeros")
                 }
                 if table.passengers.isEmpty {
-                    nothing(false, noPassengers(on: flight, visit), visit)
+                    nothing(false, noPassengers(on: flight, context), context)
                 } else {
-                    if lostSeat { tag("p", ["class": "quiet"]) { whoLostSeats(visit) } }
+                    if lostSeat { tag("p", ["class": "quiet"]) { whoLostSeats(context) } }
                     table.html
                 }
             }
             if !table.outOfOrder.isEmpty {
                 tag("section") {
-                    tag("h2") { visit.say("Whom to phone: flights out of order", "A quién llamar: vuelos en desorden") }
+                    tag("h2") {
+                        context.localized("Whom to phone: flights out of order", "A quién llamar: vuelos en desorden")
+                    }
                     table.outOfOrderHTML
                 }
             }
@@ -66,27 +70,29 @@ extension Pages {
         }
     }
 
-    private func facts(of flight: Flight, revenue: Int?, _ visit: Visit) -> HTML {
-        let words = visit.words
-        let times = times(of: flight, visit)
+    private func facts(of flight: Flight, revenue: Int?, _ context: RequestContext) -> HTML {
+        let words = context.words
+        let times = times(of: flight, context)
         let load = flight.loadPercent.map { words.percent(Double($0) / 100) }
         return tag("dl", ["class": "facts short"]) {
-            fact(visit.say("Arrival", "Llegada"), flight.arrivesAt.map { times.short($0, at: .destination) })
-            fact(visit.say("End of sale", "Cierre de venta"), flight.saleEndsAt.map { times.short($0, at: .origin) })
-            fact(visit.say("Price", "Precio"), flight.totalPrice.map(visit.price))
-            fact(visit.say("Own fare", "Tarifa propia"), flight.baseFare.map(visit.price))
-            fact(visit.say("Own taxes", "Impuestos propios"), flight.tax.map(visit.price))
-            fact(visit.say("Seats taken", "Puestos ocupados"), words.count(flight.seatsTaken))
-            fact(visit.say("Seats held", "Puestos apartados"), flight.seatsHeld.map(words.count))
-            fact(visit.say("Load factor", "Ocupación"), load)
-            fact(Measure.stillBooked(in: visit.language), revenue.map(visit.price))
+            fact(context.localized("Arrival", "Llegada"), flight.arrivesAt.map { times.short($0, at: .destination) })
+            fact(
+                context.localized("End of sale", "Cierre de venta"),
+                flight.saleEndsAt.map { times.short($0, at: .origin) })
+            fact(context.localized("Price", "Precio"), flight.totalPrice.map(context.price))
+            fact(context.localized("Own fare", "Tarifa propia"), flight.baseFare.map(context.price))
+            fact(context.localized("Own taxes", "Impuestos propios"), flight.tax.map(context.price))
+            fact(context.localized("Seats taken", "Puestos ocupados"), words.count(flight.seatsTaken))
+            fact(context.localized("Seats held", "Puestos apartados"), flight.seatsHeld.map(words.count))
+            fact(context.localized("Load factor", "Ocupación"), load)
+            fact(Measure.stillBooked(in: context.language), revenue.map(context.price))
         }
     }
 
-    private func missingFlight(_ id: String, isUnknown: Bool, _ visit: Visit) -> Response {
-        visit.page(id, isUnknown ? .notFound : .serviceUnavailable) {
+    private func missingFlight(_ id: String, isUnknown: Bool, _ context: RequestContext) -> Response {
+        context.page(id, isUnknown ? .notFound : .serviceUnavailable) {
             tag("h1") { id }
-            nothing(!isUnknown, visit.say("There is no such flight.", "No existe ese vuelo."), visit)
+            nothing(!isUnknown, context.localized("There is no such flight.", "No existe ese vuelo."), context)
         }
     }
 }

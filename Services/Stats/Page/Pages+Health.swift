@@ -8,12 +8,12 @@ import CarameloWebPages
 /// Whether all is well: what `bookings health` shows.
 extension Pages {
     /// Reads nothing from Redis, so it works while Redis is the problem.
-    func health(_ visit: Visit, _ replies: HealthReplies) -> Response {
-        let view = HealthView(report: HealthReport(replies, in: visit.language), visit: visit)
-        return visit.page(visit.say("Health", "Estado")) {
-            tag("h1") { visit.say("Health", "Estado del sistema") }
-            view.verdict
-            actions { linkButton(visit.say("Check again", "Revisar de nuevo"), "/health") }
+    func health(_ context: RequestContext, _ replies: HealthReplies) -> Response {
+        let view = HealthView(report: HealthReport(replies, in: context.language), context: context)
+        return context.page(context.localized("Health", "Estado")) {
+            tag("h1") { context.localized("Health", "Estado del sistema") }
+            view.disposition
+            actions { linkButton(context.localized("Check again", "Revisar de nuevo"), "/health") }
             if view.report.status != .unreachable {
                 view.steps
                 view.servers
@@ -25,22 +25,23 @@ extension Pages {
 
 private struct HealthView {
     let report: HealthReport
-    let visit: Visit
+    let context: RequestContext
 
-    @HTMLBuilder var verdict: HTML {
+    @HTMLBuilder var disposition: HTML {
         if report.status == .ok {
-            tag("p", ["class": "good"]) { report.summary(in: visit.language) }
+            tag("p", ["class": "good"]) { report.summary(in: context.language) }
         } else {
-            alert(report.summary(in: visit.language))
+            alert(report.summary(in: context.language))
         }
         for finding in report.findings {
             tag("p") {
                 tag("strong", ["class": finding.level == .problem ? "bad" : nil]) {
-                    finding.level == .problem ? visit.say("Problem: ", "Problema: ") : visit.say("Note: ", "Nota: ")
+                    finding.level == .problem
+                        ? context.localized("Problem: ", "Problema: ") : context.localized("Note: ", "Nota: ")
                 }
                 "\(finding.text)."
                 tag("br", [:])
-                tag("strong") { visit.say("What to do: ", "Qué hacer: ") }
+                tag("strong") { context.localized("What to do: ", "Qué hacer: ") }
                 withCode("\(finding.fix).")
             }
         }
@@ -48,34 +49,39 @@ private struct HealthView {
 
     var steps: HTML {
         let headings = [
-            visit.say("Step", "Paso"), visit.say("State", "Estado"), visit.say("Consumers", "Consumidores"),
-            visit.say("Backlog", "En cola"),
+            context.localized("Step", "Paso"), context.localized("State", "Estado"),
+            context.localized("Consumers", "Consumidores"),
+            context.localized("Backlog", "En cola"),
         ]
         let rows = report.steps.map { step in
             [
-                named(step.step.name(in: visit.language), of: step.service), state(step.state),
+                named(step.step.name(in: context.language), of: step.service), state(step.state),
                 number(step.consumers), number(step.messages),
             ]
         }
-        return section(visit.say("A booking's way", "El camino de una reserva"), headings, rows, numbers: [2, 3])
+        return section(
+            context.localized("A booking's way", "El camino de una reserva"), headings, rows, numbers: [2, 3])
     }
 
     var servers: HTML {
-        let headings = [visit.say("Server", "Servidor"), visit.say("State", "Estado")]
+        let headings = [context.localized("Server", "Servidor"), context.localized("State", "Estado")]
         let rows = report.servers.map { server in
             // A finding has the detail of a failure.
             let note = server.state == .ok ? server.detail : nil
             return [named(server.name, of: server.service), state(server.state, note: note)]
         }
-        return section(visit.say("Servers", "Servidores"), headings, rows, numbers: [])
+        return section(context.localized("Servers", "Servidores"), headings, rows, numbers: [])
     }
 
     var waiting: HTML {
-        let headings = [visit.say("What", "Qué"), visit.say("Count", "Cantidad"), visit.say("Oldest", "Más antiguo")]
+        let headings = [
+            context.localized("What", "Qué"), context.localized("Count", "Cantidad"),
+            context.localized("Oldest", "Más antiguo"),
+        ]
         let rows = report.waiting.map { name, waiting, requestID in
-            [named(name(in: visit.language)), number(waiting.count), oldest(waiting, requestID)]
+            [named(name(in: context.language)), number(waiting.count), oldest(waiting, requestID)]
         }
-        return section(visit.say("Waiting work", "Lo que espera"), headings, rows, numbers: [1])
+        return section(context.localized("Waiting work", "Lo que espera"), headings, rows, numbers: [1])
     }
 
     /// - Parameter numbers: the columns that are right-aligned.
@@ -112,16 +118,16 @@ private struct HealthView {
     private func state(_ state: HealthReport.State, note: String? = nil) -> HTML? {
         tag("span") {
             if state.isProblem {
-                tag("strong", ["class": "bad"]) { state.name(in: visit.language) }
+                tag("strong", ["class": "bad"]) { state.name(in: context.language) }
             } else {
-                state.name(in: visit.language)
+                state.name(in: context.language)
             }
             if let note { tag("span", ["class": "quiet"]) { " (\(note))" } }
         }
     }
 
     private func number(_ number: Int?) -> HTML? {
-        HTML(text: number.map(visit.words.count) ?? HealthReport.State.unknown.name(in: visit.language))
+        HTML(text: number.map(context.words.count) ?? HealthReport.State.unknown.name(in: context.language))
     }
 
     private func oldest(_ waiting: HealthReport.Waiting, _ requestID: String?) -> HTML? {

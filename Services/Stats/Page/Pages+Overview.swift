@@ -7,122 +7,124 @@ import CarameloWebPages
 
 extension Pages {
     /// The statistics of some days at a glance.
-    func overview(_ visit: Visit) async throws -> Response {
-        let choice = try TimeChoice(visit.query, today: today)
-        let now = try await report(choice.days, visit, listsPublishers: true)
-        let before = try await report(choice.before, visit)
-        let chart = try await chart(of: .bookings, choice, visit)
+    func overview(_ context: RequestContext) async throws -> Response {
+        let choice = try TimeChoice(context.query, today: today)
+        let now = try await report(choice.days, context, listsPublishers: true)
+        let before = try await report(choice.before, context)
+        let chart = try await chart(of: .bookings, choice, context)
         let hasAssistant = await assistant.isRunning(asking: queries.connection)
-        return visit.page(visit.say("Statistics", "Estadísticas"), refresh: 60) {
-            tag("h1") { visit.words.range(choice.days) }
+        return context.page(context.localized("Statistics", "Estadísticas"), refresh: 60) {
+            tag("h1") { context.words.range(choice.days) }
             tag("div", ["class": "pair"]) {
-                searchForm(visit)
-                if hasAssistant { questionForm(visit) }
+                searchForm(context)
+                if hasAssistant { questionForm(context) }
             }
-            timeMenu(choice, visit)
-            comparisonMenu(choice, visit)
+            timeMenu(choice, context)
+            comparisonMenu(choice, context)
             tag("div", ["id": "live"]) {
-                rebuildingNote(now.rebuilding, visit)
-                tiles(now, before, choice, visit)
-                tag("p", ["class": "quiet"]) { Measure.reductionNote(in: visit.language) }
+                rebuildingNote(now.rebuilding, context)
+                tiles(now, before, choice, context)
+                tag("p", ["class": "quiet"]) { Measure.reductionNote(in: context.language) }
                 chart
-                destinationList(now, before, choice, visit, limit: 8)
-                breakdowns(now, choice, visit, limit: 8)
+                destinationList(now, before, choice, context, limit: 8)
+                breakdowns(now, choice, context, limit: 8)
             }
-            ledgerSection(choice, visit) { link(RevenueList.title(in: visit.language), visit.link("/revenue", choice)) }
+            ledgerSection(choice, context) {
+                link(RevenueList.title(in: context.language), context.link("/revenue", choice))
+            }
         }
     }
 
     func report(
-        _ days: ClosedRange<Day>, _ visit: Visit, by unit: ReportUnit? = nil, listsPublishers: Bool = false
+        _ days: ClosedRange<Day>, _ context: RequestContext, by unit: ReportUnit? = nil, listsPublishers: Bool = false
     ) async throws -> Report {
-        let query = ReportQuery(destination: visit.destination, from: days.lowerBound, to: days.upperBound, by: unit)
+        let query = ReportQuery(destination: context.destination, from: days.lowerBound, to: days.upperBound, by: unit)
         return try await projection.report(query, listsPublishers: listsPublishers)
     }
 
     /// The menu of periods, with the selected destination.
-    func timeMenu(_ choice: TimeChoice, _ visit: Visit) -> HTML {
+    func timeMenu(_ choice: TimeChoice, _ context: RequestContext) -> HTML {
         tag("div", ["class": "times"]) {
-            tag("nav", ["class": "switch", "aria-label": visit.say("Time", "Tiempo")]) {
+            tag("nav", ["class": "switch", "aria-label": context.localized("Time", "Tiempo")]) {
                 for span in TimeChoice.Span.allCases {
-                    let fields = visit.query.without("time").without("from").without("to").without("lang")
+                    let fields = context.query.without("time").without("from").without("to").without("lang")
                     tag(
                         "a",
                         [
-                            "href": (fields + ["time": span.rawValue]).link(visit.path),
+                            "href": (fields + ["time": span.rawValue]).link(context.path),
                             "aria-current": span == choice.span ? "true" : nil,
                         ]
-                    ) { span.name(in: visit.language) }
+                    ) { span.name(in: context.language) }
                 }
             }
-            tag("form", ["class": "dates", "action": visit.path]) {
-                hidden("destination", visit.destination ?? "")
-                hidden("figure", visit.query["figure"] ?? "")
+            tag("form", ["class": "dates", "action": context.path]) {
+                hidden("destination", context.destination ?? "")
+                hidden("figure", context.query["figure"] ?? "")
                 if choice.looksBackAYear { hidden("before", "year") }
-                dateFields(choice.days, visit)
+                dateFields(choice.days, context)
             }
-            if let destination = visit.destination {
+            if let destination = context.destination {
                 tag("p", ["class": "note"]) {
-                    visit.say("Only \(destination). ", "Solo \(destination). ")
+                    context.localized("Only \(destination). ", "Solo \(destination). ")
                     link(
-                        visit.say("Show all destinations", "Ver todos los destinos"),
-                        visit.query.without("destination").without("lang").link(visit.path))
+                        context.localized("Show all destinations", "Ver todos los destinos"),
+                        context.query.without("destination").without("lang").link(context.path))
                     " · "
-                    link(visit.say("Flights and fares", "Vuelos y tarifas"), flightsPath(destination))
+                    link(context.localized("Flights and fares", "Vuelos y tarifas"), flightsPath(destination))
                 }
             }
         }
     }
 
     /// The fields and the button of a form that chooses days.
-    @HTMLBuilder func dateFields(_ days: ClosedRange<Day>, _ visit: Visit) -> HTML {
-        field(visit.say("From", "Desde"), "from", days.lowerBound.description, type: "date")
-        field(visit.say("To", "Hasta"), "to", days.upperBound.description, type: "date")
-        button(visit.say("Show", "Mostrar"))
+    @HTMLBuilder func dateFields(_ days: ClosedRange<Day>, _ context: RequestContext) -> HTML {
+        field(context.localized("From", "Desde"), "from", days.lowerBound.description, type: "date")
+        field(context.localized("To", "Hasta"), "to", days.upperBound.description, type: "date")
+        button(context.localized("Show", "Mostrar"))
     }
 
     /// Says which days the statistics are compared with, and offers others.
-    func comparisonMenu(_ choice: TimeChoice, _ visit: Visit) -> HTML {
-        let fields = visit.query.without("before").without("lang")
-        let range = visit.words.range(choice.before)
+    func comparisonMenu(_ choice: TimeChoice, _ context: RequestContext) -> HTML {
+        let fields = context.query.without("before").without("lang")
+        let range = context.words.range(choice.before)
         return tag("p", ["class": "note"]) {
-            visit.say("Compared with \(range). ", "Comparado con \(range). ")
+            context.localized("Compared with \(range). ", "Comparado con \(range). ")
             link(
                 choice.looksBackAYear
-                    ? visit.say("Compare with the days before", "Comparar con los días anteriores")
-                    : visit.say(
+                    ? context.localized("Compare with the days before", "Comparar con los días anteriores")
+                    : context.localized(
                         "Compare with the same days a year before", "Comparar con los mismos días del año anterior"),
-                (choice.looksBackAYear ? fields : fields + ["before": "year"]).link(visit.path))
+                (choice.looksBackAYear ? fields : fields + ["before": "year"]).link(context.path))
         }
     }
 
     /// - Parameter isRebuilding: the field `rebuilding` of a reply.
-    @HTMLBuilder func rebuildingNote(_ isRebuilding: Bool?, _ visit: Visit) -> HTML {
+    @HTMLBuilder func rebuildingNote(_ isRebuilding: Bool?, _ context: RequestContext) -> HTML {
         if isRebuilding == true {
             alert(
-                visit.say(
+                context.localized(
                     "The statistics are being rebuilt: some bookings are still missing here.",
                     "Las cifras se están recalculando: todavía faltan algunas reservas."))
         }
     }
 
     /// A tile for each measure, compared with the previous period. It links to the measure's rows.
-    private func tiles(_ now: Report, _ before: Report, _ choice: TimeChoice, _ visit: Visit) -> HTML {
-        let currency = visit.currency == .cop ? "pesos (COP)" : visit.currency.code
+    private func tiles(_ now: Report, _ before: Report, _ choice: TimeChoice, _ context: RequestContext) -> HTML {
+        let currency = context.currency == .cop ? "pesos (COP)" : context.currency.code
         return tag("ul", ["class": "tiles"]) {
             for measure in Measure.allCases {
                 let value = measure.value(in: now)
                 let earlier = measure.value(in: before)
                 tag("li") {
-                    tag("a", ["href": visit.link("/rows", choice, ["figure": measure.rawValue])]) {
+                    tag("a", ["href": context.link("/rows", choice, ["figure": measure.rawValue])]) {
                         tag("span", ["class": "name"]) {
-                            measure.name(in: visit.language)
-                            if measure.isAmount { visit.say(", in ", ", en ") + currency }
+                            measure.name(in: context.language)
+                            if measure.isAmount { context.localized(", in ", ", en ") + currency }
                         }
-                        tag("strong") { measure.text(value, visit.words) }
+                        tag("strong") { measure.text(value, context.words) }
                         tag("span", ["class": "before"]) {
-                            comparison(value, earlier, choice, visit)
-                            visit.say("before: ", "antes: ") + measure.text(earlier, visit.words)
+                            comparison(value, earlier, choice, context)
+                            context.localized("before: ", "antes: ") + measure.text(earlier, context.words)
                         }
                     }
                 }
@@ -132,10 +134,10 @@ extension Pages {
 
     /// The change in percent. It is omitted for today, which is incomplete. It is also omitted if the previous period
     /// had less than a tenth, since that period probably predates most records.
-    private func comparison(_ now: Int, _ before: Int, _ choice: TimeChoice, _ visit: Visit) -> String {
+    private func comparison(_ now: Int, _ before: Int, _ choice: TimeChoice, _ context: RequestContext) -> String {
         guard before > 0, before >= now / 10, choice.days != choice.today...choice.today else { return "" }
         let change = Double(now - before) / Double(before)
-        let size = visit.words.percent(abs(change))
+        let size = context.words.percent(abs(change))
         return change >= 0.005 ? "▲ \(size), " : change <= -0.005 ? "▼ \(size), " : "= "
     }
 }

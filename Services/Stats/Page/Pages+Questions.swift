@@ -7,40 +7,41 @@ import CarameloWebPages
 extension Pages {
     /// The form for a question to the assistant.
     /// - Parameter before: the earlier questions of the conversation.
-    func questionForm(_ visit: Visit, before: [String] = []) -> HTML {
-        visit.postForm("/ask", "ask") {
+    func questionForm(_ context: RequestContext, before: [String] = []) -> HTML {
+        context.postForm("/ask", "ask") {
             for question in before.suffix(AskQuery.mostBefore) { hidden("before", question) }
             field(
-                visit.say("Ask in your own words", "Pregunte con sus palabras"), "question", nil,
+                context.localized("Ask in your own words", "Pregunte con sus palabras"), "question", nil,
                 [
                     "required": "", "maxlength": "\(AskQuery.longest)",
-                    "placeholder": visit.say(
+                    "placeholder": context.localized(
                         "How many bookings were there last week?", "¿Cuántas reservas hubo la semana pasada?"),
                 ])
-            button(visit.say("Ask", "Preguntar"))
+            button(context.localized("Ask", "Preguntar"))
         }
     }
 
     /// The answer to the question of the form.
-    func ask(_ visit: Visit) async throws -> Response {
-        try await answer(visit, to: visit.form["question"] ?? "", before: visit.form.all("before"))
+    func ask(_ context: RequestContext) async throws -> Response {
+        try await answer(context, to: context.form["question"] ?? "", before: context.form.all("before"))
     }
 
     /// The answer to a suggestion, whose link has the question.
-    func askSuggestion(_ visit: Visit) async throws -> Response {
-        guard let question = visit.query["question"] else {
-            return visit.page(visit.say("Ask", "Preguntar")) {
-                tag("h1") { visit.say("Ask", "Preguntar") }
-                questionForm(visit)
+    func askSuggestion(_ context: RequestContext) async throws -> Response {
+        guard let question = context.query["question"] else {
+            return context.page(context.localized("Ask", "Preguntar")) {
+                tag("h1") { context.localized("Ask", "Preguntar") }
+                questionForm(context)
             }
         }
-        return try await answer(visit, to: question, before: [])
+        return try await answer(context, to: question, before: [])
     }
 
     /// The answer or the refusal, and a field for the next question.
-    private func answer(_ visit: Visit, to question: String, before: [String]) async throws -> Response {
+    private func answer(_ context: RequestContext, to question: String, before: [String]) async throws -> Response {
         let query = try AskQuery.read(JSON.encode(AskQuery(question: question, before: before)))
-        var text = visit.say("The assistant is unavailable at the moment.", "El asistente no responde en este momento.")
+        var text = context.localized(
+            "The assistant is unavailable at the moment.", "El asistente no responde en este momento.")
         var understood: String?
         var suggestions: [String] = []
         // A language model may need much longer than the timeout of the other queries.
@@ -49,25 +50,27 @@ extension Pages {
             text = reply.answer
             understood = reply.understood
         case .failed(let reply):
-            text = reply.detail ?? visit.say("No answer is available.", "No hay respuesta.")
+            text = reply.detail ?? context.localized("No answer is available.", "No hay respuesta.")
             suggestions = reply.suggestions ?? []
         case nil: break
         }
-        return visit.page(visit.say("Answer", "Respuesta")) {
+        return context.page(context.localized("Answer", "Respuesta")) {
             tag("h1") { question }
             if let understood {
-                tag("p", ["class": "understood"]) { visit.say("Understood as: ", "Entendido como: ") + understood }
+                tag("p", ["class": "understood"]) {
+                    context.localized("Understood as: ", "Entendido como: ") + understood
+                }
             }
             tag("p", ["class": "answer"]) { text }
             if !suggestions.isEmpty {
-                tag("h2") { visit.say("I can answer these", "Puedo responder estas") }
+                tag("h2") { context.localized("I can answer these", "Puedo responder estas") }
                 tag("ul", ["class": "suggestions"]) {
                     for suggestion in suggestions {
                         tag("li") { link(suggestion, "/ask?question=" + suggestion.percentEncoded) }
                     }
                 }
             }
-            questionForm(visit, before: before + [question])
+            questionForm(context, before: before + [question])
         }
     }
 }

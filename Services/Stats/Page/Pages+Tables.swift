@@ -8,115 +8,117 @@ import CarameloWorkbook
 /// The rows behind the statistics.
 extension Pages {
     /// All statistics of each day, week or month, with a chart of one of them.
-    func rows(_ visit: Visit) async throws -> Response {
-        let choice = try TimeChoice(visit.query, today: today)
-        let measure = visit.query["figure"].flatMap(Measure.init) ?? .bookings
-        let report = try await report(choice.days, visit, by: choice.unit)
-        let table = rowTable(report, choice, visit)
-        if let format = visit.query["file"] { return try table.file(format) }
-        let chart = try await chart(of: measure, choice, visit)
-        let name = measure.name(in: visit.language)
-        return visit.page(name, refresh: 60) {
+    func rows(_ context: RequestContext) async throws -> Response {
+        let choice = try TimeChoice(context.query, today: today)
+        let measure = context.query["figure"].flatMap(Measure.init) ?? .bookings
+        let report = try await report(choice.days, context, by: choice.unit)
+        let table = rowTable(report, choice, context)
+        if let format = context.query["file"] { return try table.file(format) }
+        let chart = try await chart(of: measure, choice, context)
+        let name = measure.name(in: context.language)
+        return context.page(name, refresh: 60) {
             tag("h1") { name }
-            tag("p", ["class": "quiet"]) { measure.explanation(in: visit.language) }
-            timeMenu(choice, visit)
+            tag("p", ["class": "quiet"]) { measure.explanation(in: context.language) }
+            timeMenu(choice, context)
             tag("div", ["id": "live"]) {
-                rebuildingNote(report.rebuilding, visit)
+                rebuildingNote(report.rebuilding, context)
                 chart
-                if choice.unit != nil { table.html } else { tooLong(visit) }
+                if choice.unit != nil { table.html } else { tooLong(context) }
             }
         }
     }
 
-    func tooLong(_ visit: Visit) -> HTML {
+    func tooLong(_ context: RequestContext) -> HTML {
         tag("p", ["class": "empty"]) {
-            visit.say(
+            context.localized(
                 "The period has more than 100 months. Choose a shorter period to see each month.",
                 "Son más de 100 meses. Elija un periodo más corto para verlos uno por uno.")
         }
     }
 
-    private func rowTable(_ report: Report, _ choice: TimeChoice, _ visit: Visit) -> PageTable {
+    private func rowTable(_ report: Report, _ choice: TimeChoice, _ context: RequestContext) -> PageTable {
         let isByDay = choice.unit == .day
         let periods = (report.periods ?? []).reversed()
         let days = periods.map { ($0.from ?? choice.days.lowerBound)...($0.to ?? choice.days.upperBound) }
         return PageTable(
             sheet: Spreadsheet(
-                title: visit.say("Caramelo figures", "Cifras de Caramelo"),
+                title: context.localized("Caramelo figures", "Cifras de Caramelo"),
                 headings: (isByDay
-                    ? [visit.say("Day", "Día")] : [visit.say("From", "Desde"), visit.say("To", "Hasta")])
-                    + Measure.allCases.map { $0.name(in: visit.language) },
+                    ? [context.localized("Day", "Día")]
+                    : [context.localized("From", "Desde"), context.localized("To", "Hasta")])
+                    + Measure.allCases.map { $0.name(in: context.language) },
                 rows: zip(days, periods).map { days, period in
                     [.day(days.lowerBound)] + (isByDay ? [] : [.day(days.upperBound)])
                         + Measure.allCases.map { $0.cell(period) }
                 }),
             links: days.map { days in
                 let dates: Form = ["from": days.lowerBound.description, "to": days.upperBound.description]
-                return (dates + ["destination": visit.destination]).link("/")
-            }, path: "/rows", query: choice.form + ["destination": visit.destination], words: visit.words)
+                return (dates + ["destination": context.destination]).link("/")
+            }, path: "/rows", query: choice.form + ["destination": context.destination], words: context.words)
     }
 
     /// All destinations with bookings.
-    func destinations(_ visit: Visit) async throws -> Response {
-        let choice = try TimeChoice(visit.query, today: today)
-        let now = try await report(choice.days, visit)
-        let before = try await report(choice.before, visit)
-        if let format = visit.query["file"] { return try destinationTable(now, before, choice, visit).file(format) }
-        return visit.page(visit.say("Destinations", "Destinos"), refresh: 60) {
-            tag("h1") { visit.words.range(choice.days) }
-            timeMenu(choice, visit)
-            comparisonMenu(choice, visit)
+    func destinations(_ context: RequestContext) async throws -> Response {
+        let choice = try TimeChoice(context.query, today: today)
+        let now = try await report(choice.days, context)
+        let before = try await report(choice.before, context)
+        if let format = context.query["file"] { return try destinationTable(now, before, choice, context).file(format) }
+        return context.page(context.localized("Destinations", "Destinos"), refresh: 60) {
+            tag("h1") { context.words.range(choice.days) }
+            timeMenu(choice, context)
+            comparisonMenu(choice, context)
             tag("div", ["id": "live"]) {
-                rebuildingNote(now.rebuilding, visit)
-                destinationList(now, before, choice, visit)
+                rebuildingNote(now.rebuilding, context)
+                destinationList(now, before, choice, context)
             }
         }
     }
 
     /// - Parameter limit: the maximum number of destinations to show. A link leads to all of them.
     func destinationList(
-        _ now: Report, _ before: Report, _ choice: TimeChoice, _ visit: Visit, limit: Int = .max
+        _ now: Report, _ before: Report, _ choice: TimeChoice, _ context: RequestContext, limit: Int = .max
     ) -> HTML {
         tag("section", ["aria-labelledby": "destinations"]) {
-            tag("h2", ["id": "destinations"]) { visit.say("Destinations", "Destinos") }
+            tag("h2", ["id": "destinations"]) { context.localized("Destinations", "Destinos") }
             if now.destinations.isEmpty {
                 tag("p", ["class": "empty"]) {
-                    visit.say("No bookings in this period.", "No hay reservas en este periodo.")
+                    context.localized("No bookings in this period.", "No hay reservas en este periodo.")
                 }
             } else {
-                destinationTable(now, before, choice, visit, limit: limit).html
+                destinationTable(now, before, choice, context, limit: limit).html
             }
             if now.destinations.count > limit {
                 tag("p") {
                     link(
-                        visit.say(
+                        context.localized(
                             "All \(now.destinations.count) destinations", "Los \(now.destinations.count) destinos"),
-                        visit.link("/destinations", choice))
+                        context.link("/destinations", choice))
                 }
             }
         }
     }
 
     private func destinationTable(
-        _ now: Report, _ before: Report, _ choice: TimeChoice, _ visit: Visit, limit: Int = .max
+        _ now: Report, _ before: Report, _ choice: TimeChoice, _ context: RequestContext, limit: Int = .max
     ) -> PageTable {
         let earlier = Dictionary(
             before.destinations.map { ($0.destination, $0.bookings) }, uniquingKeysWith: { first, _ in first })
         let lines = now.destinations.prefix(limit)
         return PageTable(
             sheet: Spreadsheet(
-                title: visit.say("Destinations", "Destinos"),
+                title: context.localized("Destinations", "Destinos"),
                 headings: [
-                    visit.say("Destination", "Destino"), visit.say("Bookings", "Reservas"),
-                    visit.say("Before", "Antes"),
-                    Measure.stillBooked(in: visit.language), visit.say("Taxes included", "Impuestos incluidos"),
+                    context.localized("Destination", "Destino"), context.localized("Bookings", "Reservas"),
+                    context.localized("Before", "Antes"),
+                    Measure.stillBooked(in: context.language),
+                    context.localized("Taxes included", "Impuestos incluidos"),
                 ],
                 rows: lines.map { line in
                     [
                         .text(line.destination), .number(line.bookings), .number(earlier[line.destination] ?? 0),
                         .amount(line.collected), .amount(line.tax),
                     ]
-                }), links: lines.map { visit.link("/", choice, destination: $0.destination) }, path: "/destinations",
-            query: choice.form + ["destination": visit.destination], words: visit.words)
+                }), links: lines.map { context.link("/", choice, destination: $0.destination) }, path: "/destinations",
+            query: choice.form + ["destination": context.destination], words: context.words)
     }
 }

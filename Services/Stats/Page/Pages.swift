@@ -23,12 +23,12 @@ struct Pages: Sendable {
     let lettersAddress: String?
     private let site: WebSite
 
-    /// - Throws: `WrongSetting` if a token is too short or a URL is invalid.
+    /// - Throws: `ConfigurationError` if a token is too short or a URL is invalid.
     init(
         _ forecasts: Forecasts, _ currency: InstallationCurrency, _ commentQueries: QueryClient,
         _ service: ServiceContext
     )
-        throws(WrongSetting)
+        throws(ConfigurationError)
     {
         self.currency = currency
         self.commentQueries = commentQueries
@@ -40,13 +40,14 @@ struct Pages: Sendable {
         lettersAddress = letters.first.map { $0.path.hasSuffix("/") ? String($0.path.dropLast()) : $0.path }
         logger = service.logger
         site = try WebSite(
-            Phrase("Caramelo", "Caramelo"),
+            LocalizedText("Caramelo", "Caramelo"),
             menu: [
-                (Phrase("Statistics", "Estadísticas"), "/"), (Phrase("Revenue", "Ingresos"), "/revenue"),
-                (Phrase("Forecast", "Pronóstico"), "/forecast"),
-                (Phrase("Advice", "Consejos"), "/advice"), (Phrase("Bookings", "Reservas"), "/find"),
-                (Phrase("Flights", "Vuelos"), "/flights"), (Phrase("Comments", "Comentarios"), "/comments"),
-                (Phrase("Health", "Estado"), "/health"),
+                (LocalizedText("Statistics", "Estadísticas"), "/"), (LocalizedText("Revenue", "Ingresos"), "/revenue"),
+                (LocalizedText("Forecast", "Pronóstico"), "/forecast"),
+                (LocalizedText("Advice", "Consejos"), "/advice"), (LocalizedText("Bookings", "Reservas"), "/find"),
+                (LocalizedText("Flights", "Vuelos"), "/flights"),
+                (LocalizedText("Comments", "Comentarios"), "/comments"),
+                (LocalizedText("Health", "Estado"), "/health"),
             ] + letters, languages: [.spanish, .english], style: Embedded.statistics_css,
             script: Embedded.follow_js, icon: Embedded.icon_svg,
             hint: "The command line (bookings report) works without it.", service: service)
@@ -77,7 +78,7 @@ struct Pages: Sendable {
     var today: Day { forecasts.clock.day(of: .now) }
 }
 
-extension Visit {
+extension RequestContext {
     var words: Words { Words(language: language, currency: currency) }
 
     /// An amount with the code of its currency: `$1,234 COP` or `EUR 89.90`.

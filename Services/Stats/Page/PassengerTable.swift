@@ -14,15 +14,15 @@ struct PassengerTable {
     let outOfOrder: [Passenger]
     private let flightID: String
     private let lostSeat: Bool
-    private let visit: Visit
+    private let context: RequestContext
 
     /// Reads all passengers. Nil if any page is missing: at the gate a partial list would look complete.
     /// - Parameter lostSeat: whether to list those whose bookings ended with the flight. They stay in the order of
     ///   booking, which keeps a family together for one call. The gate's list is sorted by name.
-    init?(of flightID: String, lostSeat: Bool, _ queries: QueryClient, _ visit: Visit) async {
+    init?(of flightID: String, lostSeat: Bool, _ queries: QueryClient, _ context: RequestContext) async {
         self.flightID = flightID
         self.lostSeat = lostSeat
-        self.visit = visit
+        self.context = context
         var query = PassengersQuery(flightID: flightID)
         query.lostSeat = lostSeat ? true : nil
         guard let all = await queries.passengers(query), let others = await queries.passengersOutOfOrder(of: flightID)
@@ -49,7 +49,7 @@ struct PassengerTable {
 
     /// The passengers whose flights are out of order, with the same conflict in one table.
     @HTMLBuilder var outOfOrderHTML: HTML {
-        let byConflict = Dictionary(grouping: outOfOrder) { ($0.outOfOrder ?? []).warning(in: visit.language) }
+        let byConflict = Dictionary(grouping: outOfOrder) { ($0.outOfOrder ?? []).warning(in: context.language) }
         for (warning, passengers) in byConflict.sorted(by: { $0.key < $1.key }) {
             tag("p", ["class": "alert"]) { warning }
             peopleTable(headings) { for passenger in passengers { row(passenger, [:]) } }
@@ -60,26 +60,28 @@ struct PassengerTable {
     /// The gate's list, or the list of all passengers to call. The latter has a note if a passenger still has a seat.
     var download: PageTable {
         let hasNotes = lostSeat && !outOfOrder.isEmpty
-        let headings = headings + (hasNotes ? [visit.say("Note", "Nota")] : [])
+        let headings = headings + (hasNotes ? [context.localized("Note", "Nota")] : [])
         let rows: [[Spreadsheet.Cell]] = (passengers + (hasNotes ? outOfOrder : [])).map { passenger in
             let note: [Spreadsheet.Cell] =
-                hasNotes ? [.text(passenger.outOfOrder?.warning(in: visit.language) ?? "")] : []
+                hasNotes ? [.text(passenger.outOfOrder?.warning(in: context.language) ?? "")] : []
             return [
                 .text(passenger.passengerName), .number(passenger.passengerAge),
-                .text(passenger.hasPet ? visit.say("yes", "sí") : ""), .text(passenger.groupID ?? ""),
+                .text(passenger.hasPet ? context.localized("yes", "sí") : ""), .text(passenger.groupID ?? ""),
                 .number(passenger.bookingNumber), .text(passenger.email), .text(passenger.phone ?? ""),
             ] + note
         }
         return PageTable(
             sheet: Spreadsheet(title: flightID, headings: headings, rows: rows), path: "/flights",
-            query: ["id": flightID, "lost_seat": lostSeat ? "1" : nil], words: visit.words)
+            query: ["id": flightID, "lost_seat": lostSeat ? "1" : nil], words: context.words)
     }
 
     private var headings: [String] {
         [
-            visit.say("Passenger", "Pasajero"), visit.say("Age", "Edad"), visit.say("Pet", "Mascota"),
-            visit.say("Group", "Grupo"), visit.say("Booking", "Reserva"), visit.say("E-mail", "Correo"),
-            visit.say("Phone", "Teléfono"),
+            context.localized("Passenger", "Pasajero"), context.localized("Age", "Edad"),
+            context.localized("Pet", "Mascota"),
+            context.localized("Group", "Grupo"), context.localized("Booking", "Reserva"),
+            context.localized("E-mail", "Correo"),
+            context.localized("Phone", "Teléfono"),
         ]
     }
 
@@ -87,15 +89,19 @@ struct PassengerTable {
     private func row(_ passenger: Passenger, _ groups: [String: Int]) -> HTML {
         let age = passenger.passengerAge
         return tag("tr") {
-            tag("td") { link(visit.name(ofPassenger: passenger.passengerName), bookingPath(passenger.requestID)) }
-            tag("td") { age == 1 ? visit.say("1 year", "1 año") : visit.say("\(age) years", "\(age) años") }
-            tag("td") { if passenger.hasPet { visit.say("with a pet", "con mascota") } }
+            tag("td") { link(context.name(ofPassenger: passenger.passengerName), bookingPath(passenger.requestID)) }
+            tag("td") {
+                age == 1 ? context.localized("1 year", "1 año") : context.localized("\(age) years", "\(age) años")
+            }
+            tag("td") { if passenger.hasPet { context.localized("with a pet", "con mascota") } }
             tag("td") {
                 if let group = passenger.groupID, let size = groups[group], size > 1 {
-                    link(visit.say("group of \(size)", "grupo de \(size)"), (["text": group] as Form).link("/find"))
+                    link(
+                        context.localized("group of \(size)", "grupo de \(size)"),
+                        (["text": group] as Form).link("/find"))
                 }
             }
-            tag("td") { visit.number(ofBooking: passenger.bookingNumber) }
+            tag("td") { context.number(ofBooking: passenger.bookingNumber) }
             tag("td") { passenger.email }
             tag("td") { if let phone = passenger.phone { phoneLink(phone) } }
         }

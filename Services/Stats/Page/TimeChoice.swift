@@ -7,12 +7,12 @@ struct TimeChoice {
     enum Span: String, CaseIterable {
         case today, week, month, year
 
-        var name: Phrase {
+        var name: LocalizedText {
             switch self {
-            case .today: Phrase("Today", "Hoy")
-            case .week: Phrase("7 days", "7 días")
-            case .month: Phrase("30 days", "30 días")
-            case .year: Phrase("12 months", "12 meses")
+            case .today: LocalizedText("Today", "Hoy")
+            case .week: LocalizedText("7 days", "7 días")
+            case .month: LocalizedText("30 days", "30 días")
+            case .year: LocalizedText("12 months", "12 meses")
             }
         }
 

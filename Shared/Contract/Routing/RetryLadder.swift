@@ -1,39 +1,39 @@
-/// The retry schedule: the increasing delays before further attempts.
-///
-/// Each delay has its own queue, named after it. The broker expires messages only at the head of a queue, so in a
-/// shared queue a short delay would wait behind a long one.
+/// The retry schedule under its released names. Caramelo itself uses the internal type `RetrySchedule`.
 public struct RetryLadder: Sendable {
-    /// One delay.
+    /// A delay before a further attempt.
     public struct Rung: Sendable {
-        /// The name of its exchange and queue, such as `retry.5s`.
+        /// The name of the delay's exchange and queue, such as `retry.5s`.
         public let name: String
         /// The delay in milliseconds.
         public let milliseconds: Int
+
+        fileprivate init(_ delay: RetrySchedule.Delay) {
+            name = delay.name
+            milliseconds = delay.milliseconds
+        }
     }
 
-    /// The delays, shortest first: 1 s, 5 s, 30 s, 2 min and 10 min.
-    public let rungs: [Rung]
+    fileprivate let schedule: RetrySchedule
 
-    /// - Parameter fast: whether every delay is a tenth (`FAST_RETRY`).
-    public init(fast: Bool) {
-        rungs =
-            fast
-            ? [("100ms", 100), ("500ms", 500), ("3s", 3_000), ("12s", 12_000), ("1min", 60_000)].map(Self.rung)
-            : [("1s", 1_000), ("5s", 5_000), ("30s", 30_000), ("2min", 120_000), ("10min", 600_000)].map(Self.rung)
-    }
+    /// Creates the normal schedule, or with `fast` the schedule of `FAST_RETRY`, in which every delay is a tenth.
+    public init(fast: Bool) { schedule = RetrySchedule(fast: fast) }
 
-    private static func rung(_ name: String, _ milliseconds: Int) -> Rung {
-        Rung(name: "retry." + name, milliseconds: milliseconds)
-    }
+    /// The delays, shortest first.
+    public var rungs: [Rung] { schedule.delays.map(Rung.init) }
 
-    /// How often the last delay repeats for a message that is retried for days: five days in all, or half a day with
-    /// `FAST_RETRY`.
-    private static let maxRepeatsOfLastDelay = 720
-
-    /// The next delay for a message that has failed `attempts` times before; `nil` after the last.
-    /// - Parameter forDays: whether the last delay repeats.
+    /// Returns the next delay for a message that has failed `attempts` times before, or `nil` after the last delay.
+    /// With `forDays`, the last delay repeats for five days.
     public func rung(after attempts: Int, forDays: Bool = false) -> Rung? {
-        if rungs.indices.contains(attempts) { return rungs[attempts] }
-        return forDays && attempts < rungs.count + Self.maxRepeatsOfLastDelay ? rungs.last : nil
+        schedule.delay(after: attempts, forDays: forDays).map(Rung.init)
+    }
+}
+
+extension Topology {
+    /// Creates the topology with a queue for each delay of a retry schedule.
+    /// - Parameters:
+    ///   - ladder: the retry schedule.
+    ///   - isOperators: whether an operator declares the topology instead of the services.
+    public init(ladder: RetryLadder, isOperators: Bool = false) {
+        self.init(retrySchedule: ladder.schedule, isOperators: isOperators)
     }
 }

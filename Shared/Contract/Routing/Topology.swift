@@ -41,9 +41,9 @@ public struct Topology: Sendable {
     public static let queryTimeToLive = 30_000
 
     /// - Parameters:
-    ///   - ladder: the retry schedule. Each of its delays is a queue.
-    ///   - isOperators: whether an operator declares it all.
-    public init(ladder: RetryLadder, isOperators: Bool = false) {
+    ///   - retrySchedule: each of its delays is a queue.
+    ///   - isOperators: whether an operator declares the topology instead of the services.
+    package init(retrySchedule: RetrySchedule, isOperators: Bool = false) {
         self.isOperators = isOperators
         exchanges =
             [
@@ -53,12 +53,12 @@ public struct Topology: Sendable {
                 DeclaredExchange(name: Exchange.eventBundles, type: "topic"),
                 DeclaredExchange(name: Exchange.customerEvents, type: "fanout"),
                 DeclaredExchange(name: Exchange.deadLetters, type: "topic"),
-            ] + ladder.rungs.map { DeclaredExchange(name: $0.name, type: "fanout") }
-        queues = Self.workQueues + Self.queryQueues + ladder.rungs.map(Self.queue)
+            ] + retrySchedule.delays.map { DeclaredExchange(name: $0.name, type: "fanout") }
+        queues = Self.workQueues + Self.queryQueues + retrySchedule.delays.map(Self.queue)
         queueNames = Set(queues.map(\.name))
         bindings =
             Self.serviceBindings
-            + ladder.rungs.map { Binding(exchange: $0.name, destination: $0.name, routingKey: "") }
+            + retrySchedule.delays.map { Binding(exchange: $0.name, destination: $0.name, routingKey: "") }
     }
 
     private static let quorum: [String: QueueArgument] = ["x-queue-type": .text("quorum")]
@@ -79,8 +79,8 @@ public struct Topology: Sendable {
     private static let welcomeArguments = forwarding(after: 3_600_000)
         .merging(["x-dead-letter-routing-key": .text(QueueName.notifications)]) { $1 }
 
-    private static func queue(of rung: RetryLadder.Rung) -> DeclaredQueue {
-        DeclaredQueue(name: rung.name, arguments: forwarding(after: rung.milliseconds))
+    private static func queue(of delay: RetrySchedule.Delay) -> DeclaredQueue {
+        DeclaredQueue(name: delay.name, arguments: forwarding(after: delay.milliseconds))
     }
 
     /// The arguments of a queue from which the broker moves expired messages to the queue named by their routing key.

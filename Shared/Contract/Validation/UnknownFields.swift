@@ -1,7 +1,7 @@
 /// Finds the members of a command or query that have no effect.
 package enum UnknownFields {
     /// The most names that a reply lists.
-    package static let mostNames = 20
+    package static let maxNames = 20
     /// The most code points of a name that a reply repeats.
     package static let longestName = 64
 
@@ -37,7 +37,7 @@ package enum UnknownFields {
     /// The names as a reply lists them: sorted, each once, and few and short enough to fit.
     package static func listed(_ names: [String]) -> [String] {
         let short = names.map { String(String.UnicodeScalarView($0.unicodeScalars.prefix(longestName))) }
-        return Array(Set(short).sorted().prefix(mostNames))
+        return Array(Set(short).sorted().prefix(maxNames))
     }
 
     /// The names of a message's fields.

@@ -4,7 +4,7 @@ import CarameloLanguages
 extension Report {
     /// Writes the statistics as tables for people, with a bar for each destination.
     package func write(to output: Output) {
-        output.noteRebuilding(rebuilding)
+        output.warnIfRebuilding(rebuilding)
         writeStatistics(to: output)
         if let periods, !periods.isEmpty {
             output.line()
@@ -127,7 +127,7 @@ extension Report {
 
 extension Output {
     /// Warns that the statistics are incomplete, if a reply says that they are being rebuilt.
-    package func noteRebuilding(_ rebuilding: Bool?) {
+    package func warnIfRebuilding(_ rebuilding: Bool?) {
         if rebuilding == true { line(styled("The statistics are being rebuilt, and are not complete yet.", .yellow)) }
     }
 }

@@ -7,15 +7,16 @@ extension HealthChecks {
     func advice(for error: String) -> String? {
         switch RefusalReason(of: error) {
         case .limit:
-            say(
+            localized(
                 "raise the limit that the server names, or run fewer replicas. "
                     + "`docs/operating/sizing.md` lists the connections that a replica needs",
                 "aumente el límite que nombra el servidor, o use menos réplicas. "
                     + "`docs/operating/sizing.md` indica las conexiones que necesita una réplica")
         case .login:
-            say("check the user and the password in `AMQP_URL`", "revise el usuario y la contraseña en `AMQP_URL`")
+            localized(
+                "check the user and the password in `AMQP_URL`", "revise el usuario y la contraseña en `AMQP_URL`")
         case .virtualHost:
-            say(
+            localized(
                 "check that the vhost in `AMQP_URL` exists, and that the user has permissions in that vhost",
                 "revise que el vhost de `AMQP_URL` exista y que el usuario tenga permisos en ese vhost")
         case .permission, .other: nil
@@ -27,12 +28,12 @@ extension HealthChecks {
         HealthReporter.allCases.flatMap { reporter in
             (replies.answers[reporter]?.warnings ?? []).map { warning in
                 let service = reporter.rawValue
-                let text = say(
+                let text = localized(
                     "\(service) works with a restriction: \(warning.part): \(warning.error)",
                     "\(service) funciona con una restricción: \(warning.part): \(warning.error)")
                 let fix =
                     advice(for: warning.error)
-                    ?? say(
+                    ?? localized(
                         "`docs/operating/servers.md` lists the requirements",
                         "`docs/operating/servers.md` indica los requisitos")
                 return Finding(level: .note, code: "restricted", service: service, text: text, fix: fix)

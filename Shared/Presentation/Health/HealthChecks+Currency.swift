@@ -13,11 +13,11 @@ extension HealthChecks {
     }
 
     private func mismatch(_ service: String, has code: String, expected: Currency) -> Finding {
-        let text = say(
+        let text = localized(
             "\(service) runs with the currency \(code), but booking-intake has \(expected)",
             "\(service) corre con la moneda \(code), pero booking-intake tiene \(expected)")
         let setting = "`\(Currency.variable)=\(expected)`"
-        let fix = say(
+        let fix = localized(
             "set \(setting) for every replica of \(service), and restart it",
             "configure \(setting) en todas las réplicas de \(service) y reinícielo")
         return Finding(level: .problem, code: "currency_differs", service: service, text: text, fix: fix)

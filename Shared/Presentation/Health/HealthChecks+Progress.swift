@@ -20,10 +20,10 @@ extension HealthChecks {
         guard let error = stall.error, stall.seconds == nil else {
             let cause = stall.error.map { ": \($0)" } ?? ""
             let age = HealthReport.Waiting(seconds: stall.seconds).age ?? "?"
-            let text = say(
+            let text = localized(
                 "the consumer of \(stall.queue) has made no progress for \(age)\(cause)",
                 "el consumidor de \(stall.queue) no avanza desde hace \(age)\(cause)")
-            let advice = say(
+            let advice = localized(
                 "read the log of \(service). Look for a lock or an absent synchronous standby in its server, "
                     + "a frozen replica or a lost broker node",
                 "lea el registro de \(service). Busque un bloqueo o un standby síncrono ausente en su servidor, "
@@ -31,13 +31,13 @@ extension HealthChecks {
             let fix =
                 problems(of: service).isEmpty
                 ? advice
-                : say("fix the error that \(service) reports", "corrija el error que informa \(service)")
+                : localized("fix the error that \(service) reports", "corrija el error que informa \(service)")
             return Finding(level: .problem, code: "no_progress", service: service, text: text, fix: fix)
         }
-        let text = say(
+        let text = localized(
             "messages of \(stall.queue) fail repeatedly: \(error)",
             "hay mensajes de \(stall.queue) que fallan repetidamente: \(error)")
-        let advice = say(
+        let advice = localized(
             "remove the cause of the error. The messages are retried; replay those that have become dead letters",
             "corrija la causa del error. Los mensajes se reintentan; reenvíe los que ya sean mensajes fallidos")
         return Finding(level: .problem, code: "messages_fail", service: service, text: text, fix: advice)
@@ -46,11 +46,11 @@ extension HealthChecks {
     /// Only a note: any publisher can fill a queue of its own, and no other work waits for that queue.
     private func finding(about refusal: ServiceHealth.Refusal) -> Finding {
         let key = refusal.routingKey
-        let text = say(
+        let text = localized(
             "a listener's queue has refused events of \(refusal.exchange) with the key \(key) since \(refusal.since)",
             "la cola de un suscriptor rechaza eventos de \(refusal.exchange) con la clave \(key) desde \(refusal.since)"
         )
-        let advice = say(
+        let advice = localized(
             "`rabbitmqctl list_bindings` shows the queue. When the queue has room and responds, "
                 + "the events are published again",
             "`rabbitmqctl list_bindings` muestra la cola. Cuando tenga espacio y responda, "

@@ -7,7 +7,7 @@ extension HealthChecks {
     var readinessFindings: [Finding] {
         HealthReporter.allCases.map(\.rawValue).filter { !isFailing($0) }.flatMap { service in
             distinctErrors(of: service).map { error in
-                let text = say("\(service) is not ready: \(error)", "\(service) no está listo: \(error)")
+                let text = localized("\(service) is not ready: \(error)", "\(service) no está listo: \(error)")
                 let fix = advice(for: error) ?? readinessAdvice
                 return Finding(level: .problem, code: "not_ready", service: service, text: text, fix: fix)
             }
@@ -15,7 +15,7 @@ extension HealthChecks {
     }
 
     var readinessAdvice: String {
-        say(
+        localized(
             "remove the cause of the error; the work then resumes automatically. "
                 + "If RabbitMQ denies access, `bookings broker setup` restores the permissions",
             "corrija la causa del error; luego el trabajo continúa solo. "
@@ -45,12 +45,12 @@ extension HealthChecks {
         problems(of: step.service).contains { step.queues.contains($0.part) || queues[$0.part] == nil }
     }
 
-    private var setupAdvice: String { say("run `bookings broker setup`", "ejecute `bookings broker setup`") }
+    private var setupAdvice: String { localized("run `bookings broker setup`", "ejecute `bookings broker setup`") }
 
     private func finding(_ level: Finding.Level, missing names: Set<String>) -> Finding? {
         if names.isEmpty { return nil }
         let list = names.sorted().joined(separator: ", ")
-        let text = say("queues or exchanges are missing: \(list)", "faltan colas o exchanges: \(list)")
+        let text = localized("queues or exchanges are missing: \(list)", "faltan colas o exchanges: \(list)")
         return Finding(level: level, code: "topology_missing", service: nil, text: text, fix: setupAdvice)
     }
 
@@ -60,7 +60,7 @@ extension HealthChecks {
             !isSilent(reporter)
         else { return nil }
         let service = reporter.rawValue
-        let text = say(
+        let text = localized(
             "\(service) is assessed only by its queues: \(error)", "\(service) se evalúa solo por sus colas: \(error)")
         return Finding(level: .note, code: "not_asked", service: service, text: text, fix: setupAdvice)
     }

@@ -9,7 +9,7 @@ extension HealthChecks {
                 let own = server.detail ?? ""
                 let others = distinctErrors(of: server.service).filter { !$0.contains(own) }
                 let detail = ([own] + others).joined(separator: "; ")
-                let text = say(
+                let text = localized(
                     "\(server.service) can't use \(server.name): \(detail)",
                     "\(server.service) no puede usar \(server.name): \(detail)")
                 return Finding(
@@ -22,10 +22,10 @@ extension HealthChecks {
     /// Only a note, because the services work and cannot tell when the recovery is complete.
     var lossFindings: [Finding] {
         guard let loss = replies.answers[.bookingIntake]?.loss else { return [] }
-        let text = say(
+        let text = localized(
             "PostgreSQL has lost the changes from \(loss.from) to \(loss.to)",
             "PostgreSQL perdió los cambios desde \(loss.from) hasta \(loss.to)")
-        let fix = say(
+        let fix = localized(
             "follow the recovery steps in `docs/operating/lost-data.md`. This note remains for a day",
             "siga los pasos de recuperación de `docs/operating/lost-data.md`. Esta nota permanece un día")
         let service = HealthReporter.bookingIntake.rawValue
@@ -35,25 +35,25 @@ extension HealthChecks {
     private func fix(_ reporter: HealthReporter) -> String {
         switch reporter {
         case .bookingIntake:
-            say(
+            localized(
                 "check that PostgreSQL runs, and has disk space, free connections and its synchronous standby, if any; "
                     + "then `DATABASE_URL`. Requests wait and resume automatically",
                 "revise que PostgreSQL funcione y tenga disco, conexiones libres y su standby síncrono, si lo usa; "
                     + "luego `DATABASE_URL`. Las solicitudes esperan y continúan solas")
         case .stats:
-            say(
+            localized(
                 "check that Redis runs and is not full; then `REDIS_URL`. Bookings continue, and are counted later",
                 "revise que Redis funcione y no esté lleno; luego `REDIS_URL`. Las reservas siguen y se cuentan después"
             )
         case .notifier:
-            say(
+            localized(
                 "check the mail server, then `SMTP_URL` and its login. Bookings continue, and their mails wait. "
                     + "Mails that the server has rejected are dead letters: replay them",
                 "revise el servidor de correo, luego `SMTP_URL` y su usuario. Las reservas siguen y sus correos esperan. "
                     + "Los correos que el servidor rechazó son mensajes fallidos: reenvíelos"
             )
         case .deadLetter:
-            say(
+            localized(
                 "if it is full, raise `DEAD_LETTER_MEMORY`, or discard letters, which makes room after an hour. "
                     + "Otherwise read dead-letter's log, and run `dead-letter doctor`",
                 "si está lleno, aumente `DEAD_LETTER_MEMORY`, o descarte mensajes: libera espacio en una hora. "
@@ -69,11 +69,11 @@ extension HealthChecks {
         if let cause = causes.first(where: { $0.code == "refused" }) ?? causes.first { return cause }
         return Finding(
             level: .problem, code: "nobody_replies", service: nil,
-            text: say(
+            text: localized(
                 "the broker works, but no service replies: they are stopped, or waiting for a server at startup",
                 "el broker funciona, pero ningún servicio responde: están detenidos "
                     + "o esperan un servidor al arrancar"),
-            fix: say(
+            fix: localized(
                 "start the services; if they are running, their `/readyz` and logs show what they wait for. "
                     + "`dead-letter doctor` finds missing queues and bindings, and `bookings broker setup` creates them",
                 "inicie los servicios; si ya corren, su `/readyz` y sus registros dicen qué esperan. "
@@ -89,22 +89,22 @@ extension HealthChecks {
         case .unreachable(let why):
             return problem(
                 "broker_unreachable",
-                say("the broker can't be reached: \(why)", "no hay conexión con el broker: \(why)"),
-                say(
+                localized("the broker can't be reached: \(why)", "no hay conexión con el broker: \(why)"),
+                localized(
                     "check that RabbitMQ runs (`rabbitmq-diagnostics check_running`), then the network and `AMQP_URL`",
                     "revise que RabbitMQ funcione (`rabbitmq-diagnostics check_running`), luego la red y `AMQP_URL`"))
         case .blocked(let why):
             return problem(
                 "broker_blocked",
-                say("the broker is not accepting messages: \(why)", "el broker no acepta mensajes: \(why)"),
-                say(
+                localized("the broker is not accepting messages: \(why)", "el broker no acepta mensajes: \(why)"),
+                localized(
                     "`rabbitmq-diagnostics alarms` names the alarm. Free disk space or memory, but do not delete queues",
                     "`rabbitmq-diagnostics alarms` nombra la alarma. Dele disco o memoria, y no borre ninguna cola"))
         case .refused(let why):
             return problem(
-                "refused", say("the broker refuses: \(why)", "el broker no lo permite: \(why)"),
+                "refused", localized("the broker refuses: \(why)", "el broker no lo permite: \(why)"),
                 advice(for: why)
-                    ?? say(
+                    ?? localized(
                         "only the users `operator` and `stats` may query health, "
                             + "and `bookings broker setup` updates their permissions",
                         "solo los usuarios `operator` y `stats` pueden preguntar, "

@@ -39,10 +39,10 @@ extension HealthChecks {
     private func stopped(_ service: String, _ reporter: HealthReporter?, _ idle: [String]) -> Finding {
         let hasServer = reporter == .bookingIntake || reporter == .stats
         let server = reporter.flatMap { hasServer ? $0.server(in: words.language) : nil } ?? "RabbitMQ"
-        let text = say(
+        let text = localized(
             "\(service) is not consuming\(backlog(in: idle)). It is stopped, or waiting for \(server) at startup",
             "\(service) no consume nada\(backlog(in: idle)). Está detenido, o espera a \(server) al arrancar")
-        let fix = say(
+        let fix = localized(
             "start \(service); if it is running, its `/readyz` and log show what it waits for",
             "inicie \(service); si ya corre, su `/readyz` y su registro dicen qué espera")
         return Finding(level: .problem, code: "stopped", service: service, text: text, fix: fix)
@@ -51,11 +51,11 @@ extension HealthChecks {
     private func silent(_ reporter: HealthReporter, isConsuming: Bool) -> Finding {
         let service = reporter.rawValue
         if let cause = replies.failures[reporter].flatMap({ cause(of: $0, service: service) }) { return cause }
-        let why = say(
+        let why = localized(
             ", although its queues have consumers: it is frozen or overloaded",
             ", aunque sus colas tienen consumidores: está congelado o sobrecargado")
-        let text = say("\(service) does not reply", "\(service) no responde") + (isConsuming ? why : "")
-        let fix = say(
+        let text = localized("\(service) does not reply", "\(service) no responde") + (isConsuming ? why : "")
+        let fix = localized(
             "check again; then read its `/readyz` and its log, and restart \(service). Nothing is lost",
             "revise de nuevo; luego lea su `/readyz` y su registro, y reinicie \(service). No se pierde nada")
         return Finding(level: .problem, code: "no_reply", service: service, text: text, fix: fix)
@@ -63,10 +63,10 @@ extension HealthChecks {
 
     private func unconsumed(_ service: String, _ idle: [String]) -> Finding {
         let names = idle.joined(separator: ", ")
-        let text = say(
+        let text = localized(
             "\(service) runs, but does not consume \(names)\(backlog(in: idle))",
             "\(service) corre, pero no consume \(names)\(backlog(in: idle))")
-        let fix = say(
+        let fix = localized(
             "check its `/readyz` and its log; if they show no cause, restart \(service)",
             "su `/readyz` y su registro dicen por qué; si no, reinicie \(service)")
         return Finding(level: .problem, code: "no_consumer", service: service, text: text, fix: fix)
@@ -74,10 +74,10 @@ extension HealthChecks {
 
     private func untold(_ service: String, _ unknown: [String]) -> Finding {
         let names = unknown.joined(separator: ", ")
-        let text = say(
+        let text = localized(
             "the broker does not report the consumers and messages of \(names)",
             "el broker no informa los consumidores ni los mensajes de \(names)")
-        let fix = say(
+        let fix = localized(
             "a queue needs a leader and a majority of its nodes: `rabbitmqctl list_queues name leader online`",
             "una cola necesita un líder y la mayoría de sus nodos: `rabbitmqctl list_queues name leader online`")
         return Finding(level: .problem, code: "queue_unknown", service: service, text: text, fix: fix)
@@ -87,10 +87,10 @@ extension HealthChecks {
         let step = step(healthStep)
         guard step.state == .busy, let messages = step.messages, messages >= Self.longBacklog else { return nil }
         let name = healthStep.name(in: words.language)
-        let text = say(
+        let text = localized(
             "the step \(name) has a backlog of \(words.count(messages)) messages",
             "el paso \(name) tiene \(words.count(messages)) mensajes acumulados")
-        let fix = say(
+        let fix = localized(
             "none if the backlog is shrinking; otherwise run more replicas of \(step.service)",
             "nada, si disminuyen; si no, agregue réplicas de \(step.service)")
         return Finding(level: .note, code: "backlog", service: step.service, text: text, fix: fix)
@@ -100,8 +100,8 @@ extension HealthChecks {
     private func backlog(in names: [String]) -> String {
         switch messages(in: names) ?? 0 {
         case 0: ""
-        case 1: say("; 1 message waits", "; 1 mensaje espera")
-        case let count: say("; \(words.count(count)) messages wait", "; \(words.count(count)) mensajes esperan")
+        case 1: localized("; 1 message waits", "; 1 mensaje espera")
+        case let count: localized("; \(words.count(count)) messages wait", "; \(words.count(count)) mensajes esperan")
         }
     }
 }

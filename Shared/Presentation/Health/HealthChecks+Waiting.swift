@@ -41,24 +41,24 @@ extension HealthChecks {
     }
 
     private var workedOff: String {
-        say("none: the backlog is being processed", "nada: lo acumulado se está procesando")
+        localized("none: the backlog is being processed", "nada: lo acumulado se está procesando")
     }
 
     private var overdueBooking: Finding? {
         guard let level = level(of: \.pending), let age = pending.age else { return nil }
         let id = pending.oldest ?? "ID"
-        let text = say(
+        let text = localized(
             "the oldest pending booking has waited for \(age)", "la reserva pendiente más antigua espera hace \(age)")
         let isHeldUp = [HealthStep.pricing, .confirmation].contains { step($0).state.isProblem }
         let fix =
             if level == .note {
                 workedOff
             } else if isHeldUp {
-                say(
+                localized(
                     "fix pricing and confirmation; the booking then resumes automatically",
                     "resuelva primero precios y confirmación; luego continúa sola")
             } else {
-                say(
+                localized(
                     "`bookings status \(id)` shows what it waits for. Replay its dead letter, if it has one. "
                         + "A lost message is sent again after two minutes",
                     "`bookings status \(id)` dice qué espera. Si tiene un mensaje fallido, reenvíelo. "
@@ -76,8 +76,8 @@ extension HealthChecks {
 
     private var overdueCommand: Finding? {
         guard let level = levelOfCommands, let age = commands.age else { return nil }
-        let text = say("the oldest command has waited for \(age)", "la orden más antigua espera hace \(age)")
-        let fix = say(
+        let text = localized("the oldest command has waited for \(age)", "la orden más antigua espera hace \(age)")
+        let fix = localized(
             "a command waits for its pending booking, or for a backlog of requests. "
                 + "If there is neither, search booking-intake's log for `message failed`, and PostgreSQL for locks",
             "una orden espera a su reserva pendiente o a las solicitudes acumuladas. "
@@ -91,9 +91,10 @@ extension HealthChecks {
         guard let count = letters.count, count > 0 else { return nil }
         let text =
             count == 1
-            ? say("1 dead letter is open", "hay 1 mensaje fallido abierto")
-            : say("\(words.count(count)) dead letters are open", "hay \(words.count(count)) mensajes fallidos abiertos")
-        let fix = say(
+            ? localized("1 dead letter is open", "hay 1 mensaje fallido abierto")
+            : localized(
+                "\(words.count(count)) dead letters are open", "hay \(words.count(count)) mensajes fallidos abiertos")
+        let fix = localized(
             "`dead-letter summary` shows what failed and why; replay or discard the letters",
             "`dead-letter summary` dice qué falló y por qué; reenvíe o descarte cada uno")
         return Finding(level: .note, code: "open_letters", service: nil, text: text, fix: fix)
@@ -101,8 +102,8 @@ extension HealthChecks {
 
     private var quarantinedMessages: Finding? {
         guard let filled = filled(quarantines) else { return nil }
-        let text = say("messages are in quarantine: \(filled)", "hay mensajes en cuarentena: \(filled)")
-        let fix = say(
+        let text = localized("messages are in quarantine: \(filled)", "hay mensajes en cuarentena: \(filled)")
+        let fix = localized(
             "their consumer was lost three times, so look for crashes in its log. A separate process handles them",
             "su consumidor se perdió tres veces: busque caídas en su registro. Un proceso aparte los atiende")
         return Finding(level: .note, code: "quarantine", service: nil, text: text, fix: fix)
@@ -110,8 +111,8 @@ extension HealthChecks {
 
     private var retriedMessages: Finding? {
         guard let filled = filled(retryQueues) else { return nil }
-        let text = say("messages wait for a retry: \(filled)", "hay mensajes por reintentar: \(filled)")
-        let fix = say(
+        let text = localized("messages wait for a retry: \(filled)", "hay mensajes por reintentar: \(filled)")
+        let fix = localized(
             "they are retried automatically; `message failed` in the services' logs shows the error",
             "se reintentan solos; `message failed` en los registros de los servicios indica el error")
         return Finding(level: .note, code: "retries", service: nil, text: text, fix: fix)
@@ -121,7 +122,7 @@ extension HealthChecks {
     private func filled(_ names: [String]) -> String? {
         let parts = names.compactMap { name -> String? in
             guard let count = queues[name]?.messages, count > 0 else { return nil }
-            return "\(words.count(count)) \(say("in", "en")) \(name)"
+            return "\(words.count(count)) \(localized("in", "en")) \(name)"
         }
         return parts.isEmpty ? nil : parts.joined(separator: ", ")
     }

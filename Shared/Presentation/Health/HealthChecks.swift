@@ -83,5 +83,7 @@ struct HealthChecks {
         return all.filter { HealthStep.service(consuming: $0) == service }.sorted()
     }
 
-    func say(_ english: String, _ spanish: String) -> String { Phrase(english, spanish)(in: words.language) }
+    func localized(_ english: String, _ spanish: String) -> String {
+        LocalizedText(english, spanish)(in: words.language)
+    }
 }

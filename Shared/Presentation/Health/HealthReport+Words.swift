@@ -4,39 +4,39 @@ import CarameloLanguages
 /// The words that the command and the page share.
 extension HealthReport {
     /// The verdict in a sentence.
-    package var summary: Phrase {
+    package var summary: LocalizedText {
         let problems = findings.count { $0.level == .problem }
         return switch status {
         case .ok where findings.contains(where: { $0.code == "data_lost" }):
-            Phrase("The services work, but data was lost.", "Los servicios funcionan, pero se perdieron datos.")
-        case .ok: Phrase("All is well.", "Todo está bien.")
-        case .problem where problems == 1: Phrase("There is 1 problem.", "Hay 1 problema.")
-        case .problem: Phrase("There are \(problems) problems.", "Hay \(problems) problemas.")
-        case .unreachable: Phrase("No service has replied.", "Ningún servicio ha respondido.")
+            LocalizedText("The services work, but data was lost.", "Los servicios funcionan, pero se perdieron datos.")
+        case .ok: LocalizedText("All is well.", "Todo está bien.")
+        case .problem where problems == 1: LocalizedText("There is 1 problem.", "Hay 1 problema.")
+        case .problem: LocalizedText("There are \(problems) problems.", "Hay \(problems) problemas.")
+        case .unreachable: LocalizedText("No service has replied.", "Ningún servicio ha respondido.")
         }
     }
 
     /// What waits, by name. Only a booking's id is of use to people.
-    package var waiting: [(name: Phrase, waiting: Waiting, requestID: String?)] {
+    package var waiting: [(name: LocalizedText, waiting: Waiting, requestID: String?)] {
         [
-            (Phrase("pending bookings", "reservas pendientes"), pending, pending.oldest),
-            (Phrase("waiting commands", "órdenes en espera"), commands, nil),
-            (Phrase("open letters", "mensajes fallidos abiertos"), letters, nil),
-            (Phrase("in quarantine", "en cuarentena"), quarantined, nil),
-            (Phrase("waiting for a retry", "por reintentar"), retries, nil),
+            (LocalizedText("pending bookings", "reservas pendientes"), pending, pending.oldest),
+            (LocalizedText("waiting commands", "órdenes en espera"), commands, nil),
+            (LocalizedText("open letters", "mensajes fallidos abiertos"), letters, nil),
+            (LocalizedText("in quarantine", "en cuarentena"), quarantined, nil),
+            (LocalizedText("waiting for a retry", "por reintentar"), retries, nil),
         ]
     }
 }
 
 extension HealthReport.State {
-    package var name: Phrase {
+    package var name: LocalizedText {
         switch self {
-        case .ok: Phrase("ok", "bien")
-        case .busy: Phrase("busy", "ocupado")
-        case .stopped: Phrase("no consumer", "sin consumidor")
-        case .failing: Phrase("failing", "con fallas")
-        case .off: Phrase("off (optional)", "apagado (opcional)")
-        case .unknown: Phrase("unknown", "no se sabe")
+        case .ok: LocalizedText("ok", "bien")
+        case .busy: LocalizedText("busy", "ocupado")
+        case .stopped: LocalizedText("no consumer", "sin consumidor")
+        case .failing: LocalizedText("failing", "con fallas")
+        case .off: LocalizedText("off (optional)", "apagado (opcional)")
+        case .unknown: LocalizedText("unknown", "no se sabe")
         }
     }
 }
@@ -57,12 +57,12 @@ extension HealthReport.Waiting {
 
 extension HealthReporter {
     /// The server or store that the service reports on.
-    var server: Phrase {
+    var server: LocalizedText {
         switch self {
         case .bookingIntake: "PostgreSQL"
         case .stats: "Redis"
-        case .notifier: Phrase("mail server", "servidor de correo")
-        case .deadLetter: Phrase("letter store", "almacén de mensajes")
+        case .notifier: LocalizedText("mail server", "servidor de correo")
+        case .deadLetter: LocalizedText("letter store", "almacén de mensajes")
         case .pricing, .candyAccounting, .assistant: "RabbitMQ"
         }
     }

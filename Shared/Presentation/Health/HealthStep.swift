@@ -32,17 +32,17 @@ package enum HealthStep: String, Encodable, Sendable, CaseIterable {
         queue == QueueName.deadLetters ? HealthReporter.deadLetter.rawValue : String(queue.prefix { $0 != "." })
     }
 
-    package var name: Phrase {
+    package var name: LocalizedText {
         switch self {
-        case .requests: Phrase("requests", "solicitudes")
-        case .pricing: Phrase("pricing", "precios")
-        case .confirmation: Phrase("confirmation", "confirmación")
-        case .changes: Phrase("changes", "cambios")
-        case .candies: Phrase("candies", "dulces")
-        case .statistics: Phrase("statistics", "estadísticas")
-        case .mails: Phrase("mails", "correos")
-        case .deadLetters: Phrase("dead letters", "mensajes fallidos")
-        case .assistant: Phrase("assistant", "asistente")
+        case .requests: LocalizedText("requests", "solicitudes")
+        case .pricing: LocalizedText("pricing", "precios")
+        case .confirmation: LocalizedText("confirmation", "confirmación")
+        case .changes: LocalizedText("changes", "cambios")
+        case .candies: LocalizedText("candies", "dulces")
+        case .statistics: LocalizedText("statistics", "estadísticas")
+        case .mails: LocalizedText("mails", "correos")
+        case .deadLetters: LocalizedText("dead letters", "mensajes fallidos")
+        case .assistant: LocalizedText("assistant", "asistente")
         }
     }
 }

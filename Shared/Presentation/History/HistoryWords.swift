@@ -22,11 +22,13 @@ package struct HistoryWords {
 
     private func departure(_ time: Timestamp) -> String { times.short(time, at: .origin) }
 
-    private func say(_ english: String, _ spanish: String) -> String { Phrase(english, spanish)(in: language) }
+    private func localized(_ english: String, _ spanish: String) -> String {
+        LocalizedText(english, spanish)(in: language)
+    }
 
     /// What has happened, who has caused it and why: `Cancelled by operator: the flight was cancelled`.
     package func headline(_ step: HistoryStep) -> String {
-        let author = step.by.map { say(" by \($0)", " por \($0)") } ?? ""
+        let author = step.by.map { localized(" by \($0)", " por \($0)") } ?? ""
         return name(of: step) + author + (reason(of: step).map { ": \($0)" } ?? "")
     }
 
@@ -34,74 +36,74 @@ package struct HistoryWords {
     /// unchanged value is omitted.
     package func details(from before: HistoryStep.Details?, to after: HistoryStep.Details?) -> [String] {
         let fields: [(name: String, before: String?, after: String?)] = [
-            (say("Name", "Nombre"), before?.passengerName, after?.passengerName),
-            (say("E-mail", "Correo"), before?.email, after?.email),
-            (say("Phone", "Teléfono"), before?.phone, after?.phone),
-            (say("Language", "Idioma"), before?.language.map(languageName), after?.language.map(languageName)),
-            (say("Flight", "Vuelo"), before?.flightID, after?.flightID),
-            (say("Departure", "Salida"), before?.departsAt.map(departure), after?.departsAt.map(departure)),
+            (localized("Name", "Nombre"), before?.passengerName, after?.passengerName),
+            (localized("E-mail", "Correo"), before?.email, after?.email),
+            (localized("Phone", "Teléfono"), before?.phone, after?.phone),
+            (localized("Language", "Idioma"), before?.language.map(languageName), after?.language.map(languageName)),
+            (localized("Flight", "Vuelo"), before?.flightID, after?.flightID),
+            (localized("Departure", "Salida"), before?.departsAt.map(departure), after?.departsAt.map(departure)),
         ]
         return fields.compactMap { field in
             if field.before == field.after { return nil }
             let new = field.after.map(orErased)
             guard let old = field.before.map(orErased) else { return new.map { "\(field.name): \($0)" } }
-            return "\(field.name): " + (new.map { "\(old) → \($0)" } ?? say("was \(old)", "antes \(old)"))
+            return "\(field.name): " + (new.map { "\(old) → \($0)" } ?? localized("was \(old)", "antes \(old)"))
         }
     }
 
     /// The name of the language of a passenger's mails.
     package func languageName(_ code: String) -> String {
         switch Language(rawValue: code) {
-        case .english: say("English", "inglés")
-        case .spanish: say("Spanish", "español")
+        case .english: localized("English", "inglés")
+        case .spanish: localized("Spanish", "español")
         case nil: code
         }
     }
 
     /// Erasure leaves an empty text.
-    package func orErased(_ text: String) -> String { text.isEmpty ? say("(erased)", "(borrado)") : text }
+    package func orErased(_ text: String) -> String { text.isEmpty ? localized("(erased)", "(borrado)") : text }
 
     /// Why a booking was rejected or cancelled.
-    package func reason(ofOutcome reason: String) -> String { Phrase(reason: reason)(in: language) }
+    package func reason(ofOutcome reason: String) -> String { LocalizedText(reason: reason)(in: language) }
 
     /// What a pending booking waits for, as a sentence.
     package func wait(for what: String?, since: Timestamp?) -> String {
-        let time = since.map(local).map { say(" since \($0)", " desde el \($0)") } ?? ""
+        let time = since.map(local).map { localized(" since \($0)", " desde el \($0)") } ?? ""
         switch what {
-        case nil: return say("It has been waiting\(time).", "Está en espera\(time).")
+        case nil: return localized("It has been waiting\(time).", "Está en espera\(time).")
         case "price":
-            return say(
+            return localized(
                 "It has been waiting\(time) for its price from the pricing service.",
                 "Espera su precio, del servicio pricing,\(time).")
-        case let other?: return say("It has been waiting\(time) for \(other).", "Espera \(other)\(time).")
+        case let other?: return localized("It has been waiting\(time) for \(other).", "Espera \(other)\(time).")
         }
     }
 
     /// The commands that wait for the outcome of a pending booking, as a sentence; nil if there are none.
     package func waitingCommands(_ commands: [String]?) -> String? {
         guard let list = commands?.joined(separator: ", "), !list.isEmpty else { return nil }
-        return say("These commands wait for it: \(list).", "Estas órdenes la esperan: \(list).")
+        return localized("These commands wait for it: \(list).", "Estas órdenes la esperan: \(list).")
     }
 
     /// See ``BookingLetters/hasUnexamined``.
     package var unexaminedLetters: String {
-        say(
+        localized(
             "Not all dead letters that contain this id could be examined.",
             "No se pudieron revisar todos los mensajes que contienen este id.")
     }
 
     private func name(of step: HistoryStep) -> String {
         switch step.step {
-        case .requested: say("Requested", "Solicitada")
-        case .confirmed: say("Confirmed", "Confirmada")
-        case .rejected: say("Rejected", "Rechazada")
-        case .changed: say("Changed", "Modificada")
-        case .cancelled where step.reason == BookingOutcome.exchangedReason: say("Replaced", "Reemplazada")
-        case .cancelled: say("Cancelled", "Cancelada")
-        case .commented: say("Commented on", "Comentada")
-        case .erased: say("Personal data erased", "Datos personales borrados")
-        case .mailed: say("Mail sent", "Correo enviado") + subject(of: step.mail)
-        case .mailFailed: say("Mail not sent", "Correo no enviado") + subject(of: step.mail)
+        case .requested: localized("Requested", "Solicitada")
+        case .confirmed: localized("Confirmed", "Confirmada")
+        case .rejected: localized("Rejected", "Rechazada")
+        case .changed: localized("Changed", "Modificada")
+        case .cancelled where step.reason == BookingOutcome.exchangedReason: localized("Replaced", "Reemplazada")
+        case .cancelled: localized("Cancelled", "Cancelada")
+        case .commented: localized("Commented on", "Comentada")
+        case .erased: localized("Personal data erased", "Datos personales borrados")
+        case .mailed: localized("Mail sent", "Correo enviado") + subject(of: step.mail)
+        case .mailFailed: localized("Mail not sent", "Correo no enviado") + subject(of: step.mail)
         case nil: step.rawStep
         }
     }
@@ -117,23 +119,25 @@ package struct HistoryWords {
         case .mailFailed: return Self.mailFailures[word].map { $0(in: language) } ?? word
         case .changed where word == BookingChanged.Reason.requested.rawValue: return nil
         case .changed where word == BookingChanged.Reason.flightRescheduled.rawValue:
-            return say("the flight was rescheduled", "el vuelo cambió de hora")
-        case .confirmed where step.isRecord: return say("it was made in another system", "se hizo en otro sistema")
+            return localized("the flight was rescheduled", "el vuelo cambió de hora")
+        case .confirmed where step.isRecord:
+            return localized("it was made in another system", "se hizo en otro sistema")
         default: return reason(ofOutcome: word)
         }
     }
 
     private static let mails = [
-        "confirmed": Phrase("confirmation", "confirmación"), "rejected": Phrase("rejection", "rechazo"),
-        "changed": Phrase("change", "modificación"), "cancelled": Phrase("cancellation", "cancelación"),
-        "resent": Phrase("copy on request", "copia solicitada"),
+        "confirmed": LocalizedText("confirmation", "confirmación"), "rejected": LocalizedText("rejection", "rechazo"),
+        "changed": LocalizedText("change", "modificación"), "cancelled": LocalizedText("cancellation", "cancelación"),
+        "resent": LocalizedText("copy on request", "copia solicitada"),
     ]
 
     private static let mailFailures = [
-        "recipient_refused": Phrase("the address was refused", "la dirección fue rechazada"),
-        "mail_refused": Phrase("the mail server refused it", "el servidor de correo lo rechazó"),
-        "put_off": Phrase("it was deferred and will be retried", "se aplazó para intentarlo de nuevo"),
-        "dropped": Phrase("the address had too many mails in an hour", "demasiados correos a la dirección en una hora"),
+        "recipient_refused": LocalizedText("the address was refused", "la dirección fue rechazada"),
+        "mail_refused": LocalizedText("the mail server refused it", "el servidor de correo lo rechazó"),
+        "put_off": LocalizedText("it was deferred and will be retried", "se aplazó para intentarlo de nuevo"),
+        "dropped": LocalizedText(
+            "the address had too many mails in an hour", "demasiados correos a la dirección en una hora"),
     ]
 }
 

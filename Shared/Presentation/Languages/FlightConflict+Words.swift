@@ -2,8 +2,8 @@ import CarameloContract
 
 extension FlightConflict {
     /// `CM2 departs before CM1 arrives`
-    package var phrase: Phrase {
-        Phrase("\(later) departs before \(earlier) arrives", "\(later) sale antes de que llegue \(earlier)")
+    package var phrase: LocalizedText {
+        LocalizedText("\(later) departs before \(earlier) arrives", "\(later) sale antes de que llegue \(earlier)")
     }
 }
 
@@ -11,6 +11,7 @@ extension [FlightConflict] {
     /// A sentence for clerks.
     package func warning(in language: Language) -> String {
         let list = map { $0.phrase(in: language) }.joined(separator: "; ")
-        return Phrase("The flights are out of order: \(list).", "Los vuelos están en desorden: \(list).")(in: language)
+        return LocalizedText("The flights are out of order: \(list).", "Los vuelos están en desorden: \(list).")(
+            in: language)
     }
 }

@@ -5,7 +5,7 @@ package enum Language: String, Sendable, CaseIterable {
 }
 
 /// A text in each language. One that is written as a literal is the same in both.
-package struct Phrase: Sendable, Equatable, ExpressibleByStringLiteral {
+package struct LocalizedText: Sendable, Equatable, ExpressibleByStringLiteral {
     private let english: String
     private let spanish: String
 
@@ -19,8 +19,8 @@ package struct Phrase: Sendable, Equatable, ExpressibleByStringLiteral {
         spanish = text
     }
 
-    package static func + (left: Phrase, right: Phrase) -> Phrase {
-        Phrase(left.english + right.english, left.spanish + right.spanish)
+    package static func + (left: LocalizedText, right: LocalizedText) -> LocalizedText {
+        LocalizedText(left.english + right.english, left.spanish + right.spanish)
     }
 
     package func callAsFunction(in language: Language) -> String { language == .spanish ? spanish : english }

@@ -62,6 +62,6 @@ package struct RouteTimes: Sendable {
     }
 
     private func localTime(at end: End) -> String? {
-        places[end]?.name.map { Phrase("\($0) time", "hora de \($0)")(in: words.language) }
+        places[end]?.name.map { LocalizedText("\($0) time", "hora de \($0)")(in: words.language) }
     }
 }

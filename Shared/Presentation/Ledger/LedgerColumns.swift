@@ -6,7 +6,7 @@ import CarameloWorkbook
 /// The columns of the ledger in a spreadsheet. `bookings sales` and the statistics page write the same file.
 package struct LedgerColumns: Sendable {
     private struct Column {
-        let heading: Phrase
+        let heading: LocalizedText
         let cell: @Sendable (LedgerEntry) -> Spreadsheet.Cell
     }
 
@@ -15,27 +15,27 @@ package struct LedgerColumns: Sendable {
 
     /// - Parameter clock: the installation's time zone. A departure is in the zone of its origin.
     package init(language: Language, clock: LocalClock) {
-        func text(_ heading: Phrase, _ value: @escaping @Sendable (LedgerEntry) -> String?) -> Column {
+        func text(_ heading: LocalizedText, _ value: @escaping @Sendable (LedgerEntry) -> String?) -> Column {
             Column(heading: heading) { .text(value($0) ?? "") }
         }
         self.language = language
         // Dates have their own columns, so that a pivot table can group them.
         columns = [
-            Column(heading: Phrase("Date", "Fecha")) { .day(clock.day(of: $0.at)) },
-            text(Phrase("Time", "Hora")) { clock.wallTime($0.at).second },
-            text(Phrase("Time zone", "Zona horaria")) { clock.wallTime($0.at).zone },
-            text(Phrase("Kind", "Tipo")) { $0.kind.name(in: language) },
-            Column(heading: Phrase("Booking", "Reserva")) { .number($0.bookingNumber) },
-            text(Phrase("Request", "Solicitud")) { $0.requestID },
-            text(Phrase("Group", "Grupo")) { $0.groupID },
-            text(Phrase("Publisher", "Canal")) { $0.publisher },
-            text(Phrase("Flight", "Vuelo")) { $0.flightID },
-            text(Phrase("Origin", "Origen")) { $0.origin },
-            text(Phrase("Destination", "Destino")) { $0.destination },
-            Column(heading: Phrase("Departure date", "Fecha de salida")) {
+            Column(heading: LocalizedText("Date", "Fecha")) { .day(clock.day(of: $0.at)) },
+            text(LocalizedText("Time", "Hora")) { clock.wallTime($0.at).second },
+            text(LocalizedText("Time zone", "Zona horaria")) { clock.wallTime($0.at).zone },
+            text(LocalizedText("Kind", "Tipo")) { $0.kind.name(in: language) },
+            Column(heading: LocalizedText("Booking", "Reserva")) { .number($0.bookingNumber) },
+            text(LocalizedText("Request", "Solicitud")) { $0.requestID },
+            text(LocalizedText("Group", "Grupo")) { $0.groupID },
+            text(LocalizedText("Publisher", "Canal")) { $0.publisher },
+            text(LocalizedText("Flight", "Vuelo")) { $0.flightID },
+            text(LocalizedText("Origin", "Origen")) { $0.origin },
+            text(LocalizedText("Destination", "Destino")) { $0.destination },
+            Column(heading: LocalizedText("Departure date", "Fecha de salida")) {
                 $0.departsAt.map(clock.ofPlace(in: $0.originTimeZone).day(of:)).map { .day($0) } ?? .text("")
             },
-            text(Phrase("Departure time", "Hora de salida")) { entry in
+            text(LocalizedText("Departure time", "Hora de salida")) { entry in
                 entry.departsAt.map { LedgerDeparture($0, in: entry.originTimeZone, besides: clock).time }
             },
         ]
@@ -44,8 +44,9 @@ package struct LedgerColumns: Sendable {
     package func headings(currency: String) -> [String] {
         let amounts = LedgerAmount.allCases.map { $0.heading(currency, in: language) }
         let links = [
-            Phrase("Reason", "Motivo"), Phrase("Replaces", "Reemplaza a"), Phrase("Replaced by", "Reemplazada por"),
-            Phrase("By", "Por"),
+            LocalizedText("Reason", "Motivo"), LocalizedText("Replaces", "Reemplaza a"),
+            LocalizedText("Replaced by", "Reemplazada por"),
+            LocalizedText("By", "Por"),
         ]
         return columns.map { $0.heading(in: language) } + amounts + links.map { $0(in: language) }
     }
@@ -61,12 +62,12 @@ package struct LedgerColumns: Sendable {
 package enum LedgerAmount: CaseIterable, Sendable {
     case fare, discount, tax, petTax, total
 
-    package var name: Phrase {
+    package var name: LocalizedText {
         switch self {
-        case .fare: Phrase("Fare", "Tarifa")
-        case .discount: Phrase("Discount", "Descuento")
-        case .tax: Phrase("Tax", "Impuesto")
-        case .petTax: Phrase("Pet tax", "Impuesto de mascota")
+        case .fare: LocalizedText("Fare", "Tarifa")
+        case .discount: LocalizedText("Discount", "Descuento")
+        case .tax: LocalizedText("Tax", "Impuesto")
+        case .petTax: LocalizedText("Pet tax", "Impuesto de mascota")
         case .total: "Total"
         }
     }
@@ -86,17 +87,19 @@ package enum LedgerAmount: CaseIterable, Sendable {
 }
 
 extension LedgerEntry.Kind {
-    fileprivate var name: Phrase { self == .sale ? Phrase("sale", "venta") : Phrase("refund", "reembolso") }
+    fileprivate var name: LocalizedText {
+        self == .sale ? LocalizedText("sale", "venta") : LocalizedText("refund", "reembolso")
+    }
 }
 
 extension LedgerEntry {
     /// Why the row exists; nil for an ordinary sale.
-    package var cause: Phrase? {
-        if isExchange { return Phrase("exchange", "cambio") }
-        if recorded == true { return Phrase("imported history", "historial importado") }
+    package var cause: LocalizedText? {
+        if isExchange { return LocalizedText("exchange", "cambio") }
+        if recorded == true { return LocalizedText("imported history", "historial importado") }
         if reason == BookingOutcome.Reason.flightCancelled.rawValue {
-            return Phrase("flight cancelled", "vuelo cancelado")
+            return LocalizedText("flight cancelled", "vuelo cancelado")
         }
-        return kind == .refund ? Phrase("cancellation", "cancelación") : nil
+        return kind == .refund ? LocalizedText("cancellation", "cancelación") : nil
     }
 }

@@ -4,72 +4,75 @@ import CarameloRuntime
 import Logging
 
 extension WebSite {
-    func logInForm(_ visit: Visit) -> Response { logInPage(visit, problem: nil, status: .ok) }
+    func logInForm(_ context: RequestContext) -> Response { logInPage(context, problem: nil, status: .ok) }
 
     /// The response to a download without a login: an error for programs, and the login form for people.
-    func logInRequired(_ visit: Visit, for target: String) -> Response {
-        let problem = visit.say("Log in to download this file.", "Inicie sesión para descargar este archivo.")
-        var response = logInPage(visit, problem: problem, status: .unauthorized, to: target)
+    func logInRequired(_ context: RequestContext, for target: String) -> Response {
+        let problem = context.localized("Log in to download this file.", "Inicie sesión para descargar este archivo.")
+        var response = logInPage(context, problem: problem, status: .unauthorized, to: target)
         response.headers.append(("WWW-Authenticate", "Bearer"))
         return response
     }
 
-    func logIn(_ visit: Visit) throws -> Response {
-        let name = (visit.form["name"] ?? "").trimmed
+    func logIn(_ context: RequestContext) throws -> Response {
+        let name = (context.form["name"] ?? "").trimmed
         guard !name.isEmpty, name.count <= 100 else {
             return logInPage(
-                visit,
-                problem: visit.say(
+                context,
+                problem: context.localized(
                     "Enter your name, in at most 100 characters.", "Diga quién es, en 100 caracteres o menos."),
                 status: .badRequest)
         }
-        do throws(Gatekeeper.Refusal) {
-            let token = (visit.form["token"] ?? "").trimmed
-            let session = try gatekeeper.logIn(name, token: token, from: visit.address)
+        do throws(Authenticator.Refusal) {
+            let token = (context.form["token"] ?? "").trimmed
+            let session = try authenticator.logIn(name, token: token, from: context.address)
             service.logger.info("logged in to the page", metadata: ["name": "\(name.printable)"])
-            var response = Response.redirect(to: Self.ownPage(visit.form["to"]))
-            response.headers += gatekeeper.cookie(session, isSecure: visit.isSecure)
+            var response = Response.redirect(to: Self.ownPage(context.form["to"]))
+            response.headers += authenticator.cookie(session, isSecure: context.isSecure)
             return response
         } catch {
             guard case .wrongToken = error else { throw error }
-            service.logger.warning("login with a wrong token", metadata: ["address": "\(visit.address)"])
+            service.logger.warning("login with a wrong token", metadata: ["address": "\(context.address)"])
             return logInPage(
-                visit, problem: visit.say("The token is incorrect.", "Esa no es la clave."), status: .unauthorized)
+                context, problem: context.localized("The token is incorrect.", "Esa no es la clave."),
+                status: .unauthorized)
         }
     }
 
-    func logOut(_ visit: Visit) -> Response {
+    func logOut(_ context: RequestContext) -> Response {
         var response = Response.redirect(to: "/login")
-        response.headers += gatekeeper.cookie(nil, isSecure: visit.isSecure)
+        response.headers += authenticator.cookie(nil, isSecure: context.isSecure)
         return response
     }
 
-    private func logInPage(_ visit: Visit, problem: String?, status: Response.Status, to target: String? = nil)
+    private func logInPage(
+        _ context: RequestContext, problem: String?, status: Response.Status, to target: String? = nil
+    )
         -> Response
     {
-        guard gatekeeper.hasToken else {
-            return visit.notice(
+        guard authenticator.hasToken else {
+            return context.notice(
                 "HTTP_ADMIN_TOKEN is not set", .forbidden,
                 ["Login is disabled: set HTTP_ADMIN_TOKEN in the environment of \(service.name)."])
         }
-        let title = visit.say("Log in", "Iniciar sesión")
-        return visit.page(title, status) {
+        let title = context.localized("Log in", "Iniciar sesión")
+        return context.page(title, status) {
             tag("div", ["class": "narrow"]) {
                 tag("h1") { title }
                 tag("p", ["class": "quiet"]) {
-                    visit.say(
+                    context.localized(
                         "Your actions are recorded under your name.", "Lo que haga queda registrado con su nombre.")
                 }
                 if let problem { alert(problem) }
                 tag("form", ["method": "post", "action": "/login", "class": "stack"]) {
-                    hidden("to", Self.ownPage(target ?? visit.form["to"] ?? visit.query["to"]))
+                    hidden("to", Self.ownPage(target ?? context.form["to"] ?? context.query["to"]))
                     field(
-                        visit.say("Your name", "Su nombre"), "name", visit.form["name"],
+                        context.localized("Your name", "Su nombre"), "name", context.form["name"],
                         ["autocomplete": "username", "required": ""])
                     field(
-                        visit.say("Token", "Clave"), "token", nil,
+                        context.localized("Token", "Clave"), "token", nil,
                         ["autocomplete": "current-password", "required": ""], type: "password",
-                        hint: visit.say(
+                        hint: context.localized(
                             "The service's HTTP_ADMIN_TOKEN.", "La da quien administra el sistema (HTTP_ADMIN_TOKEN)."))
                     actions { button(title, .primary) }
                 }

@@ -7,16 +7,17 @@ package enum OtherPage: String {
     case letters = "LETTERS_PAGE_URL"
 
     /// The entry of the menu; none where the setting is empty.
-    package func link(_ settings: Settings) throws(WrongSetting) -> [(name: Phrase, path: String)] {
+    package func link(_ settings: Settings) throws(ConfigurationError) -> [(name: LocalizedText, path: String)] {
         let address = settings.text(rawValue, default: "")
         if address.isEmpty { return [] }
         guard address.hasPrefix("http://") || address.hasPrefix("https://") else {
-            throw WrongSetting(rawValue, "must be an address like https://caramelo.example.com/")
+            throw ConfigurationError(rawValue, "must be an address like https://caramelo.example.com/")
         }
         return [
             (
                 self == .statistics
-                    ? Phrase("Statistics", "Estadísticas") : Phrase("Dead letters", "Mensajes fallidos"), address
+                    ? LocalizedText("Statistics", "Estadísticas") : LocalizedText("Dead letters", "Mensajes fallidos"),
+                address
             )
         ]
     }

@@ -1,11 +1,11 @@
 import CarameloRuntime
 
-/// The pages of a site, by method and path. A path segment `:id` matches any text, which becomes ``Visit/id``.
+/// The pages of a site, by method and path. A path segment `:id` matches any text, which becomes ``RequestContext/id``.
 package struct Routes: Sendable {
     /// What a visitor must be allowed to do.
     package enum Need: Sendable { case nothing, read, change }
 
-    package typealias Handler = @Sendable (Visit) async throws -> Response
+    package typealias Handler = @Sendable (RequestContext) async throws -> Response
 
     struct Route: Sendable {
         var methods = Routes.reading

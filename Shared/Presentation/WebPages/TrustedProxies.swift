@@ -6,19 +6,20 @@ struct TrustedProxies: Sendable {
     /// The header in which they name a user who has signed in with them; nil for none.
     private let userHeader: String?
 
-    init(_ settings: Settings) throws(WrongSetting) {
+    init(_ settings: Settings) throws(ConfigurationError) {
         let variable = "HTTP_TRUSTED_PROXIES"
         let header = settings.text("HTTP_USER_HEADER", default: "").trimmed.lowercased()
         userHeader = header.isEmpty ? nil : header
         guard header.isEmpty || !settings.text(variable, default: "").isEmpty else {
-            throw WrongSetting("HTTP_USER_HEADER", "requires \(variable), which is not set")
+            throw ConfigurationError("HTTP_USER_HEADER", "requires \(variable), which is not set")
         }
-        networks = try settings.text(variable, default: "").split(separator: ",").map { text throws(WrongSetting) in
+        networks = try settings.text(variable, default: "").split(separator: ",").map {
+            text throws(ConfigurationError) in
             let parts = String(text).trimmed.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
             let address = IPAddress(String(parts[0]))?.bytes
             let all = 8 * (address?.count ?? 0)
             guard let address, let bits = parts.count == 1 ? all : Int(parts[1]), 0...all ~= bits else {
-                throw WrongSetting(variable, "'\(text)' is neither an address nor a network such as 10.0.0.0/8")
+                throw ConfigurationError(variable, "'\(text)' is neither an address nor a network such as 10.0.0.0/8")
             }
             return (address, bits)
         }

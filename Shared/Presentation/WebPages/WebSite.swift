@@ -7,12 +7,12 @@ import Logging
 ///
 /// They are forms and links, and work without scripts.
 package struct WebSite: Sendable {
-    let title: Phrase
-    let menu: [(name: Phrase, path: String)]
+    let title: LocalizedText
+    let menu: [(name: LocalizedText, path: String)]
     let languages: [Language]
     let hint: String
     let service: ServiceContext
-    let gatekeeper: Gatekeeper
+    let authenticator: Authenticator
     private let files: [String: (type: String, text: String)]
 
     /// - Parameters:
@@ -22,17 +22,18 @@ package struct WebSite: Sendable {
     ///   - script: a script that every page loads.
     ///   - icon: the icon, as SVG.
     ///   - hint: what people can do instead while no token is set.
-    /// - Throws: `WrongSetting` if the token is too short or a proxy's address is invalid.
+    /// - Throws: `ConfigurationError` if the token is too short or a proxy's address is invalid.
     package init(
-        _ title: Phrase, menu: [(name: Phrase, path: String)], languages: [Language] = [.english], style: String = "",
+        _ title: LocalizedText, menu: [(name: LocalizedText, path: String)], languages: [Language] = [.english],
+        style: String = "",
         script: String = "", icon: String, hint: String, service: ServiceContext
-    ) throws(WrongSetting) {
+    ) throws(ConfigurationError) {
         self.title = title
         self.menu = menu
         self.languages = languages
         self.hint = hint
         self.service = service
-        gatekeeper = try Gatekeeper(service.settings)
+        authenticator = try Authenticator(service.settings)
         files = [
             "/page.css": ("text/css; charset=utf-8", Embedded.pages_css + style),
             "/page.js": ("text/javascript; charset=utf-8", script), "/icon.svg": ("image/svg+xml", icon),
@@ -85,24 +86,24 @@ package struct WebSite: Sendable {
 
     private func answer(_ request: Request, id: String, _ route: Routes.Route) async -> Response {
         let need = route.need
-        var visit = Visit(self, request, id: id)
+        var context = RequestContext(self, request, id: id)
         var response: Response
         do {
-            visit.visitor = try gatekeeper.visitor(request)
-            try check(visit.visitor, need)
+            context.visitor = try authenticator.visitor(request)
+            try check(context.visitor, need)
             if request.method == "POST" {
-                visit.form = try await form(of: request, visit.visitor, need)
-                if need == .change, visit.author == nil {
+                context.form = try await form(of: request, context.visitor, need)
+                if need == .change, context.author == nil {
                     throw CommandReply.wrong("by", "is missing: the action is recorded under this name")
                 }
             }
-            response = try await answer(visit, route.handler)
-        } catch Gatekeeper.Refusal.noSession where route.isDownload {
-            response = logInRequired(visit, for: request.target)
+            response = try await answer(context, route.handler)
+        } catch Authenticator.Refusal.noSession where route.isDownload {
+            response = logInRequired(context, for: request.target)
         } catch {
-            response = explain(error, visit, request)
+            response = explain(error, context, request)
         }
-        if let language = visit.chosenLanguage {
+        if let language = context.chosenLanguage {
             response.headers.append(
                 ("Set-Cookie", "\(Language.cookie)=\(language.rawValue); Path=/; SameSite=Lax; Max-Age=31536000"))
         }
@@ -112,11 +113,11 @@ package struct WebSite: Sendable {
 
     /// Retries the handler while a dependency is unavailable, as for a message. That is safe because forms are
     /// idempotent.
-    private func answer(_ visit: Visit, _ handler: Routes.Handler) async throws -> Response {
+    private func answer(_ context: RequestContext, _ handler: Routes.Handler) async throws -> Response {
         let deadline = ContinuousClock.now + Self.dependencyTimeout
         while true {
             do {
-                return try await handler(visit)
+                return try await handler(context)
             } catch let unavailable as DependencyUnavailable {
                 if .now > deadline { throw unavailable }
                 try await Task.sleep(for: .milliseconds(200))
@@ -137,52 +138,55 @@ package struct WebSite: Sendable {
         }
         let form = Form(bytes, multipart: type) ?? Form(String(decoding: bytes, as: UTF8.self))
         if need == .nothing {
-            try gatekeeper.checkOrigin(request)
+            try authenticator.checkOrigin(request)
         } else {
-            try gatekeeper.check(form, of: visitor, request)
+            try authenticator.check(form, of: visitor, request)
         }
         return form
     }
 
-    private func check(_ visitor: Visitor, _ need: Routes.Need) throws(Gatekeeper.Refusal) {
+    private func check(_ visitor: Visitor, _ need: Routes.Need) throws(Authenticator.Refusal) {
         let isOpen =
             switch need {
             case .nothing: true
             case .read: visitor.mayRead
             case .change: visitor.mayChange
             }
-        if !isOpen { throw gatekeeper.hasToken ? .noSession : .noToken }
+        if !isOpen { throw authenticator.hasToken ? .noSession : .noToken }
     }
 
     // MARK: Errors
 
-    private func explain(_ error: any Error, _ visit: Visit, _ request: Request) -> Response {
+    private func explain(_ error: any Error, _ context: RequestContext, _ request: Request) -> Response {
         switch error {
-        case let refusal as Gatekeeper.Refusal: return explain(refusal, visit, request)
-        case let error as CommandError: return explain(error.reply, visit)
-        case let reply as CommandReply: return explain(reply, visit)
+        case let refusal as Authenticator.Refusal: return explain(refusal, context, request)
+        case let error as CommandError: return explain(error.reply, context)
+        case let reply as CommandReply: return explain(reply, context)
         case let unavailable as DependencyUnavailable:
-            return visit.notice(
-                visit.say(
+            return context.notice(
+                context.localized(
                     String("\(unavailable.name) can't be reached".sentence.dropLast()),
                     "No hay conexión con \(unavailable.name)"),
                 .serviceUnavailable,
                 [
-                    visit.say(
+                    context.localized(
                         "\(unavailable)".sentence + " /readyz says what the service waits for.",
                         "El servicio espera a \(unavailable.name)."),
-                    visit.say(
+                    context.localized(
                         "Nothing is lost: try again in a moment.", "Nada se pierde: intente de nuevo en un momento."),
                 ])
         default:
             service.logger.error("a page failed", metadata: ["page": "\(request.path)", "error": "\(error)"])
-            return visit.notice(
-                visit.say("Something went wrong", "Algo salió mal"), .internalServerError,
-                [visit.say("See the service's log for details.", "Consulte los detalles en el registro del servicio.")])
+            return context.notice(
+                context.localized("Something went wrong", "Algo salió mal"), .internalServerError,
+                [
+                    context.localized(
+                        "See the service's log for details.", "Consulte los detalles en el registro del servicio.")
+                ])
         }
     }
 
-    private func explain(_ reply: CommandReply, _ visit: Visit) -> Response {
+    private func explain(_ reply: CommandReply, _ context: RequestContext) -> Response {
         let (title, status): (String, Response.Status) =
             switch reply.code {
             case .notFound: ("Not found", .notFound)
@@ -190,15 +194,15 @@ package struct WebSite: Sendable {
             default: ("The action is not possible", .badRequest)
             }
         let problems = reply.problems?.map(\.inWords) ?? []
-        return visit.notice(
+        return context.notice(
             title, status, problems.isEmpty ? [reply.detail?.sentence ?? "The request was refused."] : [],
             list: problems)
     }
 
-    private func explain(_ refusal: Gatekeeper.Refusal, _ visit: Visit, _ request: Request) -> Response {
+    private func explain(_ refusal: Authenticator.Refusal, _ context: RequestContext, _ request: Request) -> Response {
         switch refusal {
         case .noToken:
-            return visit.notice(
+            return context.notice(
                 "HTTP_ADMIN_TOKEN is not set", .forbidden,
                 [
                     "Set HTTP_ADMIN_TOKEN to a secret of at least 16 characters in the environment of \(service.name), and start "
@@ -208,32 +212,32 @@ package struct WebSite: Sendable {
         case .noSession where request.isReading && request.header("authorization") == nil:
             return .redirect(to: (["to": request.target] as Form).link("/login"))
         case .noSession:
-            return visit.notice(
-                visit.say("You are not logged in", "No ha iniciado sesión"), .unauthorized,
-                [visit.say("Log in, then try again.", "Inicie sesión e intente de nuevo.")])
+            return context.notice(
+                context.localized("You are not logged in", "No ha iniciado sesión"), .unauthorized,
+                [context.localized("Log in, then try again.", "Inicie sesión e intente de nuevo.")])
         case .wrongToken:
-            return visit.notice("The token is wrong", .unauthorized, ["It is the service's HTTP_ADMIN_TOKEN."])
+            return context.notice("The token is wrong", .unauthorized, ["It is the service's HTTP_ADMIN_TOKEN."])
         case .tooMany(let seconds):
-            var response = visit.notice(
-                visit.say("Too many wrong tokens", "Demasiadas claves equivocadas"), .tooManyRequests,
+            var response = context.notice(
+                context.localized("Too many wrong tokens", "Demasiadas claves equivocadas"), .tooManyRequests,
                 [
-                    visit.say(
+                    context.localized(
                         "They came from your address. Wait \(seconds) seconds before you try again.",
                         "Vinieron de su dirección. Espere \(seconds) segundos antes de intentar de nuevo.")
                 ])
             response.headers.append(("Retry-After", "\(seconds)"))
             return response
         case .forged:
-            return visit.notice(
+            return context.notice(
                 "This form is no longer valid", .forbidden,
                 ["It comes from another site or an earlier session, so nothing was changed. Open the page again."])
         }
     }
 
-    private func unknown(_ visit: Visit) -> Response {
-        visit.notice(
-            visit.say("There is no such page", "Esta página no existe"), .notFound,
-            [visit.say("It may have been moved.", "Quizás ahora está en otro lugar.")])
+    private func unknown(_ context: RequestContext) -> Response {
+        context.notice(
+            context.localized("There is no such page", "Esta página no existe"), .notFound,
+            [context.localized("It may have been moved.", "Quizás ahora está en otro lugar.")])
     }
 }
 

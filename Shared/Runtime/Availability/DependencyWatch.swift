@@ -94,7 +94,7 @@ extension ConsumeRole {
         if subscription.lease == nil {
             guard try counts(on: &connection)?.consumers ?? 0 > 1 else { return nil }
         }
-        let held = subscription.takesTurns ? workload.batches.joined() + buffer.all : []
+        let held = subscription.usesFairQueuing ? workload.batches.joined() + buffer.all : []
         let readAhead = held.filter { $0.epoch == machine.generation && $0.place <= machine.acks.low }
         try withdraw(on: &connection)
         return readAhead

@@ -126,7 +126,7 @@ struct ConsumeRole: ConnectionRole {
     }
 
     private mutating func readAhead(on connection: inout AMQPConnection) throws(AMQPError) {
-        guard subscription.takesTurns, buffer.hasRoom, workload.stall() < Self.maxStall else { return }
+        guard subscription.usesFairQueuing, buffer.hasRoom, workload.stall() < Self.maxStall else { return }
         try perform(machine.readAhead(), on: &connection)
     }
 

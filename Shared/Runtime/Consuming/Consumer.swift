@@ -13,7 +13,7 @@ struct Consumer: Sendable {
     init(_ subscription: Subscription, isFirst: Bool, shared: Publisher, service: ServiceContext) {
         let queue = subscription.queue
         self.subscription = subscription
-        buffer = DeliveryBuffer(takesTurns: subscription.takesTurns)
+        buffer = DeliveryBuffer(usesFairQueuing: subscription.usesFairQueuing)
         publisher =
             if case .ownPublisher = subscription.thread { Publisher("publish \(queue)", service: service) } else {
                 shared

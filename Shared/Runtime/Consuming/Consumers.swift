@@ -40,7 +40,7 @@ struct Consumers: Service, CustomStringConvertible {
         service.broker.access.withLock { $0 = access }
         service.health.observe(plan.subscriptions, access.consumers.map(\.workload), in: service.registry)
         // Without labels, because KEDA can't sum a metric over queues.
-        let queries = access.consumers.filter(\.subscription.takesTurns).map(\.buffer)
+        let queries = access.consumers.filter(\.subscription.usesFairQueuing).map(\.buffer)
         service.registry.observe("caramelo.read_ahead_queries") { Double(queries.reduce(0) { $0 + $1.count }) }
         for await _ in opening {}
         guard !Task.isCancelled, await prepare() else { return }

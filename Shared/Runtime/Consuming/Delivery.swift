@@ -102,7 +102,7 @@ import Tracing
     package var publisher: String { login ?? Self.publisher(message.appID) }
 
     /// The publisher whose turn the message takes. A name in the routing key comes first: the broker has checked it.
-    package var turnOwner: String { RouteTable.find(routingKey)?.publisher.map(Self.publisher) ?? publisher }
+    package var fairQueuingKey: String { RouteTable.find(routingKey)?.publisher.map(Self.publisher) ?? publisher }
 
     /// The publisher's login, as verified by the broker; `nil` if it is unknown. Retries keep it in a header.
     package var login: String? {

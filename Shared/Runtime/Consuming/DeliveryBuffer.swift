@@ -19,21 +19,21 @@ final class DeliveryBuffer: Sendable {
         var retriesReturn: ContinuousClock.Instant?
     }
     private let state: Locked<State>
-    private let takesTurns: Bool
+    private let usesFairQueuing: Bool
 
     /// The most queries of one queue that a replica reads ahead, and the size of their bodies and headers.
     static let readAheadLimits = (count: 3_000, bytes: 2 << 20)
 
-    /// - Parameter takesTurns: see ``Subscription/takesTurns``.
-    init(takesTurns: Bool = false) {
-        self.takesTurns = takesTurns
-        state = Locked(State(deliveries: WaitingDeliveries(takesTurns: takesTurns)))
+    /// - Parameter takesTurns: see ``Subscription/usesFairQueuing``.
+    init(usesFairQueuing: Bool = false) {
+        self.usesFairQueuing = usesFairQueuing
+        state = Locked(State(deliveries: WaitingDeliveries(usesFairQueuing: usesFairQueuing)))
     }
 
     /// Adds messages that have arrived together.
     func put(_ deliveries: [Delivery]) {
         let task = state.withLock { state -> CheckedContinuation<Void, Never>? in
-            guard !state.isClosed || takesTurns else { return nil }
+            guard !state.isClosed || usesFairQueuing else { return nil }
             state.deliveries.append(deliveries)
             return state.waiting.popLast()
         }
@@ -114,7 +114,7 @@ final class DeliveryBuffer: Sendable {
             state.isClosed = true
             let begun = state.last
             let kept = state.deliveries.takeAll().filter {
-                takesTurns || $0.tag == begun?.tag && $0.epoch == begun?.epoch
+                usesFairQueuing || $0.tag == begun?.tag && $0.epoch == begun?.epoch
             }
             state.deliveries.append(kept)
             defer { state.waiting = [] }
@@ -151,7 +151,7 @@ final class DeliveryBuffer: Sendable {
     var retriesReturn: ContinuousClock.Instant? { state.withLock { $0.retriesReturn } }
 
     /// Notes that a message goes to a retry queue. The broker gets 5 s more to move it back.
-    func noteRetry(after milliseconds: Int) {
+    func recordRetry(after milliseconds: Int) {
         let time = ContinuousClock.now + .milliseconds(milliseconds) + .seconds(5)
         state.withLock { $0.retriesReturn = max(time, $0.retriesReturn ?? time) }
     }

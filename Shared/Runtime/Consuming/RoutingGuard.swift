@@ -9,8 +9,8 @@ extension ServiceContext {
     /// Passes the messages whose keys the queue is bound for to the handler. Unknown commands wait for a newer
     /// replica, and all other messages are rejected.
     /// - Throws: what the handler throws.
-    func handle(_ batch: [Delivery], by subscription: Subscription) async throws -> [Verdict] {
-        let refusals = batch.map { delivery -> Verdict? in
+    func handle(_ batch: [Delivery], by subscription: Subscription) async throws -> [Disposition] {
+        let refusals = batch.map { delivery -> Disposition? in
             guard let refusal = topology.refusal(of: delivery) else { return nil }
             guard delivery.isUnknownCommand, !delivery.isDeadLetteredReply else { return refusal }
             // A command of an ordered queue waits in the service's store, where it keeps its position.
@@ -25,7 +25,7 @@ extension ServiceContext {
 
 extension TopologyDeclaration {
     /// The rejection of a message that bypassed its queue's bindings; `nil` for a legitimate one.
-    fileprivate func refusal(of delivery: Delivery) -> Verdict? {
+    fileprivate func refusal(of delivery: Delivery) -> Disposition? {
         guard delivery.exchange == Exchange.main else { return nil }
         // A dead letter that a service has sent directly names the origin of the failed message, not its own.
         if delivery.queue == QueueName.deadLetters, delivery.isFromOurselves { return nil }

@@ -5,14 +5,14 @@ import CarameloAMQP
 /// Publishers can take turns. Each of a publisher's deliveries then belongs to a later *round* than the one before, and
 /// the rounds are handled in order. A publisher without waiting deliveries joins the current round.
 struct WaitingDeliveries {
-    private let takesTurns: Bool
+    private let usesFairQueuing: Bool
     private var entries: [(round: Int, delivery: Delivery)] = []
     /// The round of each publisher's last waiting delivery.
     private var lastRounds: [String: Int] = [:]
     /// The size of the bodies and headers; counted only if publishers take turns.
     private(set) var bytes = 0
 
-    init(takesTurns: Bool) { self.takesTurns = takesTurns }
+    init(usesFairQueuing: Bool) { self.usesFairQueuing = usesFairQueuing }
 
     var count: Int { entries.count }
     var isEmpty: Bool { entries.isEmpty }
@@ -20,11 +20,11 @@ struct WaitingDeliveries {
     var all: [Delivery] { entries.map(\.delivery) }
 
     mutating func append(_ deliveries: [Delivery]) {
-        if takesTurns { deliveries.forEach { insert($0) } } else { entries += deliveries.map { (0, $0) } }
+        if usesFairQueuing { deliveries.forEach { insert($0) } } else { entries += deliveries.map { (0, $0) } }
     }
 
     private mutating func insert(_ delivery: Delivery) {
-        let publisher = delivery.turnOwner
+        let publisher = delivery.fairQueuingKey
         let current = entries.first?.round ?? 0
         let round = lastRounds[publisher].map { $0 + 1 } ?? current
         lastRounds[publisher] = round
@@ -36,7 +36,7 @@ struct WaitingDeliveries {
     mutating func take(_ limit: Int) -> [Delivery] {
         let batch = entries.prefix(limit).map(\.delivery)
         entries.removeFirst(batch.count)
-        if takesTurns {
+        if usesFairQueuing {
             bytes -= batch.reduce(0) { $0 + $1.size }
             let current = entries.first?.round ?? .max
             lastRounds = lastRounds.filter { $0.value >= current }

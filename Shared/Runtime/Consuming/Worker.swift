@@ -32,7 +32,7 @@ struct Worker: Sendable {
             do {
                 try await process(batch)
                 // Otherwise a backlog of queries would become a backlog of replies, where nobody takes turns.
-                if subscription.takesTurns { try await broker.replier.waitForRoom() }
+                if subscription.usesFairQueuing { try await broker.replier.waitForRoom() }
                 if subscription.rest > .zero, batch.count < subscription.batchLimit {
                     try await Task.sleep(until: start + subscription.rest, clock: .continuous)
                 }
@@ -67,14 +67,14 @@ struct Worker: Sendable {
             var fresh = subscription.isQuery ? batch.filter(\.isFreshQuery) : batch
             var trace = service.tracer.map { BatchTrace(fresh, from: subscription.queue, $0) }
             if let trace { fresh = trace.deliveries }
-            let verdicts = fresh.isEmpty ? [] : try await handle(fresh)
+            let dispositions = fresh.isEmpty ? [] : try await handle(fresh)
             CrashPoints.pass(.stored)
             var messages: [OutgoingMessage] = []
-            for (index, (delivery, verdict)) in zip(fresh, verdicts).enumerated() {
+            for (index, (delivery, disposition)) in zip(fresh, dispositions).enumerated() {
                 let next = service.consequences(
-                    of: verdict, for: delivery, broker.replier, isQuery: subscription.isQuery)
-                noteReturn(of: delivery, after: verdict)
-                messages += trace?.conclude(index, verdict, next) ?? next
+                    of: disposition, for: delivery, broker.replier, isQuery: subscription.isQuery)
+                noteReturn(of: delivery, after: disposition)
+                messages += trace?.conclude(index, disposition, next) ?? next
             }
             if !messages.isEmpty { try await consumer.publisher.publish(messages) }
             CrashPoints.pass(.confirmed)
@@ -87,13 +87,14 @@ struct Worker: Sendable {
     }
 
     /// Records a message that will return from a retry queue. Until then its queue does not count as drained.
-    private func noteReturn(of delivery: Delivery, after verdict: Verdict) {
-        if case .setAside = verdict {
-            buffer.noteRetry(after: service.retrySchedule.rungs[0].milliseconds)
+    private func noteReturn(of delivery: Delivery, after disposition: Disposition) {
+        if case .setAside = disposition {
+            buffer.recordRetry(after: service.retrySchedule.delays[0].milliseconds)
             workload.recordSetAside()
-        } else if case .tryLater(let error) = verdict, let delay = service.retrySchedule.rung(after: delivery.attempts)
+        } else if case .retry(let error) = disposition,
+            let delay = service.retrySchedule.delay(after: delivery.attempts)
         {
-            buffer.noteRetry(after: delay.milliseconds)
+            buffer.recordRetry(after: delay.milliseconds)
             workload.recordFailure(
                 error, failures: delivery.attempts + 1, retryingIn: .milliseconds(delay.milliseconds))
         }
@@ -107,16 +108,16 @@ struct Worker: Sendable {
 
     /// Calls the handler, and waits while a dependency is unavailable. If the batch fails, handles its messages one by
     /// one.
-    private func handle(_ deliveries: [Delivery]) async throws -> [Verdict] {
+    private func handle(_ deliveries: [Delivery]) async throws -> [Disposition] {
         let start = ContinuousClock.now
         var batch = deliveries
         var attempt = 0
         while true {
             if workload.isWithdrawn { throw GivenBack() }
             do {
-                let verdicts = try await broker.watchdog.time { try await service.handle(batch, by: subscription) }
+                let dispositions = try await broker.watchdog.time { try await service.handle(batch, by: subscription) }
                 service.health.report(subscription.queue, nil)
-                return verdicts
+                return dispositions
             } catch let unavailable as DependencyUnavailable {
                 service.health.report(subscription.queue, unavailable.description)
                 service.logger.warning("waiting for \(unavailable.name)", metadata: ["error": "\(unavailable.reason)"])
@@ -137,10 +138,10 @@ struct Worker: Sendable {
             } catch {
                 // A retry would come behind later messages.
                 if subscription.lease != nil { throw error }
-                if batch.count == 1 { return [Verdict(failure: error)] }
-                var verdicts: [Verdict] = []
-                for delivery in batch { verdicts += try await handle([delivery.again]) }
-                return verdicts
+                if batch.count == 1 { return [Disposition(failure: error)] }
+                var dispositions: [Disposition] = []
+                for delivery in batch { dispositions += try await handle([delivery.again]) }
+                return dispositions
             }
         }
     }

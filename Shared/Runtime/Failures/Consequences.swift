@@ -2,14 +2,14 @@ import CarameloAMQP
 import CarameloContract
 import Logging
 
-/// Turns verdicts into messages to publish, replies, logs and metrics.
+/// Turns dispositions into messages to publish, replies, logs and metrics.
 extension ServiceContext {
-    /// Returns the messages to publish for a verdict. Also sends the replies, and logs and counts failures.
+    /// Returns the messages to publish for a disposition. Also sends the replies, and logs and counts failures.
     func consequences(
-        of verdict: Verdict, for delivery: Delivery, _ replier: Replier, isQuery: Bool = false
+        of disposition: Disposition, for delivery: Delivery, _ replier: Replier, isQuery: Bool = false
     ) -> [OutgoingMessage] {
-        PublisherTelemetry.shared.record(verdict, on: delivery)
-        switch verdict {
+        PublisherTelemetry.shared.record(disposition, on: delivery)
+        switch disposition {
         case .done(let publishing, let replies):
             replier.send(replies)
             if isQuery, publishing.allSatisfy({ $0.message.replyTo != nil }) {
@@ -19,16 +19,16 @@ extension ServiceContext {
             }
             return publishing + (delivery.replayed.map { [$0] } ?? [])
         case .stored: return []
-        case .putBack: return isQuery ? [] : [delivery.putBack]
-        case .setAside: return isQuery ? [] : [delivery.setAside(for: retrySchedule.rungs[0])]
-        case .tryLater(let error), .tryForDays(let error):
+        case .requeue: return isQuery ? [] : [delivery.requeue]
+        case .setAside: return isQuery ? [] : [delivery.setAside(for: retrySchedule.delays[0])]
+        case .retry(let error), .retryForDays(let error):
             log(delivery, "failed", error)
             if isQuery { return [] }
-            let next = delivery.retried(error, on: retrySchedule, by: name, forDays: verdict.isForDays)
+            let next = delivery.retried(error, on: retrySchedule, by: name, forDays: disposition.isForDays)
             if next.exchange == Exchange.deadLetters {
                 telemetry.deadLettered(delivery.queue, DeadLetterReason.exhausted)
             } else {
-                telemetry.retried(delivery.queue, attempt: delivery.attempts + 1, of: retrySchedule.rungs.count)
+                telemetry.retried(delivery.queue, attempt: delivery.attempts + 1, of: retrySchedule.delays.count)
             }
             return [next]
         case .deadLetter(let reason, let detail, let replies):
@@ -41,13 +41,13 @@ extension ServiceContext {
     }
 
     /// Reports a failed attempt of a stored message, which its service retries by itself.
-    func noteRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
+    func recordRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
         log(delivery, "failed", error)
-        if !isRefusal, let delay = retrySchedule.rung(after: delivery.attempts) {
+        if !isRefusal, let delay = retrySchedule.delay(after: delivery.attempts) {
             health.workload(of: delivery.queue)?.recordFailure(
                 error, failures: delivery.attempts + 1, retryingIn: .milliseconds(delay.milliseconds))
         }
-        telemetry.retried(delivery.queue, attempt: delivery.attempts + 1, of: retrySchedule.rungs.count)
+        telemetry.retried(delivery.queue, attempt: delivery.attempts + 1, of: retrySchedule.delays.count)
     }
 
     private func log(_ delivery: Delivery, _ reason: String, _ error: String) {

@@ -6,7 +6,7 @@ extension Delivery {
     package var forOwnQueue: OutgoingMessage { OutgoingMessage(to: "", routingKey: queue, message: copy.fitting) }
 
     /// The message, addressed to the end of the queue that it came from.
-    var putBack: OutgoingMessage { starts > 0 ? quarantined(starts: starts) : forOwnQueue }
+    var requeue: OutgoingMessage { starts > 0 ? quarantined(starts: starts) : forOwnQueue }
 
     /// The message, republished to reset the broker's count of returns; for queues without a quarantine. A message that
     /// came through another exchange becomes a dead letter instead.

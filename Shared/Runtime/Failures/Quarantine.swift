@@ -78,7 +78,7 @@ extension Delivery {
     ///   - starts: how often its handling will have started then, the next time included. It is recorded before the
     ///     handling starts.
     ///   - delay: a delay before it.
-    func quarantined(starts: Int, after delay: RetryLadder.Rung? = nil) -> OutgoingMessage {
+    func quarantined(starts: Int, after delay: RetrySchedule.Delay? = nil) -> OutgoingMessage {
         var next = copy
         next.headers[FailureHeader.starts] = .int(Int64(starts))
         return OutgoingMessage(

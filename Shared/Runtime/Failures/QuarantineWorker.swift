@@ -165,10 +165,10 @@ struct QuarantineWorker: Service, CustomStringConvertible {
                 the consumer crashed, hung or lost its connection \(delivery.starts) times in quarantine, after \
                 \(Quarantine.maxReturns) returns to its queue
                 """
-            let verdict = Verdict.deadLetter(reason: DeadLetterReason.killedConsumer, detail: detail)
-            return service.consequences(of: verdict, for: delivery, replier)[0]
+            let disposition = Disposition.deadLetter(reason: DeadLetterReason.killedConsumer, detail: detail)
+            return service.consequences(of: disposition, for: delivery, replier)[0]
         }
-        let delay = service.retrySchedule.rungs[min(max(delivery.starts, 1), service.retrySchedule.rungs.count) - 1]
+        let delay = service.retrySchedule.delays[min(max(delivery.starts, 1), service.retrySchedule.delays.count) - 1]
         return delivery.quarantined(starts: delivery.starts + 1, after: delay)
     }
 
@@ -176,18 +176,18 @@ struct QuarantineWorker: Service, CustomStringConvertible {
     /// quarantine unchanged, and the start does not count.
     private func handle(_ deliveries: [Delivery], _ subscription: Subscription) async -> [OutgoingMessage] {
         do {
-            let verdicts = try await unlessStopped {
+            let dispositions = try await unlessStopped {
                 try await watchdog.time { try await service.handle(deliveries, by: subscription) }
             }
-            return zip(deliveries, verdicts).flatMap { service.consequences(of: $1, for: $0, replier) }
+            return zip(deliveries, dispositions).flatMap { service.consequences(of: $1, for: $0, replier) }
         } catch let unavailable as DependencyUnavailable {
             service.logger.warning("waiting for \(unavailable.name)", metadata: ["error": "\(unavailable.reason)"])
-            return deliveries.map { $0.quarantined(starts: $0.starts, after: service.retrySchedule.rungs[0]) }
+            return deliveries.map { $0.quarantined(starts: $0.starts, after: service.retrySchedule.delays[0]) }
         } catch is CancellationError {
-            return deliveries.map { $0.quarantined(starts: $0.starts, after: service.retrySchedule.rungs[0]) }
+            return deliveries.map { $0.quarantined(starts: $0.starts, after: service.retrySchedule.delays[0]) }
         } catch {
             if deliveries.count == 1 {
-                return service.consequences(of: Verdict(failure: error), for: deliveries[0], replier)
+                return service.consequences(of: Disposition(failure: error), for: deliveries[0], replier)
             }
             var messages: [OutgoingMessage] = []
             for delivery in deliveries { messages += await handle([delivery], subscription) }
@@ -198,8 +198,10 @@ struct QuarantineWorker: Service, CustomStringConvertible {
     /// Waits for `body`, but for at most 6 s after shutdown begins: a statement may hang, and the shutdown has a
     /// deadline.
     /// - Throws: what `body` throws; `CancellationError` on timeout.
-    private func unlessStopped(_ body: @escaping @Sendable () async throws -> [Verdict]) async throws -> [Verdict] {
-        let (results, feed) = AsyncStream<Result<[Verdict], any Error>>.makeStream()
+    private func unlessStopped(_ body: @escaping @Sendable () async throws -> [Disposition]) async throws
+        -> [Disposition]
+    {
+        let (results, feed) = AsyncStream<Result<[Disposition], any Error>>.makeStream()
         let timer = Task {
             try await gracefulShutdown()
             try await Task.sleep(for: .seconds(6))

@@ -5,9 +5,9 @@ extension Delivery {
     /// The message for its next attempt after `error`, or a dead letter after the last attempt.
     /// - Parameter forDays: whether to use the long retry schedule.
     func retried(
-        _ error: String, on retrySchedule: RetryLadder, by service: String, forDays: Bool = false
+        _ error: String, on retrySchedule: RetrySchedule, by service: String, forDays: Bool = false
     ) -> OutgoingMessage {
-        guard replay == nil, let delay = retrySchedule.rung(after: attempts, forDays: forDays) else {
+        guard replay == nil, let delay = retrySchedule.delay(after: attempts, forDays: forDays) else {
             return deadLetter(reason: DeadLetterReason.exhausted, detail: error, by: service)
         }
         return OutgoingMessage(to: delay.name, routingKey: queue, message: failed(error).fitting)
@@ -17,7 +17,7 @@ extension Delivery {
     ///
     /// The copy of a redelivered message would look like a new one, although an earlier consumer may have stored its
     /// effect without publishing the events. Only an attempt can record that, so such a message is given one, once.
-    func setAside(for delay: RetryLadder.Rung) -> OutgoingMessage {
+    func setAside(for delay: RetrySchedule.Delay) -> OutgoingMessage {
         let next = isRedelivered && attempts == 0 ? failed("delayed after a redelivery") : copy
         return OutgoingMessage(to: delay.name, routingKey: queue, message: next.fitting)
     }

@@ -8,8 +8,8 @@ package struct Handler: Sendable {
     package let route: Route
     let isForBatches: Bool
     let isDefault: Bool
-    /// Returns a verdict for each message, in order.
-    let handle: @Sendable ([Arrival], (any KnownLogins)?) async throws -> [Verdict]
+    /// Returns a disposition for each message, in order.
+    let handle: @Sendable ([Arrival], (any KnownLogins)?) async throws -> [Disposition]
 
     /// Handles one message at a time.
     /// - Parameters:
@@ -17,62 +17,62 @@ package struct Handler: Sendable {
     ///   - handle: may throw a ``CommandReply`` to refuse the message.
     package init<Message>(
         _ route: KeyPath<RouteTable, TypedRoute<Message>>, isDefault: Bool = false,
-        _ handle: @escaping @Sendable (Received<Message>) async throws -> Verdict
+        _ handle: @escaping @Sendable (Received<Message>) async throws -> Disposition
     ) {
         self.init(RouteTable.routes[keyPath: route], isDefault: isDefault, handle)
     }
 
     package init<Message>(
         _ route: TypedRoute<Message>, isDefault: Bool = false,
-        _ handle: @escaping @Sendable (Received<Message>) async throws -> Verdict
+        _ handle: @escaping @Sendable (Received<Message>) async throws -> Disposition
     ) {
         self.init(route, isForBatches: false, isDefault: isDefault) { batch in
-            var verdicts: [Verdict] = []
+            var dispositions: [Disposition] = []
             for received in batch {
                 do {
-                    verdicts.append(try await handle(received))
+                    dispositions.append(try await handle(received))
                 } catch let refusal as CommandReply {
-                    verdicts.append(route.route.refuse(received.delivery, refusal))
+                    dispositions.append(route.route.refuse(received.delivery, refusal))
                 } catch let error as CommandError {
-                    verdicts.append(route.route.refuse(received.delivery, error))
+                    dispositions.append(route.route.refuse(received.delivery, error))
                 }
             }
-            return verdicts
+            return dispositions
         }
     }
 
     /// Handles all messages of its kind in a batch together, before the batch's other messages.
     package init<Message>(
         batches route: KeyPath<RouteTable, TypedRoute<Message>>, isDefault: Bool = false,
-        _ handle: @escaping @Sendable ([Received<Message>]) async throws -> [Verdict]
+        _ handle: @escaping @Sendable ([Received<Message>]) async throws -> [Disposition]
     ) {
         self.init(RouteTable.routes[keyPath: route], isForBatches: true, isDefault: isDefault, handle)
     }
 
     private init<Message>(
         _ typed: TypedRoute<Message>, isForBatches: Bool, isDefault: Bool,
-        _ handle: @escaping @Sendable ([Received<Message>]) async throws -> [Verdict]
+        _ handle: @escaping @Sendable ([Received<Message>]) async throws -> [Disposition]
     ) {
         route = typed.route
         self.isForBatches = isForBatches
         self.isDefault = isDefault
         self.handle = { arrivals, logins in
             var valid: [Received<Message>] = []
-            let refusals = arrivals.map { arrival -> Verdict? in
+            let refusals = arrivals.map { arrival -> Disposition? in
                 switch typed.receive(arrival.delivery, publisher: arrival.publisher, logins: logins) {
                 case .valid(let received):
                     valid.append(received)
                     return nil
-                case .refused(let verdict):
-                    return verdict
+                case .refused(let disposition):
+                    return disposition
                 }
             }
-            var verdicts = valid.isEmpty ? [] : try await handle(valid)[...]
-            for index in verdicts.indices.prefix(valid.count) where !valid[index].ignored.isEmpty {
+            var dispositions = valid.isEmpty ? [] : try await handle(valid)[...]
+            for index in dispositions.indices.prefix(valid.count) where !valid[index].ignored.isEmpty {
                 IgnoredFields.count(valid[index].ignored, in: typed.route.key)
-                verdicts[index] = verdicts[index].ignoring(valid[index].ignored, in: typed.route.kind)
+                dispositions[index] = dispositions[index].ignoring(valid[index].ignored, in: typed.route.kind)
             }
-            return refusals.map { $0 ?? verdicts.popFirst() ?? .unhandled }
+            return refusals.map { $0 ?? dispositions.popFirst() ?? .unhandled }
         }
     }
 }

@@ -18,10 +18,10 @@ package enum IgnoredFields {
     }
 }
 
-extension Verdict {
-    /// The same verdict with `ignored` in a command's reply `{"ok": true}`, or in a query's answer. Such replies have
+extension Disposition {
+    /// The same disposition with `ignored` in a command's reply `{"ok": true}`, or in a query's answer. Such replies have
     /// many types, so their JSON is edited.
-    func ignoring(_ names: [String], in kind: Route.Kind) -> Verdict {
+    func ignoring(_ names: [String], in kind: Route.Kind) -> Disposition {
         guard !names.isEmpty, case .done(let messages, let replies) = self else { return self }
         return .done(messages, replies: replies.map { $0.ignoring(names, isAnswer: kind == .query) })
     }

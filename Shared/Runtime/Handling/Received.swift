@@ -14,14 +14,14 @@ package struct Received<Message: Sendable>: Sendable {
     /// Its body, unpacked.
     package internal(set) var contents: [UInt8] = []
 
-    /// The verdict that only sends a reply.
-    package func reply(_ body: some Encodable) -> Verdict { .done(replies: Reply.to(delivery, body)) }
+    /// The disposition that only sends a reply.
+    package func reply(_ body: some Encodable) -> Disposition { .done(replies: Reply.to(delivery, body)) }
 
     /// The same for a reply that is already encoded.
-    package func reply(json: [UInt8]) -> Verdict { .done(replies: Reply.to(delivery, json: json)) }
+    package func reply(json: [UInt8]) -> Disposition { .done(replies: Reply.to(delivery, json: json)) }
 
     /// The same, with `not_found` for nil.
-    package func reply(ifFound body: (some Encodable)?) -> Verdict {
+    package func reply(ifFound body: (some Encodable)?) -> Disposition {
         body.map { reply($0) } ?? reply(CommandReply.failed(.notFound, "nothing matches the query"))
     }
 }

@@ -25,7 +25,7 @@ extension Subscription {
     package init<Message>(
         each queue: String, reading read: @escaping @Sendable (Delivery) throws -> Message,
         batchLimit: Int = 256, workers: Int = 2, thread: HandlerThread = .own,
-        handle: @escaping @Sendable (ReceivedEvent<Message>) async throws -> Verdict
+        handle: @escaping @Sendable (ReceivedEvent<Message>) async throws -> Disposition
     ) {
         self.init(each: queue, batchLimit: batchLimit, workers: workers, thread: thread) { delivery in
             try await handle(ReceivedEvent(read(delivery), delivery))
@@ -35,27 +35,27 @@ extension Subscription {
     /// Handles the readable events of a batch together. The other parameters are those of the first initializer.
     /// - Parameters:
     ///   - read: decodes an event. If it throws ``Unreadable``, the event becomes a dead letter.
-    ///   - handle: gets at least one event, and returns a verdict for each, in order.
+    ///   - handle: gets at least one event, and returns a disposition for each, in order.
     package init<Message>(
         batches queue: String, reading read: @escaping @Sendable (Delivery) throws -> Message,
         batchLimit: Int = 256, workers: Int = 2, rest: Duration = .zero, thread: HandlerThread = .own,
         begin: (@Sendable () async -> Void)? = nil,
-        handle: @escaping @Sendable ([ReceivedEvent<Message>]) async throws -> [Verdict]
+        handle: @escaping @Sendable ([ReceivedEvent<Message>]) async throws -> [Disposition]
     ) {
         self.init(queue, batchLimit: batchLimit, workers: workers, rest: rest, thread: thread, begin: begin) { batch in
             var events: [ReceivedEvent<Message>] = []
             events.reserveCapacity(batch.count)
-            let failures = batch.map { delivery -> Verdict? in
+            let failures = batch.map { delivery -> Disposition? in
                 do {
                     events.append(ReceivedEvent(try read(delivery), delivery))
                     return nil
                 } catch {
-                    return Verdict(failure: error)
+                    return Disposition(failure: error)
                 }
             }
-            let verdicts = events.isEmpty ? [] : try await handle(events)
-            if events.count == batch.count { return verdicts }
-            var remaining = verdicts[...]
+            let dispositions = events.isEmpty ? [] : try await handle(events)
+            if events.count == batch.count { return dispositions }
+            var remaining = dispositions[...]
             return failures.map { $0 ?? remaining.popFirst() ?? .unhandled }
         }
     }

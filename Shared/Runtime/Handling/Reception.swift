@@ -3,7 +3,7 @@ import CarameloContract
 /// What becomes of a command or query before its handler gets it.
 package enum Reception<Message: Sendable>: Sendable {
     case valid(Received<Message>)
-    case refused(Verdict)
+    case refused(Disposition)
 }
 
 extension TypedRoute {
@@ -53,12 +53,12 @@ extension TypedRoute {
 private let emptyObject = Array("{}".utf8)
 
 extension Route {
-    func refuse(_ delivery: Delivery, _ refusal: CommandReply) -> Verdict {
+    func refuse(_ delivery: Delivery, _ refusal: CommandReply) -> Disposition {
         kind == .command ? .answer(delivery, refusal) : .done(replies: Reply.to(delivery, refusal))
     }
 
     /// A command that can't be read becomes a dead letter, even if its sender gets a reply.
-    func refuse(_ delivery: Delivery, _ error: CommandError) -> Verdict {
+    func refuse(_ delivery: Delivery, _ error: CommandError) -> Disposition {
         guard kind == .command, case .unreadable(let why) = error else { return refuse(delivery, error.reply) }
         return .deadLetter(reason: why.reason.rawValue, detail: why.detail, replies: Reply.to(delivery, error.reply))
     }

@@ -8,31 +8,31 @@ struct Router: Sendable {
     let storedKeys: Set<String>
     let logins: (any KnownLogins)?
 
-    /// Returns a verdict for each message, in order.
-    func handle(_ batch: [Delivery]) async throws -> [Verdict] {
+    /// Returns a disposition for each message, in order.
+    func handle(_ batch: [Delivery]) async throws -> [Disposition] {
         if store != nil || handlers.contains(where: { $0.route.kind == .command }) { try await logins?.note(batch) }
         let areStored = batch.map(isStored)
         let matches = zip(batch, areStored).map { $1 ? nil : match($0) }
-        var verdicts = [Verdict?](repeating: nil, count: batch.count)
+        var dispositions = [Disposition?](repeating: nil, count: batch.count)
         for (number, handler) in handlers.enumerated() where handler.isForBatches {
             let places = batch.indices.filter { matches[$0]?.handler == number }
             let results = try await handler.handle(places.map { (batch[$0], matches[$0]?.publisher) }, logins)
-            for (place, verdict) in zip(places, results) { verdicts[place] = verdict }
+            for (place, disposition) in zip(places, results) { dispositions[place] = disposition }
         }
-        for (place, delivery) in batch.enumerated() where verdicts[place] == nil && !areStored[place] {
+        for (place, delivery) in batch.enumerated() where dispositions[place] == nil && !areStored[place] {
             guard let match = matches[place] else {
-                verdicts[place] = .unknown(delivery)
+                dispositions[place] = .unknown(delivery)
                 continue
             }
-            verdicts[place] = try await handlers[match.handler].handle([(delivery, match.publisher)], logins).first
+            dispositions[place] = try await handlers[match.handler].handle([(delivery, match.publisher)], logins).first
         }
         let places = batch.indices.filter { areStored[$0] }
         if let store, !places.isEmpty {
-            for (place, verdict) in zip(places, try await store.append(places.map { batch[$0] })) {
-                verdicts[place] = verdict
+            for (place, disposition) in zip(places, try await store.append(places.map { batch[$0] })) {
+                dispositions[place] = disposition
             }
         }
-        return verdicts.map { $0 ?? .unhandled }
+        return dispositions.map { $0 ?? .unhandled }
     }
 
     private func isStored(_ delivery: Delivery) -> Bool {

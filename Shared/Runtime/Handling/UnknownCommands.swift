@@ -5,12 +5,12 @@ import Logging
 // During an upgrade, a queue can hold commands that only the newer replicas know. An older replica leaves such a
 // command to them for a limited time. So a new kind of command does not need a new queue.
 
-extension RetryLadder {
+extension RetrySchedule {
     /// How long an unknown command waits for a newer replica: 10 minutes, or 1 minute with `FAST_RETRY`.
-    package var unknownCommandMilliseconds: Int { rungs[rungs.count - 1].milliseconds }
+    package var unknownCommandMilliseconds: Int { delays[delays.count - 1].milliseconds }
 
     /// The delay before an unknown command is delivered again.
-    package var unknownCommandDelay: Rung { rungs[1] }
+    package var unknownCommandDelay: Delay { delays[1] }
 }
 
 extension Delivery {
@@ -25,7 +25,7 @@ extension Delivery {
     ///
     /// Only the first delay counts as a failed attempt. That records the start of the wait, and tells the newer replica
     /// that the command may have been handled before.
-    func deferredAsUnknown(on schedule: RetryLadder, logger: Logger, now: Timestamp = .now) -> Verdict {
+    func deferredAsUnknown(on schedule: RetrySchedule, logger: Logger, now: Timestamp = .now) -> Disposition {
         let isWaiting = isFromOurselves && message.headers[FailureHeader.lastError]?.text == Self.unknownError
         let since = isWaiting ? message.headers[FailureHeader.failedAt]?.text.flatMap { Timestamp($0) } : nil
         let waited = abs(now.milliseconds - (since ?? now).milliseconds)

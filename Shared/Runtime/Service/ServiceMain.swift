@@ -17,7 +17,7 @@ package struct ServiceContext: Sendable {
     package let telemetry = Telemetry()
     package let health: Health
     /// The delays of retries.
-    package let retrySchedule: RetryLadder
+    package let retrySchedule: RetrySchedule
     /// What is declared at the broker.
     package let topology: TopologyDeclaration
     /// Whether this process only handles quarantined messages, as a child of the service's main process.
@@ -36,12 +36,12 @@ package struct ServiceContext: Sendable {
         self.name = name
         self.settings = settings
         self.registry = registry
-        retrySchedule = RetryLadder(fast: settings.fastRetry)
+        retrySchedule = RetrySchedule(fast: settings.fastRetry)
         logger = Logger(label: name)
         let missing = MissingParts(service: name, logger: logger)
         health = Health(missing: missing, logger: logger)
         topology = TopologyDeclaration(
-            Topology(ladder: retrySchedule, isOperators: settings.checksTopology), missing: missing)
+            Topology(retrySchedule: retrySchedule, isOperators: settings.checksTopology), missing: missing)
         // The main process has logged this already.
         for wrong in tracing.ignored where !QuarantineWorker.isThisProcess {
             logger.warning("invalid tracing setting", metadata: ["setting": "\(wrong)"])
@@ -145,12 +145,12 @@ package func runService(
         } catch {
             // Only the operations port can fail: the consumers don't throw.
             let isPort = [EADDRINUSE, EACCES].contains((error as? IOError)?.errnoCode)
-            throw WrongSetting(isPort ? "HTTP_PORT" : "HTTP_HOST", "can't listen on this address: \(error)")
+            throw ConfigurationError(isPort ? "HTTP_PORT" : "HTTP_HOST", "can't listen on this address: \(error)")
         }
         context.logger.info("stopped")
         // Use `_exit`, here and elsewhere: `exit` runs the libraries' clean-up while other threads still use them.
         _exit(0)
-    } catch let wrong as WrongSetting {
+    } catch let wrong as ConfigurationError {
         complain("\(name): \(wrong)")
         _exit(78)
     } catch {

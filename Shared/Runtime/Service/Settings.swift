@@ -6,7 +6,7 @@ import Glibc
 import Logging
 
 /// A setting that can't be used; ends the service with exit status 78.
-package struct WrongSetting: Error, CustomStringConvertible {
+package struct ConfigurationError: Error, CustomStringConvertible {
     /// The environment variable.
     package let variable: String
     package let problem: String
@@ -49,23 +49,25 @@ package struct Settings: Sendable {
     /// - Parameters:
     ///   - defaultPort: the operations port where `HTTP_PORT` is not set.
     ///   - environment: the value of a variable; by default the process's.
-    /// - Throws: ``WrongSetting`` for the first that can't be used.
+    /// - Throws: ``ConfigurationError`` for the first that can't be used.
     package init(
         defaultPort: Int = 0,
         environment: @escaping @Sendable (String) -> String? = { name in getenv(name).map { String(cString: $0) } }
-    ) throws(WrongSetting) {
+    ) throws(ConfigurationError) {
         self.environment = environment
         let url = Self.read(environment, "AMQP_URL") ?? "amqp://guest:guest@127.0.0.1:5672/"
         do { files = try TLSFiles { Self.read(environment, $0) } } catch {
-            throw WrongSetting(error.variable, error.problem)
+            throw ConfigurationError(error.variable, error.problem)
         }
-        do { broker = try AMQPAddress.list(url, files: files) } catch { throw WrongSetting("AMQP_URL", "\(error)") }
+        do { broker = try AMQPAddress.list(url, files: files) } catch {
+            throw ConfigurationError("AMQP_URL", "\(error)")
+        }
         httpHost = Self.read(environment, "HTTP_HOST") ?? "127.0.0.1"
         httpPort = try Self.integer(Self.read(environment, "HTTP_PORT"), "HTTP_PORT", defaultPort, 0...65535)
         let level = Self.read(environment, "LOG_LEVEL") ?? "info"
         guard let logLevel = Logger.Level(rawValue: level.lowercased()) else {
             let known = Logger.Level.allCases.map(\.rawValue).joined(separator: ", ")
-            throw WrongSetting("LOG_LEVEL", "'\(level)' is not one of \(known)")
+            throw ConfigurationError("LOG_LEVEL", "'\(level)' is not one of \(known)")
         }
         self.logLevel = logLevel
         logsJSON = try Self.choice(environment, "LOG_FORMAT", ["text", "json"]) == 1
@@ -73,7 +75,8 @@ package struct Settings: Sendable {
         checksTopology = try Self.choice(environment, "AMQP_TOPOLOGY", ["declare", "check"]) == 1
         let code = Self.read(environment, Currency.variable) ?? Currency.cop.code
         guard let currency = Currency(code) else {
-            throw WrongSetting(Currency.variable, "'\(code)' is not an ISO 4217 code with two decimals, such as EUR")
+            throw ConfigurationError(
+                Currency.variable, "'\(code)' is not an ISO 4217 code with two decimals, such as EUR")
         }
         self.currency = currency
     }
@@ -84,34 +87,34 @@ package struct Settings: Sendable {
     }
 
     /// The integer of a variable, or its default where it is not set or empty.
-    /// - Throws: ``WrongSetting`` if it is not an integer within `range`.
+    /// - Throws: ``ConfigurationError`` if it is not an integer within `range`.
     package func integer(
         _ variable: String, default standard: Int, in range: ClosedRange<Int>
-    ) throws(WrongSetting) -> Int {
+    ) throws(ConfigurationError) -> Int {
         try Self.integer(Self.read(environment, variable), variable, standard, range)
     }
 
     /// The time within which the broker requeues the messages of a lost node's consumers: `BROKER_FAILOVER_SECONDS`.
     /// By default RabbitMQ gives up a node after at most 75 s, and version 4.3 then waits for another 60 s.
-    package func brokerFailoverTime() throws(WrongSetting) -> Duration {
+    package func brokerFailoverTime() throws(ConfigurationError) -> Duration {
         .seconds(try integer("BROKER_FAILOVER_SECONDS", default: 150, in: 30...3_600))
     }
 
     /// Whether a variable is `1` rather than `0`; its default where it is not set or empty.
-    /// - Throws: ``WrongSetting`` if it is neither.
-    package func flag(_ variable: String, default standard: Bool) throws(WrongSetting) -> Bool {
+    /// - Throws: ``ConfigurationError`` if it is neither.
+    package func flag(_ variable: String, default standard: Bool) throws(ConfigurationError) -> Bool {
         guard Self.read(environment, variable) != nil else { return standard }
         return try Self.choice(environment, variable, ["0", "1"]) == 1
     }
 
     /// The time zone that `REPORT_TIME_ZONE` names, or the default zone.
     /// - Parameter override: a variable that takes precedence if it is set.
-    /// - Throws: ``WrongSetting`` if the system doesn't know the zone.
-    package func localClock(overriddenBy override: String? = nil) throws(WrongSetting) -> LocalClock {
+    /// - Throws: ``ConfigurationError`` if the system doesn't know the zone.
+    package func localClock(overriddenBy override: String? = nil) throws(ConfigurationError) -> LocalClock {
         var variable = LocalClock.variable
         var name = LocalClock.configuredName { Self.read(environment, $0) }
         if let override, let value = Self.read(environment, override) { (variable, name) = (override, value) }
-        do { return try LocalClock(timeZone: name) } catch { throw WrongSetting(variable, "\(error)") }
+        do { return try LocalClock(timeZone: name) } catch { throw ConfigurationError(variable, "\(error)") }
     }
 
     /// The settings of a service as its `--help` shows them.
@@ -161,10 +164,10 @@ package struct Settings: Sendable {
 
     private static func integer(
         _ text: String?, _ variable: String, _ standard: Int, _ range: ClosedRange<Int>
-    ) throws(WrongSetting) -> Int {
+    ) throws(ConfigurationError) -> Int {
         guard let text else { return standard }
         guard !text.hasPrefix("+"), let value = Int(text), range.contains(value) else {
-            throw WrongSetting(
+            throw ConfigurationError(
                 variable, "'\(text)' is not an integer from \(range.lowerBound) to \(range.upperBound)")
         }
         return value
@@ -172,10 +175,10 @@ package struct Settings: Sendable {
 
     private static func choice(
         _ environment: (String) -> String?, _ variable: String, _ choices: [String]
-    ) throws(WrongSetting) -> Int {
+    ) throws(ConfigurationError) -> Int {
         guard let text = read(environment, variable) else { return 0 }
         guard let index = choices.firstIndex(of: text) else {
-            throw WrongSetting(variable, "'\(text)' is neither \(choices.joined(separator: " nor "))")
+            throw ConfigurationError(variable, "'\(text)' is neither \(choices.joined(separator: " nor "))")
         }
         return index
     }

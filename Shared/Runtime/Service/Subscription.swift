@@ -33,7 +33,7 @@ package struct Subscription: Sendable {
     let isQuery: Bool
     /// Whether the replica reads a backlog of queries ahead, and serves their publishers in turn. It does not if the
     /// queue also has commands, or if the subscription prefetches nothing.
-    let takesTurns: Bool
+    let usesFairQueuing: Bool
     /// Called on the handler's thread before the first message.
     let begin: (@Sendable () async -> Void)?
     /// Set if one replica at a time consumes the queue: see ``SingleConsumer``.
@@ -42,8 +42,8 @@ package struct Subscription: Sendable {
     var needsDependency = true
     /// Whether a message that fails repeatedly counts as a stall of the queue.
     package var failuresAreStalls = true
-    /// Returns a verdict for each message of a batch, in order.
-    package let handle: @Sendable ([Delivery]) async throws -> [Verdict]
+    /// Returns a disposition for each message of a batch, in order.
+    package let handle: @Sendable ([Delivery]) async throws -> [Disposition]
 
     /// The replies of a batch are sent together, so each query waits for the other queries in its batch.
     private static let maxQueryBatch = 32
@@ -60,12 +60,12 @@ package struct Subscription: Sendable {
     ///     messages than for one. It does not apply after a full batch.
     ///   - thread: where the handler runs.
     ///   - begin: called on that thread before the first message, to open what the handler needs.
-    ///   - handle: returns a verdict for each message, in order. It throws ``DependencyUnavailable`` while a dependency
+    ///   - handle: returns a disposition for each message, in order. It throws ``DependencyUnavailable`` while a dependency
     ///     is unavailable. After any other error the messages are handled one by one.
     package init(
         _ queue: String, batchLimit: Int = 256, workers: Int = 2, prefetch: Int? = nil,
         rest: Duration = .zero, thread: HandlerThread = .own, begin: (@Sendable () async -> Void)? = nil,
-        handle: @escaping @Sendable ([Delivery]) async throws -> [Verdict]
+        handle: @escaping @Sendable ([Delivery]) async throws -> [Disposition]
     ) {
         self.queue = queue
         self.rest = rest
@@ -81,8 +81,8 @@ package struct Subscription: Sendable {
         self.prefetch = isQuery ? minPrefetch : most
         self.workers = workers
         let hasCommands = RouteTable.all.contains { $0.kind == .command && $0.leads(to: queue) }
-        takesTurns = isQuery && !hasCommands && minPrefetch > workers
-        self.batchLimit = takesTurns ? min(batchLimit, Self.maxQueryBatch) : batchLimit
+        usesFairQueuing = isQuery && !hasCommands && minPrefetch > workers
+        self.batchLimit = usesFairQueuing ? min(batchLimit, Self.maxQueryBatch) : batchLimit
     }
 
     /// Handles messages one after the other, without decoding them.
@@ -91,24 +91,24 @@ package struct Subscription: Sendable {
     ///   - workers: how many batches are in work at a time.
     ///   - prefetch: as above.
     ///   - thread: where the handler works.
-    ///   - handle: returns the verdict. It may throw ``Unreadable``, and other errors as above.
+    ///   - handle: returns the disposition. It may throw ``Unreadable``, and other errors as above.
     package init(
         each queue: String, batchLimit: Int = 256, workers: Int = 2, prefetch: Int? = nil,
         thread: HandlerThread = .own,
-        handle: @escaping @Sendable (Delivery) async throws -> Verdict
+        handle: @escaping @Sendable (Delivery) async throws -> Disposition
     ) {
         self.init(
             queue, batchLimit: batchLimit, workers: workers, prefetch: prefetch, thread: thread
         ) { batch in
-            var verdicts: [Verdict] = []
+            var dispositions: [Disposition] = []
             for delivery in batch {
                 do {
-                    verdicts.append(try await handle(delivery))
+                    dispositions.append(try await handle(delivery))
                 } catch let error as Unreadable {
-                    verdicts.append(Verdict(failure: error))
+                    dispositions.append(Disposition(failure: error))
                 }
             }
-            return verdicts
+            return dispositions
         }
     }
 }

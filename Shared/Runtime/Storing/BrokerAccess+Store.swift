@@ -5,12 +5,14 @@ extension BrokerAccess: StoreBroker {
     /// How long ``flush(_:)`` waits. Its caller tries again.
     private static let flushTimeout = Duration.milliseconds(300)
 
-    package func conclude(_ verdicts: [(Delivery, Verdict)], from source: String) async throws(CancellationError) {
-        var trace = service.tracer.map { BatchTrace(verdicts.map(\.0), from: source, $0) }
+    package func conclude(_ dispositions: [(Delivery, Disposition)], from source: String)
+        async throws(CancellationError)
+    {
+        var trace = service.tracer.map { BatchTrace(dispositions.map(\.0), from: source, $0) }
         var messages: [OutgoingMessage] = []
-        for (index, (delivery, verdict)) in verdicts.enumerated() {
-            let next = service.consequences(of: verdict, for: delivery, replier)
-            messages += trace?.conclude(index, verdict, next) ?? next
+        for (index, (delivery, disposition)) in dispositions.enumerated() {
+            let next = service.consequences(of: disposition, for: delivery, replier)
+            messages += trace?.conclude(index, disposition, next) ?? next
         }
         try await publish(messages)
         trace?.confirm()
@@ -19,8 +21,8 @@ extension BrokerAccess: StoreBroker {
 
     package func watching<T>(_ handler: () async throws -> T) async rethrows -> T { try await watchdog.time(handler) }
 
-    package func noteRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
-        service.noteRetry(of: delivery, after: error, isRefusal: isRefusal)
+    package func recordRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
+        service.recordRetry(of: delivery, after: error, isRefusal: isRefusal)
     }
 
     package func consumerID(of queue: String) -> String? { consumer(of: queue)?.buffer.consumerID }

@@ -5,23 +5,23 @@ package protocol MessageStore: Sendable {
     var keys: Set<String> { get }
 
     /// Stores messages of one queue in their order.
-    /// - Returns: a verdict for each; ``Verdict/stored`` unless it is refused.
-    func append(_ batch: [Delivery]) async throws -> [Verdict]
+    /// - Returns: a disposition for each; ``Disposition/stored`` unless it is refused.
+    func append(_ batch: [Delivery]) async throws -> [Disposition]
 }
 
 /// What the handler of stored messages may do with the broker.
 package protocol StoreBroker: Sendable {
-    /// Does what the verdicts say, as a consumer would, and returns when the broker has confirmed it all.
+    /// Does what the dispositions say, as a consumer would, and returns when the broker has confirmed it all.
     /// - Parameter source: the store's name in traces.
     /// - Throws: `CancellationError` when the service stops meanwhile.
-    func conclude(_ verdicts: [(Delivery, Verdict)], from source: String) async throws(CancellationError)
+    func conclude(_ dispositions: [(Delivery, Disposition)], from source: String) async throws(CancellationError)
 
     /// Runs a handler. If that hangs, the process ends.
     func watching<T>(_ handler: () async throws -> T) async rethrows -> T
 
     /// Logs and counts a failed attempt.
     /// - Parameter isRefusal: whether the sender has caused the failure, which then does not affect health.
-    func noteRetry(of delivery: Delivery, after error: String, isRefusal: Bool)
+    func recordRetry(of delivery: Delivery, after error: String, isRefusal: Bool)
 
     /// Identifies this process's consumer of a queue, if it has one. No id is used again after its consumer has stopped.
     func consumerID(of queue: String) -> String?

@@ -33,17 +33,18 @@ struct BatchTrace {
     /// The messages with their spans.
     var deliveries: [Delivery] { processing.map(\.delivery) }
 
-    /// Records the verdict on the message at `index`.
+    /// Records the disposition on the message at `index`.
     /// - Returns: the messages to publish for it, each with a span.
-    mutating func conclude(_ index: Int, _ verdict: Verdict, _ messages: [OutgoingMessage]) -> [OutgoingMessage] {
+    mutating func conclude(_ index: Int, _ disposition: Disposition, _ messages: [OutgoingMessage]) -> [OutgoingMessage]
+    {
         let span = processing[index].span
         guard span.isRecording else { return messages }
-        switch verdict {
+        switch disposition {
         case .done: return messages.map { published($0, because: span) }
         // The original message, which keeps its publisher's context.
-        case .putBack, .setAside: break
+        case .requeue, .setAside: break
         case .stored: break
-        case .tryLater(let error), .tryForDays(let error): span.setStatus(SpanStatus(code: .error, message: error))
+        case .retry(let error), .retryForDays(let error): span.setStatus(SpanStatus(code: .error, message: error))
         case .deadLetter(let reason, let detail, _):
             span.setStatus(SpanStatus(code: .error, message: "\(reason): \(detail)"))
         }

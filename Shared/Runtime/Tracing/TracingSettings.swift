@@ -7,7 +7,7 @@ struct TracingSettings {
     /// Attributes of this process, `service.name` among them.
     let resource: [(String, String)]
     /// The ignored values, with reasons.
-    let ignored: [WrongSetting]
+    let ignored: [ConfigurationError]
 
     /// - Parameters:
     ///   - settings: the source of the variables.

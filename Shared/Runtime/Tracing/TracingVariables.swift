@@ -5,12 +5,12 @@ import CarameloContract
 struct TracingVariables {
     private let settings: Settings
     /// The ignored values, with reasons.
-    private(set) var ignored: [WrongSetting] = []
+    private(set) var ignored: [ConfigurationError] = []
 
     init(_ settings: Settings) { self.settings = settings }
 
     private mutating func ignore(_ variable: String, _ problem: String) {
-        ignored.append(WrongSetting(variable, problem + "; it is ignored"))
+        ignored.append(ConfigurationError(variable, problem + "; it is ignored"))
     }
 
     /// One of `choices`; the first if the variable is unset or has another value.

@@ -41,9 +41,9 @@ struct BrokerUsers: Sendable {
 
     /// The retry queues of `FAST_RETRY=1`, by the names of the normal ones.
     private static let fast = Dictionary(
-        uniqueKeysWithValues: zip(RetryLadder(fast: false).rungs.map(\.name), RetryLadder(fast: true).rungs))
+        uniqueKeysWithValues: zip(RetrySchedule(fast: false).delays.map(\.name), RetrySchedule(fast: true).delays))
 
-    private func moved(_ item: [String: Any], _ delays: [String: RetryLadder.Rung]) -> [String: Any] {
+    private func moved(_ item: [String: Any], _ delays: [String: RetrySchedule.Delay]) -> [String: Any] {
         var item = item
         if item["vhost"] != nil { item["vhost"] = vhost }
         if let user = item["user"] as? String { item["user"] = name(user) }

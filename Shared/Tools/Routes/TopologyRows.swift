@@ -60,6 +60,6 @@ struct RetryRow: Encodable {
     let fast: Bool
 
     static func rows(fast: Bool) -> [Self] {
-        RetryLadder(fast: fast).rungs.map { Self(queue: $0.name, milliseconds: $0.milliseconds, fast: fast) }
+        RetrySchedule(fast: fast).delays.map { Self(queue: $0.name, milliseconds: $0.milliseconds, fast: fast) }
     }
 }

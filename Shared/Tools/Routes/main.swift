@@ -11,7 +11,7 @@ switch CommandLine.arguments.dropFirst() {
 case [], ["routes"]:
     print(jsonArray(RouteTable.all.map(RouteRow.init)))
 case ["topology"]:
-    let topology = Topology(ladder: RetryLadder(fast: false))
+    let topology = Topology(retrySchedule: RetrySchedule(fast: false))
     print(
         """
         {"exchanges": \(jsonArray(topology.exchanges.map(ExchangeRow.init))),

@@ -30,12 +30,12 @@ struct BatchTests {
     }
 
     /// Handles messages in batches of a size.
-    private func handle(_ messages: [SampleMessage], by size: Int, in intake: Intake) async throws -> [Verdict] {
-        var verdicts: [Verdict] = []
+    private func handle(_ messages: [SampleMessage], by size: Int, in intake: Intake) async throws -> [Disposition] {
+        var dispositions: [Disposition] = []
         for start in stride(from: 0, to: messages.count, by: size) {
-            verdicts += try await intake.handle(Array(messages[start...].prefix(size)))
+            dispositions += try await intake.handle(Array(messages[start...].prefix(size)))
         }
-        return verdicts
+        return dispositions
     }
 
     /// Checks which bookings meet a condition.
@@ -55,13 +55,13 @@ struct BatchTests {
                 group("w", request("w3"), request("w2"), request("w1")),
                 group("v", request("v1"), request("v2")),
             ]
-            let verdicts = try await handle(groups, by: batchSize, in: intake)
+            let dispositions = try await handle(groups, by: batchSize, in: intake)
             try await expect("v1 v2 x1 x2 z1 z2", where: "status = 'pending'", in: intake)
             try await expect("w2 w3 y1 y2", where: "reason = 'group'", in: intake)
             try await expect("w1", where: "reason = 'flight_full'", in: intake)
             #expect(try await intake.seatsTaken("A") == 6)
-            #expect(try verdicts[3].answer(as: GroupAnswer.self).bookings.map(\.requestID) == ["w3", "w2", "w1"])
-            let answer = try await intake.price(verdicts[0])[0].answer(as: GroupAnswer.self)
+            #expect(try dispositions[3].answer(as: GroupAnswer.self).bookings.map(\.requestID) == ["w3", "w2", "w1"])
+            let answer = try await intake.price(dispositions[0])[0].answer(as: GroupAnswer.self)
             #expect(answer.bookings.map(\.requestID) == ["z2", "z1"])
             let transactions = try await intake.stored("SELECT count(DISTINCT xmin::text) FROM groups")
             #expect(transactions == (groups.count + batchSize - 1) / batchSize)
@@ -81,10 +81,10 @@ struct BatchTests {
                 group("e", request("e1"), request("e1")),
                 group("e", request("e1"), request("e2")),
             ]
-            let verdicts = try await handle(groups, by: batchSize, in: intake)
-            #expect(verdicts.map(\.messages.count) == [2, 0, 2, 0, 0, 0, 2])
+            let dispositions = try await handle(groups, by: batchSize, in: intake)
+            #expect(dispositions.map(\.messages.count) == [2, 0, 2, 0, 0, 0, 2])
             for place in [1, 4, 5] {
-                #expect(try verdicts[place].answer(as: CommandReply.self).code == .requestIDReused)
+                #expect(try dispositions[place].answer(as: CommandReply.self).code == .requestIDReused)
             }
             try await expect("a1 a2 b1 c1 e1 e2", where: "true", in: intake)
             try await expect("b1 c1", where: "group_id = 'c'", in: intake)
@@ -114,7 +114,7 @@ struct BatchTests {
             try await intake.schedule("A", seats: 4)
             try await intake.schedule("B", at: "2100-02-02T00:00:00Z", seats: 1)
             let booked = [group("g", request("a"), request("b")), group("h", request("c"), request("d", on: "B"))]
-            for verdict in try await intake.handle(booked) { try await intake.price(verdict) }
+            for disposition in try await intake.handle(booked) { try await intake.price(disposition) }
             let rename = change("c", #""passenger_name": "One", "revision": 2"#)
             let steps: [(command: SampleMessage, reply: CommandReply?, code: CommandReply.Code?)] = [
                 (change("a", #""flight_id": "B""#), nil, .flightFull),
@@ -134,12 +134,12 @@ struct BatchTests {
             for start in stride(from: 0, to: steps.count, by: batchSize) {
                 let batch = steps[start...].prefix(batchSize)
                 try await intake.deliver(batch.map(\.command))
-                let verdicts = try await intake.executeInbox().map(\.verdict)
-                #expect(verdicts.count == batch.count)
-                for (step, verdict) in zip(batch, verdicts) {
-                    let reply = try verdict.answer(as: CommandReply.self)
+                let dispositions = try await intake.executeInbox().map(\.disposition)
+                #expect(dispositions.count == batch.count)
+                for (step, disposition) in zip(batch, dispositions) {
+                    let reply = try disposition.answer(as: CommandReply.self)
                     #expect(reply.code == step.code && (step.reply == nil || reply == step.reply))
-                    events += try verdict.messages.bodies("booking.changed", as: BookingChanged.self)
+                    events += try disposition.messages.bodies("booking.changed", as: BookingChanged.self)
                 }
             }
             let told = events.map { "\($0.change) \($0.booking.passengerName ?? "") \($0.booking.flightID ?? "")" }
@@ -156,11 +156,11 @@ struct BatchTests {
     func backlog() async throws {
         try await Intake.with { intake in
             let requests = (0..<50).map { _ in SampleRequest() }
-            for verdict in try await intake.handle(requests.map(\.message)) { try await intake.price(verdict) }
+            for disposition in try await intake.handle(requests.map(\.message)) { try await intake.price(disposition) }
             let commands = (0..<600).map { requests[$0 % 50].renaming("Name \($0)") }
             try await intake.deliver(commands)
             try await intake.executeInbox(InboxBroker(isPublishing: false))
-            let messages = try await intake.executeInbox().flatMap(\.verdict.messages)
+            let messages = try await intake.executeInbox().flatMap(\.disposition.messages)
             let events = try messages.bodies("booking.changed", as: BookingChanged.self)
             #expect(events.map(\.booking.passengerName) == (0..<600).map { "Name \($0)" })
             #expect(events.map(\.change) == (0..<600).map { $0 / 50 + 1 })

@@ -21,8 +21,8 @@ struct CancellationHandlerTests {
             #expect(try await intake.handle(rejected.cancellation).answer().code == .notConfirmed)
             var unasked = rejected.cancellation
             unasked.message.replyTo = nil
-            let verdict = try await intake.handle(unasked)
-            #expect(!verdict.isStored && verdict.deadLetterReason == nil)
+            let disposition = try await intake.handle(unasked)
+            #expect(!disposition.isStored && disposition.deadLetterReason == nil)
         }
     }
 
@@ -33,10 +33,10 @@ struct CancellationHandlerTests {
             batch[1].message.replyTo = nil
             #expect(try await intake.handle(batch).allSatisfy(\.isStored))
             try await intake.ageInbox()
-            let verdicts = try await intake.executeInbox().map(\.verdict)
-            try #require(verdicts.count == 2)
-            #expect(try verdicts[0].answer().code == .notFound)
-            #expect(verdicts[1].deadLetterReason == "not_found")
+            let dispositions = try await intake.executeInbox().map(\.disposition)
+            try #require(dispositions.count == 2)
+            #expect(try dispositions[0].answer().code == .notFound)
+            #expect(dispositions[1].deadLetterReason == "not_found")
         }
     }
 
@@ -85,12 +85,13 @@ struct CancellationHandlerTests {
                 }
                 while !waiting.isEmpty {
                     var message = waiting.removeFirst()
-                    let verdict = try await intake.deliver([message])[0]
-                    let messages = try await verdict.messages + intake.executeInbox().flatMap(\.verdict.messages)
+                    let disposition = try await intake.deliver([message])[0]
+                    let messages =
+                        try await disposition.messages + intake.executeInbox().flatMap(\.disposition.messages)
                     for sent in messages where sent.exchange == Exchange.bookingNotifications {
                         bodies[sent.message.messageID, default: []].insert(sent.message.body)
                     }
-                    guard verdict.isRetry else { continue }
+                    guard disposition.isRetry else { continue }
                     message.attempts += 1
                     try #require(message.attempts < 3, "\(order)")
                     waiting.append(message)

@@ -38,7 +38,7 @@ struct CatalogTests {
         ])
     func revisions(key: String, fields: String) async throws {
         try await Intake.with { intake in
-            func send(_ value: Int, revision: Int, replyTo: String? = nil) async throws -> Verdict {
+            func send(_ value: Int, revision: Int, replyTo: String? = nil) async throws -> Disposition {
                 let body = #"{"destination": "Cali", \#(fields): \#(value), "revision": \#(revision)}"#
                 var command = SampleMessage(key, body)
                 command.message.replyTo = replyTo

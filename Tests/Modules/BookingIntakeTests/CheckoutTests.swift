@@ -53,8 +53,8 @@ struct CheckoutTests {
             try await intake.offer("F", seats: 2)
             try await intake.hold("cart", ["F": 2])
             let hold = JSON.encode(SeatHold(holdID: "new", flights: [.init(flightID: "F", seats: 2)]))
-            let verdicts = try await intake.handle([release, SampleMessage("seats.hold.tests", hold)])
-            #expect(try verdicts.map { try $0.code } == ["ok", "ok"])
+            let dispositions = try await intake.handle([release, SampleMessage("seats.hold.tests", hold)])
+            #expect(try dispositions.map { try $0.code } == ["ok", "ok"])
         }
     }
 

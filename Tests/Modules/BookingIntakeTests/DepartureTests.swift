@@ -43,9 +43,9 @@ struct DepartureTests {
             try await intake.execute("UPDATE bookings SET confirmed_departure = NULL")
             var redelivered = request.message
             redelivered.isRedelivered = true
-            let verdict = try await intake.handle(redelivered)
-            #expect(try verdict.messages.bodies("booking.confirmed").map(\.departsAt) == [nil])
-            #expect(try verdict.answer(as: BookingOutcome.self).departsAt == Timestamp(first))
+            let disposition = try await intake.handle(redelivered)
+            #expect(try disposition.messages.bodies("booking.confirmed").map(\.departsAt) == [nil])
+            #expect(try disposition.answer(as: BookingOutcome.self).departsAt == Timestamp(first))
         }
     }
 

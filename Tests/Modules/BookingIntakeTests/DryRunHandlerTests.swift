@@ -15,8 +15,8 @@ struct DryRunHandlerTests {
             trial.more = #", "dry_run": true"#
             let keys = ["booking.cancel", "booking.cancel.tests", "booking.resend"]
             for var command in [trial.message] + keys.map({ booked.command($0, #""preview": true"#) }) {
-                let verdict = try await intake.handle(command)
-                #expect(try verdict.answer().code == .invalidRequest && verdict.messages.isEmpty)
+                let disposition = try await intake.handle(command)
+                #expect(try disposition.answer().code == .invalidRequest && disposition.messages.isEmpty)
                 command.message.replyTo = nil
                 #expect(try await intake.handle(command).deadLetterReason == "invalid_request")
             }

@@ -65,8 +65,8 @@ struct EpochTests {
             invalid.age = -1
             var messages = try await intake.price(accepted).flatMap(\.messages)
             for message in [other.message, invalid.message, new.message, old.renaming("Eva"), old.cancellation] {
-                let verdict = try await intake.handle(message)
-                messages += try await verdict.messages + intake.price(verdict).flatMap(\.messages)
+                let disposition = try await intake.handle(message)
+                messages += try await disposition.messages + intake.price(disposition).flatMap(\.messages)
             }
             let suffix = ".e\(try await intake.stored("SELECT epoch FROM epochs"))"
             #expect(messages.compactMap(\.message.messageID).filter { !$0.hasSuffix(suffix) } == [])

@@ -46,7 +46,7 @@ struct ErasureTests {
             try await intake.book(request("ana@example.com"))
             let command = SampleMessage("customer.forget", #"{"email": "ana@example.com", "preview": \#(isPreview)}"#)
             try await intake.deliver([command, command, command])
-            let sent = try await intake.executeInbox().flatMap(\.verdict.messages)
+            let sent = try await intake.executeInbox().flatMap(\.disposition.messages)
             let replies = try sent.bodies(RoutingKey.customerForgotten, as: CustomerForgotten.self)
             #expect(replies.map(\.bookings) == [2, 2, 2])
             #expect(try await intake.stored("SELECT count(*) FROM forgotten") == (isPreview ? 0 : 1))
@@ -162,9 +162,9 @@ struct ErasureTests {
             #expect(try await intake.stored("SELECT count(*) FROM bookings WHERE content_hash <> 0") == 1)
             #expect(try await intake.stored("SELECT content_hash FROM groups") == 0)
             for message in messages {
-                let verdict = try await intake.handle(message)
-                let reply = try JSON.object(try #require(verdict.replies.first).body)
-                #expect(verdict.messages.isEmpty && reply["code"] == nil, "\(message.key)")
+                let disposition = try await intake.handle(message)
+                let reply = try JSON.object(try #require(disposition.replies.first).body)
+                #expect(disposition.messages.isEmpty && reply["code"] == nil, "\(message.key)")
             }
             single.age += 1
             #expect(try await intake.handle(single.message).answer().code == .requestIDReused)
@@ -231,9 +231,9 @@ extension Intake {
     /// What dead-letter is told.
     fileprivate func forget(_ email: String, preview: Bool? = nil) async throws -> CustomerForgotten {
         let command = SampleMessage("customer.forget", JSON.encode(CustomerForget(email: email, preview: preview)))
-        let verdict = try await handle(command)
-        let sent = try verdict.messages.bodies(RoutingKey.customerForgotten, as: CustomerForgotten.self)
-        return try #require(sent.first, "\(verdict)")
+        let disposition = try await handle(command)
+        let sent = try disposition.messages.bodies(RoutingKey.customerForgotten, as: CustomerForgotten.self)
+        return try #require(sent.first, "\(disposition)")
     }
 
     /// Counts the tables that have a text in any row, in any letter case.

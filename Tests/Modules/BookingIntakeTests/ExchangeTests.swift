@@ -131,7 +131,7 @@ struct ExchangeTests {
             ])
             let executed = try await intake.executeInbox()
             try #require(executed.count == 1)
-            try await intake.price(executed[0].verdict)
+            try await intake.price(executed[0].disposition)
             #expect(try await intake.inboxReplies() == [.done, .done])
             #expect(try await intake.trip().last?.email == "new@example.com")
             #expect(try await intake.seatsTaken("out") == 0)
@@ -143,9 +143,9 @@ struct ExchangeTests {
         try await Intake.with { intake in
             try await intake.bookFamily()
             try await intake.deliver([Family.exchange(Family.outward, to: "out")])
-            let lost = try await intake.executeInbox(InboxBroker(isPublishing: false))[0].verdict
+            let lost = try await intake.executeInbox(InboxBroker(isPublishing: false))[0].disposition
             try await intake.execute("UPDATE inbox SET claimed_until = NULL")
-            let again = try await intake.replica.executeInbox()[0].verdict
+            let again = try await intake.replica.executeInbox()[0].disposition
             #expect(Set(again.messages.map(\.message.body)) == Set(lost.messages.map(\.message.body)))
             #expect(try await intake.price(again)[0].answer(as: ExchangeAnswer.self).bookings.count == 2)
         }

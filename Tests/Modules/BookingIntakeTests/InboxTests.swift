@@ -50,7 +50,7 @@ struct InboxTests {
                 try await intake.handlers.executor.executeDueCommands(broker)
                 return !broker.conclusions.isEmpty
             }
-            #expect(try broker.conclusions.map { try $0.verdict.answer().code } == [.notFound])
+            #expect(try broker.conclusions.map { try $0.disposition.answer().code } == [.notFound])
         }
     }
 
@@ -88,7 +88,7 @@ struct InboxTests {
             await #expect(throws: LeaseLost.self) { try await intake.deliver([chain[2]], term: first) }
             for index in chain.indices { chain[index].isRedelivered = true }
             for _ in 1...2 { try await intake.deliver(chain, term: second) }
-            let events = try await intake.executeInbox().flatMap(\.verdict.messages)
+            let events = try await intake.executeInbox().flatMap(\.disposition.messages)
                 .bodies(RoutingKey.bookingChanged, as: BookingChanged.self)
             #expect(events.map(\.booking.passengerName) == ["A", "B", "A"] && events.map(\.change) == [1, 2, 3])
         }
@@ -102,8 +102,8 @@ struct InboxTests {
             var refused = request.renaming("Late")
             refused.message.replyTo = nil
             try await intake.deliver([request.renaming("Ana"), request.command("booking.cancel.tests"), refused])
-            let first = try await intake.executeInbox(InboxBroker(isPublishing: false)).map(\.verdict)
-            let second = try await intake.executeInbox().map(\.verdict)
+            let first = try await intake.executeInbox(InboxBroker(isPublishing: false)).map(\.disposition)
+            let second = try await intake.executeInbox().map(\.disposition)
             #expect(first.map(\.messages.count) == [2, 2, 0])
             #expect(second.flatMap(\.messages).map(\.message) == first.flatMap(\.messages).map(\.message))
             #expect(second.map(\.deadLetterReason) == [nil, nil, "not_confirmed"])
@@ -124,7 +124,7 @@ struct InboxTests {
             var reasons: [String?] = []
             for _ in 1...5 {
                 try await intake.ageInbox()
-                reasons += try await intake.executeInbox().map(\.verdict.deadLetterReason)
+                reasons += try await intake.executeInbox().map(\.disposition.deadLetterReason)
             }
             #expect(reasons == ["retries_exhausted", nil])
             #expect(try await intake.booking(request).passengerName == "Whole")
@@ -156,7 +156,7 @@ struct InboxTests {
             refused.message.replyTo = nil
             #expect(try await intake.handle([refused, refused, refused]).allSatisfy(\.isStored))
             try await intake.ageInbox()
-            #expect(try await intake.executeInbox().count { $0.verdict.deadLetterReason == "unknown_flight" } == 3)
+            #expect(try await intake.executeInbox().count { $0.disposition.deadLetterReason == "unknown_flight" } == 3)
         }
     }
 

@@ -11,7 +11,7 @@ import Testing
 
 /// A broker in memory for the inbox. Its queues are empty, and this replica consumes them.
 final class InboxBroker: StoreBroker {
-    typealias Conclusion = (correlationID: String?, verdict: Verdict)
+    typealias Conclusion = (correlationID: String?, disposition: Disposition)
 
     let id: String
     private let isPublishing: Bool
@@ -39,8 +39,8 @@ final class InboxBroker: StoreBroker {
         self.consumers = consumers
     }
 
-    func conclude(_ verdicts: [(Delivery, Verdict)], from source: String) async throws(CancellationError) {
-        concluded.withLock { $0 += verdicts.map { ($0.message.correlationID, $1) } }
+    func conclude(_ dispositions: [(Delivery, Disposition)], from source: String) async throws(CancellationError) {
+        concluded.withLock { $0 += dispositions.map { ($0.message.correlationID, $1) } }
         if !isPublishing { throw CancellationError() }
     }
 
@@ -49,7 +49,7 @@ final class InboxBroker: StoreBroker {
         return try await handler()
     }
 
-    func noteRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
+    func recordRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
         if !isRefusal { failures.add(1, ordering: .relaxed) }
     }
 
@@ -90,7 +90,7 @@ extension Intake {
 
     /// The replies of the commands that can be executed now, in their order.
     func inboxReplies(_ broker: InboxBroker = InboxBroker()) async throws -> [CommandReply] {
-        try await executeInbox(broker).map { try $0.verdict.answer() }
+        try await executeInbox(broker).map { try $0.disposition.answer() }
     }
 
     /// Makes the commands in the inbox an hour older.
@@ -104,7 +104,7 @@ extension Intake {
     }
 }
 
-extension Verdict {
+extension Disposition {
     var isStored: Bool { if case .stored = self { true } else { false } }
 }
 
@@ -123,7 +123,7 @@ extension Intake {
         get throws {
             let clock = try LocalClock(timeZone: "America/Bogota")
             let handlers = Handlers(
-                store: store, clock: clock, retrySchedule: RetryLadder(fast: false), failoverTime: .seconds(30))
+                store: store, clock: clock, retrySchedule: RetrySchedule(fast: false), failoverTime: .seconds(30))
             return Intake(url: url, store: store, handlers: handlers)
         }
     }
@@ -139,13 +139,13 @@ extension Intake {
 
     /// Executes one batch, and runs `body` after its claim.
     @discardableResult
-    func executeBatch(meanwhile body: @escaping @Sendable () async throws -> Void) async throws -> [Verdict] {
+    func executeBatch(meanwhile body: @escaping @Sendable () async throws -> Void) async throws -> [Disposition] {
         let broker = InboxBroker { transaction in
             guard transaction == 1 else { return }
             do { try await body() } catch { Issue.record(error) }
         }
         _ = try await handlers.executor.executeBatch(broker)
-        return broker.conclusions.map(\.verdict)
+        return broker.conclusions.map(\.disposition)
     }
 
     /// Keeps other replicas from the claimed commands. A lock replaces the claims, which a slow test would outlast.

@@ -10,7 +10,7 @@ extension Intake {
     /// Schedules a flight to San Andrés in January 2100.
     @discardableResult
     func offer(_ id: String, day: Int = 10, seats: Int = 9, _ fields: String = #""force": false"#) async throws
-        -> Verdict
+        -> Disposition
     {
         let body = """
             {"flight_id": "\(id)", "destination": "San Andrés", "departs_at": "2100-01-\(day)T10:00:00Z",
@@ -26,20 +26,20 @@ extension Intake {
     @discardableResult
     func hold(
         _ id: String, _ seats: KeyValuePairs<String, Int>, by publisher: String = "tests", seconds: Int? = nil
-    ) async throws -> Verdict {
+    ) async throws -> Disposition {
         let hold = SeatHold(holdID: id, flights: seats.map { .init(flightID: $0, seats: $1) }, seconds: seconds)
         return try await handle(SampleMessage("seats.hold." + publisher, JSON.encode(hold)))
     }
 
     /// Requests a group, and leaves it pending.
     @discardableResult
-    func request(group id: String, _ members: SampleRequest...) async throws -> Verdict {
+    func request(group id: String, _ members: SampleRequest...) async throws -> Disposition {
         let bodies = members.map { String(decoding: $0.body, as: UTF8.self) }.joined(separator: ",")
         return try await handle(SampleMessage("booking.group", #"{"group_id": "\#(id)", "requests": [\#(bodies)]}"#))
     }
 }
 
-extension Verdict {
+extension Disposition {
     /// The code of the reply, or `ok`.
     var code: String { get throws { try answer(as: CommandReply.self).rawCode ?? "ok" } }
 }

@@ -57,8 +57,8 @@ extension Intake {
     /// Handles an exchange and its prices.
     @discardableResult
     func exchange(_ message: SampleMessage) async throws -> ExchangeAnswer {
-        let verdict = try await handle(message)
-        return try await (price(verdict).first ?? verdict).answer(as: ExchangeAnswer.self)
+        let disposition = try await handle(message)
+        return try await (price(disposition).first ?? disposition).answer(as: ExchangeAnswer.self)
     }
 
     func depart(_ flight: String) async throws {

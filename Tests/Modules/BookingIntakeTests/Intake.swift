@@ -15,7 +15,7 @@ struct Intake: Sendable {
     let store: BookingStore
     let handlers: Handlers
 
-    private static let bindings = Topology(ladder: RetryLadder(fast: false)).bindings
+    private static let bindings = Topology(retrySchedule: RetrySchedule(fast: false)).bindings
 
     static func with(
         publishesChanges: Bool = true, sale: SaleSettings = SaleSettings(), test: String = #function,
@@ -34,7 +34,7 @@ struct Intake: Sendable {
                 try await store.migrate()
                 let clock = try LocalClock(timeZone: "America/Bogota")
                 let handlers = Handlers(
-                    store: store, clock: clock, retrySchedule: RetryLadder(fast: false), failoverTime: .seconds(30))
+                    store: store, clock: clock, retrySchedule: RetrySchedule(fast: false), failoverTime: .seconds(30))
                 try await body(Intake(url: url, store: store, handlers: handlers))
             } finally: {
                 try? await servers.administer("DROP DATABASE \(name) WITH (FORCE)")
@@ -43,24 +43,24 @@ struct Intake: Sendable {
     }
 
     /// Gives messages, as one batch, to the handler whose queue is bound for the first. Those that go to the inbox are
-    /// executed; the verdict stays `stored` for one that waits.
+    /// executed; the disposition stays `stored` for one that waits.
     /// - Parameter isPublished: false if the process dies before the broker has the handler's messages, and the
     ///   commands are lost. Then only the outbox is left.
-    func handle(_ batch: [SampleMessage], isPublished: Bool = true) async throws -> [Verdict] {
-        let verdicts = try await deliver(batch)
-        if isPublished { await RecordingBroker().publish(verdicts.flatMap(\.messages)) }
-        guard verdicts.contains(where: \.isStored) else { return verdicts }
+    func handle(_ batch: [SampleMessage], isPublished: Bool = true) async throws -> [Disposition] {
+        let dispositions = try await deliver(batch)
+        if isPublished { await RecordingBroker().publish(dispositions.flatMap(\.messages)) }
+        guard dispositions.contains(where: \.isStored) else { return dispositions }
         let executed = try await executeInbox(InboxBroker(isPublishing: isPublished))
         if !isPublished { try await execute("DELETE FROM inbox WHERE state = 'done'") }
-        return zip(batch, verdicts).map { message, verdict in
-            executed.first { $0.correlationID == message.message.correlationID }?.verdict ?? verdict
+        return zip(batch, dispositions).map { message, disposition in
+            executed.first { $0.correlationID == message.message.correlationID }?.disposition ?? disposition
         }
     }
 
     /// As `handle`, but nothing is published, and the inbox is not executed.
     /// - Parameter term: of the queue's lease.
     @discardableResult
-    func deliver(_ batch: [SampleMessage], term: Int? = nil) async throws -> [Verdict] {
+    func deliver(_ batch: [SampleMessage], term: Int? = nil) async throws -> [Disposition] {
         let keys = [batch[0].key, RoutingKey.bundled(batch[0].key)]
         let queues = Self.bindings.filter { binding in
             keys.contains { RoutingKey.binding(binding.routingKey, matches: $0) }
@@ -73,7 +73,7 @@ struct Intake: Sendable {
     }
 
     @discardableResult
-    func handle(_ message: SampleMessage, isPublished: Bool = true) async throws -> Verdict {
+    func handle(_ message: SampleMessage, isPublished: Bool = true) async throws -> Disposition {
         try await handle([message], isPublished: isPublished)[0]
     }
 
@@ -84,10 +84,10 @@ struct Intake: Sendable {
         try await handle(SampleMessage(key, body)).answer(as: type)
     }
 
-    /// Prices each `booking.accepted` of a verdict as pricing does.
+    /// Prices each `booking.accepted` of a disposition as pricing does.
     @discardableResult
-    func price(_ verdict: Verdict, isPublished: Bool = true) async throws -> [Verdict] {
-        let accepted = try verdict.messages.bodies(RoutingKey.bookingAccepted, as: BookingAccepted.self)
+    func price(_ disposition: Disposition, isPublished: Bool = true) async throws -> [Disposition] {
+        let accepted = try disposition.messages.bodies(RoutingKey.bookingAccepted, as: BookingAccepted.self)
         if accepted.isEmpty { return [] }
         return try await handle(
             accepted.map { SampleMessage(BookingPriced($0, price: $0.price)) }, isPublished: isPublished)
@@ -96,14 +96,14 @@ struct Intake: Sendable {
     /// Handles a request and its price.
     @discardableResult
     func book(_ request: SampleRequest = SampleRequest()) async throws -> BookingOutcome {
-        let verdict = try await handle(request.message)
-        return try await (price(verdict).first ?? verdict).answer(as: BookingOutcome.self)
+        let disposition = try await handle(request.message)
+        return try await (price(disposition).first ?? disposition).answer(as: BookingOutcome.self)
     }
 
     @discardableResult
     func schedule(
         _ flight: String, to destination: String = "San Andrés", at time: String = "2100-01-01T00:00:00Z", seats: Int
-    ) async throws -> Verdict {
+    ) async throws -> Disposition {
         let body = """
             {"flight_id": "\(flight)", "destination": "\(destination)", "departs_at": "\(time)", "seats": \(seats)}
             """

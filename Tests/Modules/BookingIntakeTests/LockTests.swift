@@ -25,7 +25,7 @@ struct LockTests {
                     try await intake.ageInbox()
                     try await InboxWatch(inbox: intake.handlers.inbox).round(broker)
                 }
-                #expect(try broker.conclusions.map { try $0.verdict.answer() } == [CommandReply.done])
+                #expect(try broker.conclusions.map { try $0.disposition.answer() } == [CommandReply.done])
             }
             #expect(try await intake.inboxReplies() == [.done, .done])
             #expect(try await intake.booking(locked).passengerName == "Second")

@@ -9,10 +9,10 @@ import Testing
 @Suite("The inbox with several replicas", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct ParallelInboxTests {
     /// Delivers `first` and claims it. Another replica then gets `later`, and can execute only `passing` of them.
-    /// - Returns: the verdicts of the commands that had to wait.
+    /// - Returns: the dispositions of the commands that had to wait.
     private func overtake(
         _ first: SampleMessage, by later: [SampleMessage], passing: Int, in intake: Intake
-    ) async throws -> [Verdict] {
+    ) async throws -> [Disposition] {
         let replica = try intake.replica
         try await intake.deliver([first])
         try await intake.executeBatch {
@@ -22,7 +22,7 @@ struct ParallelInboxTests {
             }
         }
         try await intake.ageInbox()
-        return try await intake.executeInbox().map(\.verdict)
+        return try await intake.executeInbox().map(\.disposition)
     }
 
     @Test("a replica executes commands about other bookings while an earlier batch is in progress")
@@ -128,12 +128,12 @@ struct ParallelInboxTests {
             let request = SampleRequest()
             try await intake.book(request)
             try await intake.deliver(["A", "B", "A"].map(request.renaming))
-            let verdicts = try await intake.executeBatch {
+            let dispositions = try await intake.executeBatch {
                 try await intake.execute("UPDATE inbox SET claimed_until = NULL")
                 try await intake.replica.executeInbox(InboxBroker(isPublishing: false))
             }
-            #expect(verdicts.isEmpty)
-            let messages = try await intake.executeInbox().flatMap(\.verdict.messages)
+            #expect(dispositions.isEmpty)
+            let messages = try await intake.executeInbox().flatMap(\.disposition.messages)
             #expect(try messages.bodies("booking.changed", as: BookingChanged.self).map(\.change) == [1, 2, 3])
         }
     }
@@ -142,7 +142,7 @@ struct ParallelInboxTests {
     func turns() async throws {
         try await Intake.with { intake in
             let requests = (0..<300).map { _ in SampleRequest() }
-            for verdict in try await intake.handle(requests.map(\.message)) { try await intake.price(verdict) }
+            for disposition in try await intake.handle(requests.map(\.message)) { try await intake.price(disposition) }
             var commands = requests.map { $0.renaming("Ana") }
             for index in commands.indices { commands[index].message.appID = index < 299 ? "large" : "small" }
             try await intake.deliver(commands)

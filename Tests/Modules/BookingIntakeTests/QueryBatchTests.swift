@@ -65,12 +65,12 @@ struct QueryBatchTests {
                 ("query.flight", "{}"), ("query.booking", #"{"request_id": "\#(id)"}"#),
                 ("query.quote", quote + #""Nowhere"}"#), ("query.quote", quote + #""San Andrés", "flight_id": "A"}"#),
             ]
-            let verdicts = try await intake.handle(batch.map { SampleMessage($0, $1) })
-            let codes = try [0, 3, 4, 6].map { try verdicts[$0].code }
+            let dispositions = try await intake.handle(batch.map { SampleMessage($0, $1) })
+            let codes = try [0, 3, 4, 6].map { try dispositions[$0].code }
             #expect(codes == ["not_found", "not_found", "invalid_request", "unknown_destination"])
-            #expect(try [1, 5].map { try verdicts[$0].answer(as: BookingOutcome.self).requestID } == [id, id])
-            #expect(try verdicts[2].answer(as: Flight.self).seatsTaken == 1)
-            #expect(try verdicts[7].answer(as: Quote.self).rawReason == "flight_full")
+            #expect(try [1, 5].map { try dispositions[$0].answer(as: BookingOutcome.self).requestID } == [id, id])
+            #expect(try dispositions[2].answer(as: Flight.self).seatsTaken == 1)
+            #expect(try dispositions[7].answer(as: Quote.self).rawReason == "flight_full")
         }
     }
 }

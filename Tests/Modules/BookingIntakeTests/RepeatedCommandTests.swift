@@ -17,7 +17,7 @@ struct RepeatedCommandTests {
     /// Has the changes refused, and then schedules the flights B and C that they lacked.
     private func refuse(_ changes: [SampleMessage], in intake: Intake) async throws {
         try await intake.book(request)
-        for verdict in try await intake.handle(changes) { #expect(try verdict.answer().code == .unknownFlight) }
+        for disposition in try await intake.handle(changes) { #expect(try disposition.answer().code == .unknownFlight) }
         for flight in ["B", "C"] { try await intake.schedule(flight, seats: 1) }
     }
 

@@ -125,9 +125,9 @@ struct RepeatedRequestTests {
     }
 
     private func isDuplicate(_ message: SampleMessage, in intake: Intake) async throws -> Bool {
-        let verdict = try await intake.handle(message)
-        let reply = try JSON.object(try #require(verdict.replies.first).body)
-        return verdict.messages.isEmpty && reply["code"] == nil
+        let disposition = try await intake.handle(message)
+        let reply = try JSON.object(try #require(disposition.replies.first).body)
+        return disposition.messages.isEmpty && reply["code"] == nil
     }
 
     @Test("is a dead letter at once if it has other contents and no reply_to")

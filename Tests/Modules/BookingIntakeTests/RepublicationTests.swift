@@ -18,8 +18,8 @@ struct RepublicationTests {
     private func send(_ commands: [SampleMessage], to intake: Intake) async throws -> [OutgoingMessage] {
         var messages: [OutgoingMessage] = []
         for command in commands {
-            let verdict = try await intake.handle(command)
-            messages += try await verdict.messages + intake.price(verdict).flatMap(\.messages)
+            let disposition = try await intake.handle(command)
+            messages += try await disposition.messages + intake.price(disposition).flatMap(\.messages)
         }
         return messages
     }
@@ -75,9 +75,10 @@ struct RepublicationTests {
     @Test("come page by page")
     func pages() async throws {
         try await Intake.with { intake in
-            let verdicts = try await intake.handle((0..<600).map { _ in SampleRequest(flight: "none").message })
+            let dispositions = try await intake.handle((0..<600).map { _ in SampleRequest(flight: "none").message })
             #expect(
-                try await again(since: Timestamp(milliseconds: 0), intake).lines == lines(verdicts.flatMap(\.messages)))
+                try await again(since: Timestamp(milliseconds: 0), intake).lines
+                    == lines(dispositions.flatMap(\.messages)))
         }
     }
 }

@@ -85,10 +85,11 @@ struct RequestTests {
         try await Intake.with { intake in
             let request = SampleRequest()
             let messages = [request.message, request.message, request.message]
-            let verdicts = try await intake.handle(messages)
-            #expect(verdicts.map(\.replies.count) == [0, 1, 1])
-            #expect(try verdicts[1].answer(as: BookingStatus.self) == .pending(requestID: request.id, bookingNumber: 1))
-            let replies = try await intake.price(verdicts[0]).flatMap(\.replies)
+            let dispositions = try await intake.handle(messages)
+            #expect(dispositions.map(\.replies.count) == [0, 1, 1])
+            #expect(
+                try dispositions[1].answer(as: BookingStatus.self) == .pending(requestID: request.id, bookingNumber: 1))
+            let replies = try await intake.price(dispositions[0]).flatMap(\.replies)
             #expect(Set(replies.map(\.correlationID)) == Set(messages.map(\.message.correlationID)))
             #expect(try replies.allSatisfy { try JSON.decode(BookingOutcome.self, from: $0.body).status == .confirmed })
         }
@@ -115,7 +116,7 @@ struct RequestTests {
             let ids = ["Caf\u{e9}", "Cafe\u{301}"]
             for id in ids { try await intake.schedule(id, seats: 10) }
             let requests = (0..<20).map { SampleRequest(flight: ids[$0 % 2]) }
-            for verdict in try await intake.handle(requests.map(\.message)) { try await intake.price(verdict) }
+            for disposition in try await intake.handle(requests.map(\.message)) { try await intake.price(disposition) }
             for id in ids { #expect(try await intake.seatsTaken(id) == 10) }
             _ = try await intake.handle(requests.map(\.cancellation))
             for id in ids { #expect(try await intake.seatsTaken(id) == 0) }

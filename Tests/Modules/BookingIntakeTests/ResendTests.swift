@@ -17,9 +17,9 @@ struct ResendTests {
             let command = request.command("booking.resend")
             var retried = command
             retried.attempts = 1
-            let verdicts = try await intake.handle([command, retried, request.command("booking.resend")])
-            #expect(try verdicts.map { try $0.answer() } == [.done, .done, .done])
-            let mails = try verdicts.flatMap(\.messages).bodies("mail.requested", as: MailRequest.self)
+            let dispositions = try await intake.handle([command, retried, request.command("booking.resend")])
+            #expect(try dispositions.map { try $0.answer() } == [.done, .done, .done])
+            let mails = try dispositions.flatMap(\.messages).bodies("mail.requested", as: MailRequest.self)
             var booking = try await intake.booking(request)
             // The points belong to the former address.
             booking.loyaltyPoints = nil
@@ -42,10 +42,10 @@ struct ResendTests {
                 , "confirmed_at": "2020-01-01T00:00:00Z", "base_fare": 100, "discount": 0, "tax": 5, "pet_tax": 0
                 """
             try await intake.handle(SampleMessage("booking.record", requests[4].body))
-            let verdicts = try await intake.handle(requests.map { $0.command("booking.resend") })
-            let codes = try verdicts.map { try $0.answer().rawCode }
+            let dispositions = try await intake.handle(requests.map { $0.command("booking.resend") })
+            let codes = try dispositions.map { try $0.answer().rawCode }
             #expect(codes == ["not_found", "not_confirmed", "not_confirmed", "erased", "not_confirmed", nil])
-            let mails = try verdicts.flatMap(\.messages).bodies("mail.requested", as: MailRequest.self)
+            let mails = try dispositions.flatMap(\.messages).bodies("mail.requested", as: MailRequest.self)
             #expect(mails.map(\.booking.requestID) == [requests[5].id] && mails[0].booking.destination == nil)
             #expect(try await intake.history(requests[4]).steps.map(\.reason) == ["recorded"])
         }

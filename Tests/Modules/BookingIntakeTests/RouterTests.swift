@@ -53,10 +53,10 @@ struct RouterTests {
             for route in Self.external {
                 var replies: [[UInt8]] = []
                 for body in [wrong, packed] {
-                    let verdict = try await intake.handle(SampleMessage(route.key, body))
+                    let disposition = try await intake.handle(SampleMessage(route.key, body))
                     try await intake.ageInbox()
-                    let later = try await intake.executeInbox().map(\.verdict)
-                    replies += ([verdict] + later).flatMap(\.replies).map(\.body)
+                    let later = try await intake.executeInbox().map(\.disposition)
+                    replies += ([disposition] + later).flatMap(\.replies).map(\.body)
                 }
                 #expect(replies.count == 2 && replies[0] == replies[1], "\(route.key)")
             }
@@ -66,7 +66,7 @@ struct RouterTests {
     @Test("a request that comes without its key, as from a shovel, is booked; another command is a dead letter")
     func withoutKey() async throws {
         try await Intake.with { intake in
-            func handle(from queue: String) async throws -> Verdict {
+            func handle(from queue: String) async throws -> Disposition {
                 let subscription = try #require(intake.handlers.subscriptions.first { $0.queue == queue })
                 var message = SampleMessage(queue, SampleRequest().body)
                 message.exchange = ""

@@ -84,10 +84,10 @@ struct StatementTests {
             var cancel = SampleMessage("flight.cancel", #"{"flight_id": "F2", "move_to": "F3"}"#)
             for isRedelivered in [false, true] {
                 cancel.isRedelivered = isRedelivered
-                let verdict = try await intake.handle(cancel)
-                #expect(try verdict.messages.bodies(RoutingKey.bookingCancelled).map(\.requestID) == [cancelled])
-                #expect(try verdict.messages.bodies(RoutingKey.bookingRejected).map(\.requestID) == [pending.id])
-                #expect(verdict.replies.count == (isRedelivered ? 1 : 2))
+                let disposition = try await intake.handle(cancel)
+                #expect(try disposition.messages.bodies(RoutingKey.bookingCancelled).map(\.requestID) == [cancelled])
+                #expect(try disposition.messages.bodies(RoutingKey.bookingRejected).map(\.requestID) == [pending.id])
+                #expect(disposition.replies.count == (isRedelivered ? 1 : 2))
             }
             for (flight, taken) in ["F1": 0, "F2": 0, "F3": 1] { #expect(try await intake.seatsTaken(flight) == taken) }
         }

@@ -52,7 +52,7 @@ struct StoryTests {
             #expect(health.commands?.count == 1 && health.dependencies == [.init("PostgreSQL", problem: nil)])
 
             try await intake.price(accepted)
-            let events = try await intake.executeInbox().flatMap(\.verdict.messages)
+            let events = try await intake.executeInbox().flatMap(\.disposition.messages)
             #expect(try events.bodies("booking.changed", as: BookingChanged.self).map(\.change) == [1])
             let history = try await intake.history(request)
             #expect(history.steps.map(\.step) == [.requested, .changed, .changed, .confirmed, .changed])
@@ -119,8 +119,8 @@ struct StoryTests {
             var authors: [String?] = []
             var query = HistoryQuery(requestID: request.id)
             repeat {
-                let verdict = try await intake.handle(SampleMessage("query.history", JSON.encode(query)))
-                let page = try verdict.answer(as: BookingHistory.self)
+                let disposition = try await intake.handle(SampleMessage("query.history", JSON.encode(query)))
+                let page = try disposition.answer(as: BookingHistory.self)
                 authors += page.steps.map(\.by)
                 query.after = page.next
             } while query.after != nil

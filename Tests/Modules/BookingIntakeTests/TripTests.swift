@@ -34,7 +34,7 @@ struct TripTests {
             try await intake.offer("F")
             let request = SampleRequest(flight: "F", #""phone": "+57 1", "language": "en-US""#)
             var events = try await intake.price(intake.handle(request.message)).flatMap(\.messages)
-            func change(_ fields: String) async throws -> Verdict {
+            func change(_ fields: String) async throws -> Disposition {
                 try await intake.handle(request.command("booking.change", fields))
             }
             let changed = try await change(#""phone": "+57 2", "language": "fr", "revision": 2"#)

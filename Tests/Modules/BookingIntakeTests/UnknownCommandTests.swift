@@ -24,7 +24,7 @@ struct UnknownCommandTests {
             #expect(try await intake.handle(request.renaming("Later")).isStored)
             #expect(try await intake.handle(other.renaming("Other")).answer() == CommandReply.done)
             try await intake.ageInbox()
-            let reasons = try await intake.executeInbox().map(\.verdict.deadLetterReason)
+            let reasons = try await intake.executeInbox().map(\.disposition.deadLetterReason)
             #expect(reasons == ["unknown_command", nil])
             #expect(try await intake.booking(request).passengerName == "Later")
         }

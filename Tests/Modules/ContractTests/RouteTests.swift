@@ -8,7 +8,7 @@ import Testing
 struct RouteTests {
     @Test("names only queues that are declared, and sends queries only where they expire")
     func queues() {
-        let topology = Topology(ladder: RetryLadder(fast: false))
+        let topology = Topology(retrySchedule: RetrySchedule(fast: false))
         #expect(RouteTable.all.count > 50)
         for route in RouteTable.all {
             for queue in route.queues + [route.named?.queue].compactMap(\.self) {

@@ -29,8 +29,8 @@ import Testing
         let replica = try notifications(nil, logger: Logger(label: "test") { _ in Recorder(errors: errors) })
         var inEuros = confirmed()
         inEuros.currency = "EUR"
-        let verdicts = try await replica.handle([inEuros, rejected(.expired), inEuros].map { delivery($0) })
-        #expect(verdicts.map(word) == ["done", "done", "done"])
+        let dispositions = try await replica.handle([inEuros, rejected(.expired), inEuros].map { delivery($0) })
+        #expect(dispositions.map(word) == ["done", "done", "done"])
         let lines = errors.all.withLock { $0 }
         #expect(lines.count == 1 && ["CURRENCY", "COP", "EUR"].allSatisfy { lines[0].contains($0) })
     }

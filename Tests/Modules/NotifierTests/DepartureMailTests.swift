@@ -46,7 +46,7 @@ struct DepartureMailTests {
         let replica = try notifications(server, intake: intake)
         for change in changes([first, -2]) {
             intake.store(Notification.change(change).booking)
-            _ = try await replica.verdict(on: delivery(change))
+            _ = try await replica.disposition(on: delivery(change))
         }
         #expect(try texts().count == count && texts().last?.contains("sale \(earlier) horas ANTES") == true)
     }
@@ -65,7 +65,7 @@ struct DepartureMailTests {
     @Test("are no part of a late confirmation if the flight has left")
     func lateConfirmation() async throws {
         intake.store(booked.on("AV1", hours: Self.past))
-        _ = try await notifications(server, intake: intake).verdict(on: delivery(booked.on("AV1")))
+        _ = try await notifications(server, intake: intake).disposition(on: delivery(booked.on("AV1")))
         #expect(try texts().map { $0.contains("ANTES") } == [false])
     }
 }

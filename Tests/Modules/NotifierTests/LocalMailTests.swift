@@ -50,7 +50,7 @@ struct LocalMailTests {
             ("es", ["11:00 a. m., hora de Tenerife (UTC+1)", "2:00 p. m., hora de Sevilla (UTC+2)", "EUR 89,90"]),
         ])
     func confirmation(language: String, expected: [String]) async throws {
-        _ = try await replica(language).verdict(on: delivery(booking()))
+        _ = try await replica(language).disposition(on: delivery(booking()))
         let text = try lastText()
         for part in expected { #expect(text.contains(part)) }
         #expect(!text.contains("$") && !text.contains("COP"))
@@ -65,7 +65,7 @@ struct LocalMailTests {
         intake.store(present)
         let announced = isRenewed ? booking(departs: "2031-03-31T10:00:00Z") : present
         let change = withoutZones(booking()).change(to: withoutZones(announced), .flightRescheduled)
-        _ = try await replica().verdict(on: delivery(change))
+        _ = try await replica().disposition(on: delivery(change))
         let text = try lastText()
         #expect(text.contains("23 hours EARLIER, on Saturday, March 29, 2031, 11:00 AM, Tenerife time (UTC)."))
         #expect(text.contains("Departure before: Sunday, March 30, 2031, 11:00 AM, Tenerife time (UTC+1)"))
@@ -75,7 +75,7 @@ struct LocalMailTests {
     func cancellation(isChecked: Bool) async throws {
         let cancelled = booking().cancelled(at: .now)
         if isChecked { intake.store(cancelled) }
-        _ = try await replica().verdict(on: delivery(withoutZones(cancelled)))
+        _ = try await replica().disposition(on: delivery(withoutZones(cancelled)))
         #expect(
             try lastText().contains(isChecked ? "11:00 AM, Tenerife time (UTC+1)" : "12:00 PM, Madrid time (UTC+2)"))
     }
@@ -94,7 +94,7 @@ struct LocalMailTests {
     func unknownZone(zone: String?) async throws {
         var booking = booking()
         booking.originTimeZone = zone
-        _ = try await replica().verdict(on: delivery(booking))
+        _ = try await replica().disposition(on: delivery(booking))
         let text = try lastText()
         #expect(text.contains("12:00 PM, Madrid time") && text.contains("2:00 PM, Sevilla time"))
     }
@@ -102,12 +102,12 @@ struct LocalMailTests {
     @Test("keep the zones in a follow-up that cannot be checked")
     func followUp() async throws {
         let replica = try replica()
-        _ = try await replica.verdict(on: delivery(booking()))
+        _ = try await replica.disposition(on: delivery(booking()))
         intake.store(booking(departs: "2031-03-30T12:00:00Z"))
         await replica.followUps.check()
         let followUp = try #require(intake.seen.followUps.first)
         intake.beSilent(for: .seconds(1))
-        _ = try await replica.verdict(on: delivery(JSON.encode(followUp), FollowUp.routingKey))
+        _ = try await replica.disposition(on: delivery(JSON.encode(followUp), FollowUp.routingKey))
         #expect(try lastText().contains("Departure: Sunday, March 30, 2031, 1:00 PM, Tenerife time"))
     }
 
@@ -122,7 +122,7 @@ struct LocalMailTests {
             intake.store(legs[index])
         }
         intake.setTrip(legs.map(\.requestID))
-        _ = try await replica(language).verdict(on: delivery(withoutZones(legs[0])))
+        _ = try await replica(language).disposition(on: delivery(withoutZones(legs[0])))
         let expected =
             /(?s)11:00[^\n]*Tenerife.*2:00[^\n]*Sevilla.*6:00[^\n]*Sevilla.*7:00[^\n]*Tenerife.*EUR 179[.,]80/
         #expect(try lastText().contains(expected))

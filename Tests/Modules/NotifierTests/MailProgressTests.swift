@@ -9,7 +9,9 @@ import Testing
 struct MailProgressTests {
     /// The problem that is reported 25 s after mails to these recipients.
     private func problem(after names: [String], _ replica: Notifications) async throws -> String? {
-        for name in names { _ = try await replica.verdict(on: delivery(confirmed(name, email: name + "@example.com"))) }
+        for name in names {
+            _ = try await replica.disposition(on: delivery(confirmed(name, email: name + "@example.com")))
+        }
         let monitor = try #require(replica.mailer?.monitor)
         await monitor.probeRecipients(now: .now + .seconds(25))
         return await monitor.state(now: .now + .seconds(25)).problem

@@ -41,7 +41,7 @@ struct MailReportTests {
     @Test("is not reported if mails are only logged, which the service's health says")
     func logged() async throws {
         let notifications = try notifications(nil, intake: intake)
-        _ = try await notifications.verdict(on: delivery(confirmed()))
+        _ = try await notifications.disposition(on: delivery(confirmed()))
         await notifications.finish()
         var health = ServiceHealth(of: .notifier)
         await notifications.describe(&health)
@@ -54,7 +54,7 @@ struct MailReportTests {
     func health() async throws {
         let notifications = try notifications(server)
         func state(after name: String) async -> ServiceHealth.Dependency? {
-            _ = try? await notifications.verdict(on: delivery(confirmed(name, email: name + "@example.com")))
+            _ = try? await notifications.disposition(on: delivery(confirmed(name, email: name + "@example.com")))
             var health = ServiceHealth(of: .notifier)
             await notifications.describe(&health)
             return health.dependencies.first
@@ -69,13 +69,13 @@ struct MailReportTests {
     func limit() async throws {
         let notifications = try notifications(server, ["MAIL_HOURLY_LIMIT": "1"], intake: intake)
         let (a, b, c) = (confirmed("a").on("AV1"), confirmed("b").on("AV1"), confirmed("c").on("AV1"))
-        let verdicts = try await notifications.handle([
+        let dispositions = try await notifications.handle([
             delivery(a), delivery(b), delivery(c),
             delivery(a.change(to: a.on("AV2"), .requested)), delivery(a.cancelled(at: dawn)),
             delivery(b.change(to: b.on("AV1", hours: 1), .flightRescheduled)), delivery(b.seatLost),
             delivery(c.change(to: c.on("AV2"), .flightCancelled)),
         ])
-        #expect(verdicts.map(word) == ["done", "for days", "done", "for days", "for days", "done", "done", "done"])
+        #expect(dispositions.map(word) == ["done", "for days", "done", "for days", "for days", "done", "done", "done"])
         await notifications.reports.publish()
         #expect(
             reports == [
@@ -87,7 +87,7 @@ struct MailReportTests {
     @Test("lets replies go to the contact, if that is an address")
     func replies() async throws {
         for contact in ["Ayuda <ayuda@example.com>", "601 555 0100"] {
-            _ = try await notifications(server, ["MAIL_CONTACT": contact]).verdict(on: delivery(confirmed()))
+            _ = try await notifications(server, ["MAIL_CONTACT": contact]).disposition(on: delivery(confirmed()))
         }
         #expect(try server.report().mails.map(\.replyTo) == ["Ayuda <ayuda@example.com>", nil])
     }

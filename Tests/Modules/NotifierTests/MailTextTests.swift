@@ -65,7 +65,9 @@ struct MailTextTests {
         let url = "https://example.com/?a=1&amp;b=2"
         #expect(mail.html.contains("555 0100 (<a href=\"\(url)\">\(url)</a>)."))
         #expect(try text(.outcome(confirmed()), "es", settings).footer == ["Equipaje"])
-        #expect(throws: WrongSetting.self) { try mailSettings(["MAIL_FOOTER": String(repeating: "x", count: 2_001)]) }
+        #expect(throws: ConfigurationError.self) {
+            try mailSettings(["MAIL_FOOTER": String(repeating: "x", count: 2_001)])
+        }
     }
 
     @Test("A cancelled booking in English, with a discount and no pet")

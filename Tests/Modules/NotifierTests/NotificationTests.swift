@@ -18,8 +18,8 @@ struct NotificationTests {
             passengerName: "Juan Pérez")
         let notifications = try notifications(server)
         try await notifications.prepare()
-        let verdicts = try await notifications.handle([delivery(confirmed()), delivery(customer)])
-        #expect(verdicts.map(word) == ["done", "done"])
+        let dispositions = try await notifications.handle([delivery(confirmed()), delivery(customer)])
+        #expect(dispositions.map(word) == ["done", "done"])
         let mails = try server.report().mails
         #expect(mails.map(\.messageID) == ["<request-1.confirmed@example.com>", "<request-1.customer@example.com>"])
         #expect(mails.map(\.subject) == ["Reserva 1042 a San Andrés: confirmada", "Le damos la bienvenida a Caramelo"])
@@ -51,9 +51,9 @@ struct NotificationTests {
         let batch =
             emails.enumerated().map { delivery(confirmed("request-\($0.offset)", email: $0.element)) }
             + [delivery(Array("no JSON".utf8)), delivery(confirmed(String(repeating: "x", count: 300)))]
-        let verdicts = try await notifications(server).handle(batch)
+        let dispositions = try await notifications(server).handle(batch)
         #expect(
-            verdicts.map(word) == [
+            dispositions.map(word) == [
                 "done", "recipient_refused", "for days", "recipient_refused", "recipient_refused", "done",
                 "mail_refused",
                 "done", "not_json_object", "unexpected_fields",
@@ -93,8 +93,8 @@ struct NotificationTests {
             "a@Example.com", "b@example.com",
         ]
         let batch = emails.enumerated().map { delivery(confirmed("request-\($0.offset)", email: $0.element)) }
-        let verdicts = try await notifications.handle(batch)
-        #expect(verdicts.map(word) == ["for days", "for days", "for days", "done", "done", "for days", "done"])
+        let dispositions = try await notifications.handle(batch)
+        #expect(dispositions.map(word) == ["for days", "for days", "for days", "done", "done", "for days", "done"])
         #expect(try server.report().mails.map(\.to) == ["a@example.com", "A@example.com", "b@example.com"])
     }
 
@@ -118,8 +118,8 @@ struct NotificationTests {
         #expect(error?.name == "SMTP")
         await #expect(throws: DependencyUnavailable.self) { try await notifications.handle([delivery(confirmed())]) }
         // Nothing to mail, nothing to wait for.
-        let verdicts = try await notifications.handle([delivery(confirmed(email: nil))])
-        #expect(verdicts.map(word) == ["done"])
+        let dispositions = try await notifications.handle([delivery(confirmed(email: nil))])
+        #expect(dispositions.map(word) == ["done"])
     }
 }
 
@@ -130,8 +130,8 @@ struct SettingsTests {
         let notifications = try notifications(nil)
         #expect(notifications.mailer == nil && notifications.batchLimit == 256)
         try await notifications.prepare()
-        let verdicts = try await notifications.handle([delivery(confirmed()), delivery(Array("[]".utf8))])
-        #expect(verdicts.map(word) == ["done", "not_json_object"])
+        let dispositions = try await notifications.handle([delivery(confirmed()), delivery(Array("[]".utf8))])
+        #expect(dispositions.map(word) == ["done", "not_json_object"])
     }
 
     @Test(
@@ -146,7 +146,9 @@ struct SettingsTests {
         ])
     func wrong(_ variable: String, _ value: String) {
         let right = ["SMTP_URL": "smtp://mail", "MAIL_FROM": "bookings@example.com"]
-        let error = #expect(throws: WrongSetting.self) { try mailSettings(right.merging([variable: value]) { $1 }) }
+        let error = #expect(throws: ConfigurationError.self) {
+            try mailSettings(right.merging([variable: value]) { $1 })
+        }
         #expect(error?.variable == variable)
     }
 

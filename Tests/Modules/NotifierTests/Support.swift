@@ -26,7 +26,7 @@ func notifications(
     }
     let settings = try mailSettings((mail ?? [:]).merging(more) { $1 })
     return Notifications(
-        mail: settings, intake: intake, retrySchedule: RetryLadder(fast: false), currency: .cop, logger: logger)
+        mail: settings, intake: intake, retrySchedule: RetrySchedule(fast: false), currency: .cop, logger: logger)
 }
 
 /// The words of a mail.
@@ -116,39 +116,39 @@ func rejected(_ reason: BookingOutcome.Reason, problems: [Problem]? = nil) -> Bo
 }
 
 /// What became of a message, in a word.
-func word(_ verdict: Verdict) -> String {
-    switch verdict {
+func word(_ disposition: Disposition) -> String {
+    switch disposition {
     case .done: "done"
-    case .tryLater: "later"
-    case .tryForDays: "for days"
-    case .putBack: "put back"
+    case .retry: "later"
+    case .retryForDays: "for days"
+    case .requeue: "put back"
     case .setAside: "set aside"
     case .stored: "stored"
     case .deadLetter(let reason, _, _): reason
     }
 }
 
-/// The messages that a verdict publishes.
-func published(_ verdict: Verdict) -> [OutgoingMessage] {
-    if case .done(let messages, _) = verdict { messages } else { [] }
+/// The messages that a disposition publishes.
+func published(_ disposition: Disposition) -> [OutgoingMessage] {
+    if case .done(let messages, _) = disposition { messages } else { [] }
 }
 
 extension Notifications {
     /// Reads and handles one message.
-    func handle(_ delivery: Delivery) async throws -> Verdict {
+    func handle(_ delivery: Delivery) async throws -> Disposition {
         try await handle(ReceivedEvent(CarameloNotifier.Notification(delivery), delivery))
     }
 
-    /// The verdict of the service on a message. One that is put back comes again, as from the broker: on a busy
+    /// The disposition of the service on a message. One that is put back comes again, as from the broker: on a busy
     /// machine a mail may wait too long for its connection.
-    func verdict(on delivery: Delivery) async throws -> Verdict {
-        let verdict = try await handle(delivery)
-        if case .putBack = verdict { return try await handle(delivery) }
-        return verdict
+    func disposition(on delivery: Delivery) async throws -> Disposition {
+        let disposition = try await handle(delivery)
+        if case .requeue = disposition { return try await handle(delivery) }
+        return disposition
     }
 
-    /// The verdicts of the service on a batch.
-    func handle(_ batch: [Delivery]) async throws -> [Verdict] {
-        try await Subscription(each: "notifications", handle: verdict).handle(batch)
+    /// The dispositions of the service on a batch.
+    func handle(_ batch: [Delivery]) async throws -> [Disposition] {
+        try await Subscription(each: "notifications", handle: disposition).handle(batch)
     }
 }

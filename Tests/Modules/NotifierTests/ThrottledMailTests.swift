@@ -13,8 +13,8 @@ struct ThrottledMailTests {
         let server = try MailServer()
         defer { server.stop() }
         let replica = try notifications(server)
-        let verdict = try await replica.verdict(on: delivery(confirmed(email: "throttled@example.com")))
-        let next = try #require(published(verdict).first)
+        let disposition = try await replica.disposition(on: delivery(confirmed(email: "throttled@example.com")))
+        let next = try #require(published(disposition).first)
         #expect(next.exchange == "retry.1s" && next.message.headers[FailureHeader.attempts] == nil)
         let state = await replica.mailer?.monitor.state(now: .now + .seconds(25))
         #expect(state?.problem == nil && state?.note?.contains("454 Throttling failure") == true)
@@ -25,14 +25,14 @@ struct ThrottledMailTests {
             message.headers[WaitReason.throttling.rawValue] = .int(Int64(since.milliseconds))
             let returned = AMQPDelivery(
                 channel: 1, tag: 1, isRedelivered: false, exchange: "", routingKey: next.routingKey, message: message)
-            let verdict = try await notifications(server).verdict(on: Delivery(returned, from: "own", epoch: 1))
-            #expect(word(verdict) == expected)
+            let disposition = try await notifications(server).disposition(on: Delivery(returned, from: "own", epoch: 1))
+            #expect(word(disposition) == expected)
         }
     }
 
     @Test("use longer delays if they are many, or their address is paused")
     func delays() {
-        let queues = RetryQueues(RetryLadder(fast: false))
+        let queues = RetryQueues(RetrySchedule(fast: false))
         let start = ContinuousClock.now
         let mail = delivery(confirmed())
         func queue(pause: Int = 0, after seconds: Int = 0) -> String? {

@@ -36,9 +36,9 @@ struct TripMailTests {
         var waiting: [Int] = []
         for member in members {
             let replica = try notifications(server, intake: intake)
-            let verdict = try await replica.verdict(on: delivery(family[member]))
+            let disposition = try await replica.disposition(on: delivery(family[member]))
             await replica.reports.publish()
-            if case .done(let requeued, _) = verdict, requeued.isEmpty { continue }
+            if case .done(let requeued, _) = disposition, requeued.isEmpty { continue }
             waiting.append(member)
         }
         return waiting
@@ -79,7 +79,7 @@ struct TripMailTests {
         for member in family.dropFirst() { intake.store(member.on("OUT", hours: -2)) }
         intake.setChanges(changes)
         for change in changes + changes {
-            _ = try await notifications(server, intake: intake).verdict(on: delivery(change))
+            _ = try await notifications(server, intake: intake).disposition(on: delivery(change))
         }
         try #require(try names() == [["Ana", "Luis", "Eva"]])
         let mail = try mails()[0]
@@ -111,11 +111,11 @@ struct TripMailTests {
     func followUp() async throws {
         let replica = try notifications(server, intake: intake)
         try server.allow(0)
-        async let verdict = replica.verdict(on: delivery(family[0]))
+        async let disposition = replica.disposition(on: delivery(family[0]))
         try await eventually("the mail is in progress") { try server.report().inProgress == 1 }
         for member in family.dropFirst() { intake.store(member.seatLost) }
         try server.allow(1)
-        _ = try await verdict
+        _ = try await disposition
         await replica.followUps.check()
         #expect(intake.seen.followUps.map(\.booking.requestID) == ["trip.1"])
     }
@@ -123,7 +123,7 @@ struct TripMailTests {
     @Test("is not followed up for a change after it was sent")
     func laterChange() async throws {
         let replica = try notifications(server, intake: intake)
-        _ = try await replica.verdict(on: delivery(family[0]))
+        _ = try await replica.disposition(on: delivery(family[0]))
         intake.store(family[2].seatLost)
         await replica.followUps.check()
         #expect(intake.seen.followUps.isEmpty)
@@ -156,7 +156,7 @@ struct TripMailTests {
         let replica = try notifications(server, intake: intake)
         #expect(published(try await replica.handle(delivery(family[1]))).map(\.exchange) == ["retry.1s"])
         try server.allow(0)
-        async let first = replica.verdict(on: delivery(family[0]))
+        async let first = replica.disposition(on: delivery(family[0]))
         try await eventually("the mail is in progress") { try server.report().inProgress == 1 }
         #expect(published(try await replica.handle(delivery(family[2]))).map(\.exchange) == ["retry.1s"])
         try server.allow(1)

@@ -27,7 +27,7 @@ struct TrueMailTests {
     func fresh() async throws {
         // In the future, so that no slow start makes it old.
         let outcome = confirmed(at: Timestamp.now.advanced(bySeconds: 3_600)).on("AV1")
-        _ = try await replica().verdict(on: delivery(outcome))
+        _ = try await replica().disposition(on: delivery(outcome))
         #expect(intake.seen.questions == 0)
         #expect(try calendar("SEQUENCE") == ["0"] && calendar("DTSTART") == ["20310315T020500Z"])
     }
@@ -35,7 +35,7 @@ struct TrueMailTests {
     @Test("is not one about a booking that the database has lost")
     func lost() async throws {
         intake.lose(booked.requestID)
-        _ = try await replica().verdict(on: delivery(booked))
+        _ = try await replica().disposition(on: delivery(booked))
         #expect(try mails().isEmpty && intake.seen.questions == 1)
     }
 
@@ -56,7 +56,7 @@ struct TrueMailTests {
         var present = booked.on("AV2", hours: -28)
         present.email = "juan2@example.com"
         intake.store(present)
-        _ = try await replica().verdict(on: delivery(booked))
+        _ = try await replica().disposition(on: delivery(booked))
         let mail = try #require(try mails().first)
         #expect(mail.to == "juan2@example.com" && mail.subject.hasPrefix("¡SALE ANTES!"))
         #expect(mail.parts[0].text.contains("Tarifa: $ 320.000") && mail.parts[0].text.contains("Vuelo: AV2\n"))
@@ -80,7 +80,7 @@ struct TrueMailTests {
         intake.store(booked)
         var event = booked
         event.departsAt = nil
-        _ = try await replica().verdict(on: delivery(event))
+        _ = try await replica().disposition(on: delivery(event))
         #expect(try mails().map(\.messageID) == ["<request-1.confirmed@example.com>"])
         #expect(try calendar("DTSTART") == ["20310315T020500Z"])
     }
@@ -110,16 +110,16 @@ struct TrueMailTests {
         let (slow, fast) = (try replica(), try replica())
         let present = isCancelled ? booked.seatLost : booked.on("AV1", hours: 2)
         intake.store(present)
-        _ = try await fast.verdict(
+        _ = try await fast.disposition(
             on: isCancelled ? delivery(present) : delivery(booked.change(to: present, .flightRescheduled)))
         // The slow replica had asked before the change.
         intake.store(booked)
-        _ = try await slow.verdict(on: delivery(booked))
+        _ = try await slow.disposition(on: delivery(booked))
         intake.store(present)
         for _ in 1...2 { await slow.followUps.check() }
         await fast.followUps.check()
         try #require(intake.seen.followUps.count == 1)
-        _ = try await fast.verdict(on: delivery(JSON.encode(intake.seen.followUps[0]), FollowUp.routingKey))
+        _ = try await fast.disposition(on: delivery(JSON.encode(intake.seen.followUps[0]), FollowUp.routingKey))
         let state = isCancelled ? "vuelo cancelado" : "nueva hora de vuelo"
         #expect(try states() == [state, "confirmada", state])
         #expect(try Set(mails().map(\.messageID)).count == 3)
@@ -137,9 +137,9 @@ struct TrueMailTests {
         let replica = try replica()
         intake.store(booked.seatLost)
         intake.beSilent(for: .seconds(60))
-        #expect(word(try await replica.verdict(on: delivery(booked))) == "for days")
+        #expect(word(try await replica.disposition(on: delivery(booked))) == "for days")
         intake.beSilent(for: .seconds(1_000))
-        #expect(word(try await replica.verdict(on: delivery(booked))) == "done")
+        #expect(word(try await replica.disposition(on: delivery(booked))) == "done")
         await replica.followUps.check()
         intake.beSilent(for: nil)
         await replica.followUps.check()
@@ -158,7 +158,7 @@ struct TrueMailTests {
         ]
         for (present, event) in steps {
             intake.store(present)
-            _ = try await replica.verdict(on: event)
+            _ = try await replica.disposition(on: event)
         }
         #expect(try states() == ["confirmada", "cambio de vuelo", "confirmada", "vuelo cancelado"])
         #expect(try calendar("UID") == Array(repeating: "booking-1042-request-1@example.com", count: 4))
@@ -170,7 +170,7 @@ struct TrueMailTests {
     func resentRejection() async throws {
         intake.store(rejected(.expired))
         let request = MailRequest(id: "again", booking: rejected(.expired))
-        _ = try await replica().verdict(on: delivery(JSON.encode(request), RoutingKey.mailRequested))
+        _ = try await replica().disposition(on: delivery(JSON.encode(request), RoutingKey.mailRequested))
         #expect(try mails().map(\.subject) == ["Reserva 1043: rechazada"])
     }
 }

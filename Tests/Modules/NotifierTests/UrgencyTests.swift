@@ -20,8 +20,8 @@ struct UrgencyTests {
         let bundled = AMQPDelivery(
             channel: 1, tag: 1, isRedelivered: false, exchange: Exchange.eventBundles, routingKey: event.event,
             message: AMQPMessage(body: JSON.encode(event)))
-        let verdict = try await notifications(server).handle(Delivery(bundled, from: "own", epoch: 1))
-        guard case .done(let messages, _) = verdict else { return [] }
+        let disposition = try await notifications(server).handle(Delivery(bundled, from: "own", epoch: 1))
+        guard case .done(let messages, _) = disposition else { return [] }
         return messages.map(\.routingKey)
     }
 
@@ -55,8 +55,8 @@ struct UrgencyTests {
         replica.backlog.noteMail()
         for ready in [1, 0] {
             await replica.backlog.measure(RecordingBroker(backlogs: [QueueName.notifications: ready]))
-            let verdict = try await replica.handle(Delivery(welcome, from: QueueName.welcomes, epoch: 1))
-            #expect(word(verdict) == (ready > 0 ? "put back" : "done"))
+            let disposition = try await replica.handle(Delivery(welcome, from: QueueName.welcomes, epoch: 1))
+            #expect(word(disposition) == (ready > 0 ? "put back" : "done"))
             #expect(try server.report().mails.count == 1 - ready)
         }
     }
@@ -69,8 +69,8 @@ struct UrgencyTests {
         let present = booked.on(flight, hours: 2)
         intake.store(present)
         let first = try notifications(server, intake: intake)
-        _ = try await first.verdict(on: delivery(booked.change(to: present, reason)))
-        _ = try await (isSameReplica ? first : notifications(server, intake: intake)).verdict(on: delivery(booked))
+        _ = try await first.disposition(on: delivery(booked.change(to: present, reason)))
+        _ = try await (isSameReplica ? first : notifications(server, intake: intake)).disposition(on: delivery(booked))
         let mails = try server.report().mails
         try #require(mails.count == 2)
         #expect(mails[1].subject.hasSuffix("confirmada") && mails[1].parts[0].text.contains("Tarifa"))
@@ -85,7 +85,7 @@ struct UrgencyTests {
         let resend = AMQPDelivery(
             channel: 1, tag: 1, isRedelivered: false, exchange: Exchange.main, routingKey: RoutingKey.mailRequested,
             message: AMQPMessage(body: JSON.encode(MailRequest(id: "again", booking: booked))))
-        let verdict = try await notifications(server).handle(Delivery(resend, from: QueueName.resends, epoch: 1))
-        #expect(published(verdict).map(\.routingKey) == ["notifier.changed"])
+        let disposition = try await notifications(server).handle(Delivery(resend, from: QueueName.resends, epoch: 1))
+        #expect(published(disposition).map(\.routingKey) == ["notifier.changed"])
     }
 }

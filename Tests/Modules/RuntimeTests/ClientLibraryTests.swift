@@ -76,8 +76,8 @@ struct ClientLibraryTests {
     @Test("another value of AMQP 1.0 is named as the cause")
     func protonMap() throws {
         let start: [UInt8] = [0x00, 0x53, 0x77, 0xD1, 0x00, 0x00, 0x00, 0x74, 0x00, 0x00, 0x00, 0x0A, 0xA1, 0x0A]
-        let verdict = try #require(routes.bookingRequest.refusal(start + Array("request_id".utf8)))
-        #expect(try verdict.answer(as: CommandReply.self).detail?.contains("is a value of AMQP 1.0") == true)
+        let disposition = try #require(routes.bookingRequest.refusal(start + Array("request_id".utf8)))
+        #expect(try disposition.answer(as: CommandReply.self).detail?.contains("is a value of AMQP 1.0") == true)
     }
 
     @Test("PHP's empty array is a query without fields, but no command")

@@ -166,7 +166,7 @@ struct BundlingTests {
 }
 
 @Suite("Retries")
-struct RetryLadderTests {
+struct RetryScheduleTests {
     private func delivery(attempts: Int?, exchange: String) -> Delivery {
         var message = AMQPMessage(body: [1, 2])
         message.headers = ["CC": .array([.text("elsewhere")]), "mine": .int(7)]
@@ -179,7 +179,7 @@ struct RetryLadderTests {
 
     @Test("climb the delays and end in the dead letters")
     func climb() {
-        let retrySchedule = RetryLadder(fast: false)
+        let retrySchedule = RetrySchedule(fast: false)
         let exchanges = (0...5).map {
             delivery(attempts: $0, exchange: "").retried("why", on: retrySchedule, by: "s").exchange
         }
@@ -188,7 +188,8 @@ struct RetryLadderTests {
 
     @Test("keep body and headers, but not those that would send copies elsewhere")
     func headers() {
-        let retried = delivery(attempts: nil, exchange: "bookings").retried("why", on: RetryLadder(fast: true), by: "s")
+        let retried = delivery(attempts: nil, exchange: "bookings").retried(
+            "why", on: RetrySchedule(fast: true), by: "s")
         #expect(retried.exchange == "retry.100ms")
         #expect(retried.routingKey == "work")
         #expect(retried.message.body == [1, 2])
@@ -209,7 +210,7 @@ struct RetryLadderTests {
             return Delivery(amqp, from: queue, epoch: 1)
         }
         let replayed = delivery(in: QueueName.accepted)
-        let failed = replayed.retried("why", on: RetryLadder(fast: false), by: "s")
+        let failed = replayed.retried("why", on: RetrySchedule(fast: false), by: "s")
         #expect(failed.exchange == Exchange.deadLetters)
         #expect(failed.message.headers[FailureHeader.attempts] == .int(3))
         #expect(failed.message.headers[FailureHeader.replay] == .text("r"))
@@ -220,7 +221,7 @@ struct RetryLadderTests {
         // A stranger's headers say nothing, and are not passed on.
         let stranger = delivery(in: QueueName.accepted, exchange: "bookings")
         #expect(stranger.replayed == nil)
-        let retried = stranger.retried("why", on: RetryLadder(fast: false), by: "s")
+        let retried = stranger.retried("why", on: RetrySchedule(fast: false), by: "s")
         #expect(retried.exchange == "retry.1s")
         #expect(retried.message.headers[FailureHeader.replay] == nil)
     }

@@ -9,16 +9,16 @@ extension TypedRoute {
     func received(_ body: [UInt8]) throws -> Received<Message> {
         switch receive(SampleMessage(route.key, body).delivery(from: "queue"), publisher: nil, logins: nil) {
         case .valid(let received): return received
-        case .refused(let verdict): throw TestFailure("\(verdict)")
+        case .refused(let disposition): throw TestFailure("\(disposition)")
         }
     }
 
     func received(_ text: String) throws -> Received<Message> { try received(Array(text.utf8)) }
 
-    /// The verdict on a body; nil if it is valid.
-    func refusal(_ body: [UInt8]) -> Verdict? {
+    /// The disposition on a body; nil if it is valid.
+    func refusal(_ body: [UInt8]) -> Disposition? {
         let reception = receive(SampleMessage(route.key, body).delivery(from: "queue"), publisher: nil, logins: nil)
-        if case .refused(let verdict) = reception { return verdict }
+        if case .refused(let disposition) = reception { return disposition }
         return nil
     }
 }
@@ -85,8 +85,8 @@ struct ReceptionTests {
         let batch = [("booking.cancel", "a"), ("booking.cancel", "b"), ("query.booking", "a")].map { key, id in
             SampleMessage(key, #"{"request_id": "\#(id)", "why": 1, "at": 2}"#).delivery(from: "queue")
         }
-        let verdicts = try await Router(handlers: handlers, store: nil, storedKeys: [], logins: nil).handle(batch)
-        let replies = try verdicts.map { try $0.answer(as: CommandReply.self) }
+        let dispositions = try await Router(handlers: handlers, store: nil, storedKeys: [], logins: nil).handle(batch)
+        let replies = try dispositions.map { try $0.answer(as: CommandReply.self) }
         #expect(replies.map(\.ignored) == [["at", "why"], nil, ["at", "why"]])
     }
 

@@ -16,12 +16,12 @@ struct RetryForDaysTests {
 
     @Test("use the last delay again and again, for five days", arguments: [false, true])
     func days(isFast: Bool) {
-        let retrySchedule = RetryLadder(fast: isFast)
+        let retrySchedule = RetrySchedule(fast: isFast)
         var message = AMQPMessage(body: [1])
         var waited = 0
         while true {
             let next = delivery(message.headers).retried("full", on: retrySchedule, by: "s", forDays: true)
-            guard let delay = retrySchedule.rungs.first(where: { $0.name == next.exchange }) else {
+            guard let delay = retrySchedule.delays.first(where: { $0.name == next.exchange }) else {
                 #expect(next.exchange == Exchange.deadLetters)
                 break
             }
@@ -35,12 +35,12 @@ struct RetryForDaysTests {
     }
 
     @Test("What is put back is at the end of its queue, as it came")
-    func putBack() {
-        let back = delivery([FailureHeader.attempts: .int(7)]).putBack
+    func requeue() {
+        let back = delivery([FailureHeader.attempts: .int(7)]).requeue
         #expect(back.exchange.isEmpty && back.routingKey == "work")
         #expect(back.message.headers[FailureHeader.attempts] == .int(7))
         let queue = QueueName.notifications
-        let apart = delivery([FailureHeader.starts: .int(2)], from: queue).putBack
+        let apart = delivery([FailureHeader.starts: .int(2)], from: queue).requeue
         #expect(apart.routingKey == QueueName.quarantine(of: queue))
         #expect(apart.message.headers[FailureHeader.starts] == .int(2))
     }

@@ -39,7 +39,7 @@ struct SettingsTests {
             ("HTTP_PORT", "x"), ("LOG_FORMAT", "yaml"), ("AMQP_URL", "amqp://a,b"), ("AMQP_TOPOLOGY", "maybe"),
             ("TLS_CA_FILE", "/no/such/file"),
         ] {
-            #expect { try settings([variable: value]) } throws: { ($0 as? WrongSetting)?.variable == variable }
+            #expect { try settings([variable: value]) } throws: { ($0 as? ConfigurationError)?.variable == variable }
         }
     }
 }

@@ -7,9 +7,10 @@ import Testing
 @Suite("The words for refused sales and contact details") struct SellingWordsTests {
     @Test func everyRefusalHasWords() {
         for reason in SaleRefusal.allCases.map(\.rawValue) {
-            #expect(Phrase(reason: reason)(in: .english) != Phrase(reason: reason)(in: .spanish), "\(reason)")
+            #expect(
+                LocalizedText(reason: reason)(in: .english) != LocalizedText(reason: reason)(in: .spanish), "\(reason)")
         }
-        #expect(Phrase(reason: "no_visa")(in: .spanish) == "no_visa")
+        #expect(LocalizedText(reason: "no_visa")(in: .spanish) == "no_visa")
     }
 
     @Test func aHistoryShowsPhoneAndLanguage() throws {

@@ -30,7 +30,7 @@ struct StatsHarness {
 
     /// Counts messages as one batch.
     @discardableResult
-    func count(_ batch: [SampleMessage]) async throws -> [Verdict] {
+    func count(_ batch: [SampleMessage]) async throws -> [Disposition] {
         try await counting.events.handle(batch.enumerated().map { $1.delivery(from: QueueName.figures, place: $0 + 1) })
     }
 
@@ -52,8 +52,8 @@ struct StatsHarness {
         checkpoint.gaps = gaps
         checkpoint.currency = currency
         let message = SampleMessage(RoutingKey.figuresSettled, JSON.encode(checkpoint))
-        let verdict = try await counting.checkpoints.handle([message.delivery(from: QueueName.checkpoints)])[0]
-        return try verdict.messages.bodies(RoutingKey.figuresReplay, as: RebuildRequest.self).first
+        let disposition = try await counting.checkpoints.handle([message.delivery(from: QueueName.checkpoints)])[0]
+        return try disposition.messages.bodies(RoutingKey.figuresReplay, as: RebuildRequest.self).first
     }
 
     /// Answers the request for a rebuild of the first part, as booking-intake and candy-accounting do.

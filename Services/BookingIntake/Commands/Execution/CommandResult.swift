@@ -90,7 +90,7 @@ struct StoredResult: Codable, Sendable {
 extension CommandResult {
     /// What to publish and reply.
     /// - Parameter delivery: the command, with its vetted `reply_to`.
-    func verdict(on delivery: Delivery, store: BookingStore) -> Verdict {
+    func disposition(on delivery: Delivery, store: BookingStore) -> Disposition {
         if let failure { return .deadLetter(reason: failure.reason, detail: failure.detail) }
         if let reply, !reply.ok, !isHarmless { return .answer(delivery, reply) }
         var messages = store.messages(for: changes, causedBy: delivery)

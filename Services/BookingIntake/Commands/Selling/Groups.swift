@@ -8,11 +8,11 @@ struct Groups: Sendable {
 
     typealias Entry = Received<BookingGroup>
 
-    func handle(_ batch: [Entry]) async throws -> [Verdict] {
-        try await zip(batch, store.book(batch)).map(verdict)
+    func handle(_ batch: [Entry]) async throws -> [Disposition] {
+        try await zip(batch, store.book(batch)).map(disposition)
     }
 
-    private func verdict(on command: Entry, _ booking: GroupBooking?) -> Verdict {
+    private func disposition(on command: Entry, _ booking: GroupBooking?) -> Disposition {
         let group = command.message
         let delivery = command.delivery
         let bookings: [StoredBooking]

@@ -9,14 +9,14 @@ struct Holds: Sendable {
     /// Releases come first, so that the holds of the same batch can use the released seats.
     var handlers: [Handler] { [Handler(batches: \.seatsRelease, release), Handler(batches: \.seatsHold, hold)] }
 
-    private func hold(_ batch: [Received<SeatHold>]) async throws -> [Verdict] {
+    private func hold(_ batch: [Received<SeatHold>]) async throws -> [Disposition] {
         let key = { (hold: Received<SeatHold>) in
             hold.message.flights.map { Subject.flight($0.flightID).key }.joined(separator: ", ")
         }
         return try await store.locks.run(batch, key: key, hold).map { $0 ?? .setAside }
     }
 
-    private func hold(_ batch: [Received<SeatHold>], lockWait: Duration) async throws -> [Verdict?] {
+    private func hold(_ batch: [Received<SeatHold>], lockWait: Duration) async throws -> [Disposition?] {
         let commands = batch.map { (key: HoldKey($0.message.holdID, in: $0), hold: $0.message) }
         let replies = try await store.inTransaction(lockWait: lockWait) { connection throws(PostgresError) in
             var holds = try connection.lock(commands, store.sale)
@@ -24,7 +24,7 @@ struct Holds: Sendable {
             try connection.insert(holds: holds.new)
             return replies
         }
-        return zip(batch, replies).map { command, reply -> Verdict in
+        return zip(batch, replies).map { command, reply -> Disposition in
             switch reply {
             case .answered(let hold): command.reply(hold)
             case .failed(let refusal): .answer(command.delivery, refusal)
@@ -32,7 +32,7 @@ struct Holds: Sendable {
         }
     }
 
-    private func release(_ batch: [Received<SeatRelease>]) async throws -> [Verdict] {
+    private func release(_ batch: [Received<SeatRelease>]) async throws -> [Disposition] {
         try await store.locks.run(batch, key: { "hold " + $0.message.holdID }) { batch, lockWait in
             let keys = batch.map { HoldKey($0.message.holdID, in: $0) }
             // Two transactions, because a transaction must not lock flights after publishers.

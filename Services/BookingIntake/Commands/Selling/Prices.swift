@@ -9,12 +9,12 @@ struct Prices: Sendable {
     let counters: BookingCounters
     let logger: Logger
 
-    func handle(_ batch: [ReceivedEvent<BookingPriced>]) async throws -> [Verdict] {
+    func handle(_ batch: [ReceivedEvent<BookingPriced>]) async throws -> [Disposition] {
         let key = { (price: ReceivedEvent<BookingPriced>) in "event " + (price.delivery.message.messageID ?? "") }
         return try await store.locks.run(batch, key: key, handle).map { $0 ?? .setAside }
     }
 
-    private func handle(_ batch: [ReceivedEvent<BookingPriced>], lockWait: Duration) async throws -> [Verdict?] {
+    private func handle(_ batch: [ReceivedEvent<BookingPriced>], lockWait: Duration) async throws -> [Disposition?] {
         let settled = try await store.settle(batch.map(\.message), lockWait: lockWait)
         counters.confirmed(settled.confirmed.compactMap { settled.bookings[$0] })
         let groups = Set(settled.bookings.values.compactMap(\.booking.partyID))
@@ -22,16 +22,16 @@ struct Prices: Sendable {
         let isAnyUnknown = batch.contains { settled.bookings[$0.message.bookingNumber] == nil }
         let gaps = isAnyUnknown ? try await store.gaps() : []
         var inOutbox = settled.bookings.values.filter { $0.status != .pending }.map(\.booking.number)
-        return batch.map { event -> Verdict in
+        return batch.map { event -> Disposition in
             let (priced, delivery) = (event.message, event.delivery)
             if gaps.contains(where: { ($0.first...$0.last).contains(priced.bookingNumber) }) {
                 logger.warning("received a price for a lost booking", metadata: ["request_id": "\(priced.requestID)"])
                 return .done()
             }
             guard let booking = settled.bookings[priced.bookingNumber], booking.requestID == priced.requestID
-            else { return .tryLater("no booking \(priced.bookingNumber) of request \(priced.requestID) is stored") }
+            else { return .retry("no booking \(priced.bookingNumber) of request \(priced.requestID) is stored") }
             // The price arrived before its request was inserted. Retry.
-            if booking.status == .pending { return .tryLater("the booking is still being stored") }
+            if booking.status == .pending { return .retry("the booking is still being stored") }
             logger.debug(
                 "booking settled",
                 metadata: [
@@ -40,7 +40,7 @@ struct Prices: Sendable {
                 ])
             var replies = booking.replies(to: settled.replyAddresses[booking.number], causedBy: delivery)
             var messages = booking.events(causedBy: delivery)
-            // The first verdict carries what concerns the whole batch: the outbox entry and the groups' replies.
+            // The first disposition carries what concerns the whole batch: the outbox entry and the groups' replies.
             if let first = messages.first, !inOutbox.isEmpty {
                 messages[0] = first.then { [inOutbox] in await store.deleteFromOutbox(outcomes: inOutbox) }
             }

@@ -12,21 +12,21 @@ struct Requests: Sendable {
     /// A request that can be stored, valid or not.
     typealias Entry = Received<ReceivedRequest>
 
-    func handle(_ batch: [Entry]) async throws -> [Verdict] {
+    func handle(_ batch: [Entry]) async throws -> [Disposition] {
         try await store.locks.run(batch, key: \.message.lockKey, handle).map { $0 ?? .setAside }
     }
 
-    private func handle(_ batch: [Entry], lockWait: Duration) async throws -> [Verdict?] {
+    private func handle(_ batch: [Entry], lockWait: Duration) async throws -> [Disposition?] {
         let acceptances = try await store.accept(batch, lockWait: lockWait)
         return batch.map { entry in
             guard let booking = acceptances.bookings[entry.message.requestID] else {
-                return .tryLater("the request was neither stored nor found")
+                return .retry("the request was neither stored nor found")
             }
-            return verdict(on: entry, booking, acceptances)
+            return disposition(on: entry, booking, acceptances)
         }
     }
 
-    private func verdict(on entry: Entry, _ booking: StoredBooking, _ acceptances: Acceptances) -> Verdict {
+    private func disposition(on entry: Entry, _ booking: StoredBooking, _ acceptances: Acceptances) -> Disposition {
         let delivery = entry.delivery
         if acceptances.conflicts.contains(delivery.id) {
             logger.warning(

@@ -42,11 +42,11 @@ final class CommandInbox: MessageStore {
         claims = InboxClaims(store: store)
     }
 
-    func append(_ batch: [Delivery]) async throws -> [Verdict] {
-        let refusals = batch.map { delivery -> Verdict? in
+    func append(_ batch: [Delivery]) async throws -> [Disposition] {
+        let refusals = batch.map { delivery -> Disposition? in
             guard delivery.body.count > Self.maxBodySize else { return nil }
             switch InboxCommand(delivery, logins: logins) {
-            case .refused(let verdict): return verdict
+            case .refused(let disposition): return disposition
             case .unknown: return .unknown(delivery)
             case .valid, .poison: return nil
             }

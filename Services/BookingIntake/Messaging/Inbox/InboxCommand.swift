@@ -7,7 +7,7 @@ enum InboxCommand: Sendable {
     /// A command of a later release, with its vetted `reply_to`.
     case unknown(Delivery)
     /// The message can't be read, or is invalid.
-    case refused(Verdict)
+    case refused(Disposition)
     /// The message keeps ending the process, and is not read again.
     case poison
 
@@ -53,7 +53,7 @@ extension OrderedCommand {
     fileprivate static func read(_ delivery: Delivery, publisher: String?, logins: Logins?) -> InboxCommand {
         switch route.receive(delivery, publisher: publisher, logins: logins) {
         case .valid(let received): .valid(Self(received: received))
-        case .refused(let verdict): .refused(verdict)
+        case .refused(let disposition): .refused(disposition)
         }
     }
 }

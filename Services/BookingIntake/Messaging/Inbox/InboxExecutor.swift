@@ -52,7 +52,7 @@ struct InboxExecutor: Sendable {
             executions.merge(try await broker.watching { try await execute(part, &order) }) { $1 }
         }
         CrashPoints.pass(.stored)
-        var done: [(delivery: Delivery, verdict: Verdict)] = []
+        var done: [(delivery: Delivery, disposition: Disposition)] = []
         var changes: [ChangeID] = []
         var turns: [Turn] = []
         var awaited: Set<Int> = []
@@ -75,9 +75,9 @@ struct InboxExecutor: Sendable {
             case nil: break
             }
             guard let result else { continue }
-            var verdict = result.verdict(on: command.delivery ?? entry.delivery, store: store)
-            if case .refused(let refusal) = command { verdict = refusal }
-            done.append((entry.delivery, verdict))
+            var disposition = result.disposition(on: command.delivery ?? entry.delivery, store: store)
+            if case .refused(let refusal) = command { disposition = refusal }
+            done.append((entry.delivery, disposition))
             changes += result.changes.map(ChangeID.init)
         }
         if !done.isEmpty { try await broker.conclude(done, from: CommandInbox.name) }
@@ -154,7 +154,7 @@ struct InboxExecutor: Sendable {
 
     private func report(_ wait: Wait, of entry: InboxEntry, _ broker: any StoreBroker) {
         if case .retry(_, let error, let isRefusal) = wait {
-            broker.noteRetry(of: entry.delivery, after: error, isRefusal: isRefusal)
+            broker.recordRetry(of: entry.delivery, after: error, isRefusal: isRefusal)
         }
         if case .newerReplica = wait, !entry.hasWaited { entry.delivery.logAsUnknown(to: store.logger) }
         inbox.waiting.ring()

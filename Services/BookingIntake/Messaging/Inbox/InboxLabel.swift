@@ -36,7 +36,7 @@ struct InboxLabel: Sendable {
 extension InboxLabel {
     init(_ command: InboxCommand, _ delivery: Delivery) {
         let footprint = command.footprint
-        self.init(publisher: delivery.turnOwner, subject: footprint.changes.first)
+        self.init(publisher: delivery.fairQueuingKey, subject: footprint.changes.first)
         let affected = footprint.changes + footprint.creates
         if affected.count > 1 || footprint.followsSchedules {
             var keys = affected.map(\.key)

@@ -21,16 +21,16 @@ struct InboxReturn: Sendable {
                 """)
             let entries = try rows.map { try InboxEntry($0) }
             guard let end = entries.last else { return count }
-            var verdicts: [(Delivery, Verdict)] = []
+            var dispositions: [(Delivery, Disposition)] = []
             for entry in entries {
                 let command = InboxCommand(entry.delivery, logins: inbox.logins)
                 if let result = try await entry.result?.load(from: store), let delivery = command.delivery {
-                    verdicts.append((delivery, result.verdict(on: delivery, store: store)))
+                    dispositions.append((delivery, result.disposition(on: delivery, store: store)))
                 } else {
-                    verdicts.append((entry.delivery, .putBack))
+                    dispositions.append((entry.delivery, .requeue))
                 }
             }
-            try await broker.conclude(verdicts, from: CommandInbox.name)
+            try await broker.conclude(dispositions, from: CommandInbox.name)
             try await store.run("DELETE FROM inbox WHERE number = ANY(\(entries.map(\.number))::bigint[])")
             count += entries.count
             last = end.number

@@ -4,7 +4,7 @@ import CarameloRuntime
 
 /// Limits how long a command waits for a booking, flight, destination or replica that may still come.
 struct WaitLimits: Sendable {
-    let retrySchedule: RetryLadder
+    let retrySchedule: RetrySchedule
 
     /// How often a command without `reply_to` is retried if the destination or flight that it names is unknown.
     private static let maxRetriesOfRefusal = 3
@@ -13,7 +13,7 @@ struct WaitLimits: Sendable {
     func apply(to execution: Execution, of step: Step, drainedAt: Timestamp?) -> Execution {
         let delivery = step.command.delivery ?? step.entry.delivery
         // A sender on another channel gets this long to send what is missing: 36 s, or a tenth with `FAST_RETRY`.
-        let grace = retrySchedule.rungs.prefix(Self.maxRetriesOfRefusal).reduce(0) { $0 + $1.milliseconds }
+        let grace = retrySchedule.delays.prefix(Self.maxRetriesOfRefusal).reduce(0) { $0 + $1.milliseconds }
         switch execution {
         case .waits(.request(let subject, _)):
             let deadline = Timestamp(
@@ -38,7 +38,7 @@ struct WaitLimits: Sendable {
 
     /// The command keeps its place while it waits for its next attempt.
     func retry(_ entry: InboxEntry, after error: String, isRefusal: Bool = false) -> Execution {
-        guard !entry.delivery.isReplay, let delay = retrySchedule.rung(after: entry.delivery.attempts) else {
+        guard !entry.delivery.isReplay, let delay = retrySchedule.delay(after: entry.delivery.attempts) else {
             return .done(CommandResult(failure: DeadLetterReason.exhausted, error))
         }
         return .waits(.retry(milliseconds: delay.milliseconds, error: error, isRefusal: isRefusal))

@@ -16,11 +16,11 @@ struct RefusedEvents: Sendable {
     private static let maxBatchSize = 256
 
     /// `event.refused`.
-    func handle(_ batch: [Received<RefusedEvent>]) async throws -> [Verdict] {
+    func handle(_ batch: [Received<RefusedEvent>]) async throws -> [Disposition] {
         let readable = batch.map { $0.message.publication == nil ? nil : $0.message }
         try await store.addRefusedEvents(readable.compactMap(\.self))
         return readable.map { event in
-            event == nil ? Verdict(failure: Unreadable(.unexpectedFields, "the properties are damaged")) : .done()
+            event == nil ? Disposition(failure: Unreadable(.unexpectedFields, "the properties are damaged")) : .done()
         }
     }
 

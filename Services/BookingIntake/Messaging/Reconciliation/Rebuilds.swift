@@ -23,7 +23,7 @@ final class Rebuilds: Sendable {
     func begin(_ broker: any BackgroundBroker) { self.broker.withLock { $0 = broker } }
 
     /// Begins with the last part, because Redis usually loses the latest bookings.
-    func handle(_ command: Received<RebuildRequest>) async throws -> Verdict {
+    func handle(_ command: Received<RebuildRequest>) async throws -> Disposition {
         let request = command.message
         let delivery = command.delivery
         guard await hasRoom() else {

@@ -44,7 +44,7 @@ struct AdviceCommand: AsyncParsableCommand {
     }
 
     private func show(_ advice: Advice) {
-        Output.standard.noteRebuilding(advice.rebuilding)
+        Output.standard.warnIfRebuilding(advice.rebuilding)
         let candies = NumberFormat.count(advice.candies.buy)
         let cost = Installation.amount(advice.candies.cost)
         Output.standard.line("Candies for the next \(advice.candies.days) days: \(candies), which cost \(cost).")

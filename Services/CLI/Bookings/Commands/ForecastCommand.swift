@@ -42,7 +42,7 @@ struct ForecastCommand: AsyncParsableCommand {
         let output = Output.standard
         let place = destination.map { " to \($0)" } ?? ""
         output.line(output.styled("Expected bookings\(place) from \(forecast.from) on".printable, .bold))
-        output.noteRebuilding(forecast.rebuilding)
+        output.warnIfRebuilding(forecast.rebuilding)
         if forecast.historyDays == 0 { return output.line("There are no bookings on which to base a forecast.") }
         var totals = Table([.text("\(forecast.days) DAYS"), .number("EXPECTED"), .number("FROM"), .number("TO")])
         for (name, range, write) in [

@@ -74,7 +74,7 @@ extension BookingOutcome {
 
 extension BookingOutcome.Reason {
     /// The sentence for a reason code. A code that this version doesn't know is shown unchanged.
-    static func sentence(for rawReason: String) -> String { Phrase(reason: rawReason)(in: .english).printable }
+    static func sentence(for rawReason: String) -> String { LocalizedText(reason: rawReason)(in: .english).printable }
 }
 
 extension Price {

@@ -10,12 +10,13 @@ import CarameloWebPages
 struct BookingTable {
     let bookings: [BookingStatus]
     let clock: LocalClock
-    let visit: Visit
+    let context: RequestContext
 
     var html: HTML {
         peopleTable([
-            visit.say("Passenger", "Pasajero"), visit.say("Booking", "Reserva"), visit.say("Status", "Estado"),
-            visit.say("Trip", "Viaje"), visit.say("E-mail", "Correo"),
+            context.localized("Passenger", "Pasajero"), context.localized("Booking", "Reserva"),
+            context.localized("Status", "Estado"),
+            context.localized("Trip", "Viaje"), context.localized("E-mail", "Correo"),
         ]) {
             for booking in bookings { row(booking) }
         }
@@ -23,14 +24,14 @@ struct BookingTable {
 
     private func row(_ booking: BookingStatus) -> HTML {
         let outcome = booking.outcome
-        let name = visit.name(ofPassenger: outcome?.passengerName ?? booking.id)
+        let name = context.name(ofPassenger: outcome?.passengerName ?? booking.id)
         let places = outcome?.destination.map { route(from: outcome?.origin, to: $0) }
-        let times = RouteTimes(of: outcome, clock: clock, language: visit.language)
+        let times = RouteTimes(of: outcome, clock: clock, language: context.language)
         let trip = [places, outcome?.flightID, outcome?.departsAt.map { times.short($0, at: .origin) }]
         return tag("tr") {
             tag("td") { link(name, bookingPath(booking.id)) }
-            tag("td") { visit.number(ofBooking: booking.number) }
-            tag("td") { visit.badge(of: booking) }
+            tag("td") { context.number(ofBooking: booking.number) }
+            tag("td") { context.badge(of: booking) }
             tag("td", ["class": "wide"]) { trip.compactMap(\.self).joined(separator: ", ") }
             tag("td", ["class": "wide"]) { outcome?.email ?? "" }
         }
@@ -49,22 +50,24 @@ func peopleTable(_ headings: [String], style: String? = nil, @HTMLBuilder _ rows
 /// The address of a booking's page.
 func bookingPath(_ requestID: String) -> String { (["id": requestID] as Form).link("/booking") }
 
-extension Visit {
+extension RequestContext {
     /// An erased passenger has an empty name, which can't be a link.
-    func name(ofPassenger name: String) -> String { name.trimmed.isEmpty ? say("(no name)", "(sin nombre)") : name }
+    func name(ofPassenger name: String) -> String {
+        name.trimmed.isEmpty ? localized("(no name)", "(sin nombre)") : name
+    }
 
     /// The number as mails write it, without separators.
-    func number(ofBooking number: Int) -> String { say("no.\u{a0}\(number)", "n.º\u{a0}\(number)") }
+    func number(ofBooking number: Int) -> String { localized("no.\u{a0}\(number)", "n.º\u{a0}\(number)") }
 
     func badge(of booking: BookingStatus) -> HTML {
         let status = booking.outcome?.standing
         let name =
             switch status {
-            case .confirmed: say("confirmed", "confirmada")
-            case .rejected: say("rejected", "rechazada")
-            case .cancelled: say("cancelled", "cancelada")
-            case .replaced: say("exchanged", "cambiada")
-            case nil: say("pending", "pendiente")
+            case .confirmed: localized("confirmed", "confirmada")
+            case .rejected: localized("rejected", "rechazada")
+            case .cancelled: localized("cancelled", "cancelada")
+            case .replaced: localized("exchanged", "cambiada")
+            case nil: localized("pending", "pendiente")
             }
         return tag("span", ["class": "badge \(status?.rawValue ?? "pending")"]) { name }
     }

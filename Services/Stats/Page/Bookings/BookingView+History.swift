@@ -8,45 +8,45 @@ import CarameloWebPages
 /// What has happened to a booking, and what belongs to it.
 extension BookingView {
     var history: HTML {
-        section(visit.say("History", "Historial")) {
+        section(context.localized("History", "Historial")) {
             if let history = story.history {
                 tag("ol", ["class": "story"]) { for step in history.steps { item(step) } }
                 if history.next != nil {
                     tag("p", ["class": "note"]) {
-                        visit.say(
+                        context.localized(
                             "Later steps are missing here: bookings status shows them.",
                             "Aquí faltan pasos posteriores: bookings status los muestra.")
                     }
                 }
                 tag("p", ["class": "quiet"]) {
-                    visit.say("Times are local: ", "Las horas son locales: ") + clock.wallTime(.now).zone + "."
+                    context.localized("Times are local: ", "Las horas son locales: ") + clock.wallTime(.now).zone + "."
                 }
             } else {
-                unanswered(visit.say("The history", "El historial"), by: "booking-intake")
+                unanswered(context.localized("The history", "El historial"), by: "booking-intake")
             }
         }
     }
 
     /// Nothing if the trip consists of this booking alone.
     @HTMLBuilder var trip: HTML {
-        let title = visit.say("Trip", "Viaje")
+        let title = context.localized("Trip", "Viaje")
         if let bookedTrip {
             if bookedTrip.bookings.count > 1 {
                 section(title) {
-                    TripView(trip: bookedTrip, current: story.requestID, clock: clock, visit: visit).html
+                    TripView(trip: bookedTrip, current: story.requestID, clock: clock, context: context).html
                 }
             }
         } else {
-            section(title) { unanswered(visit.say("The trip", "El viaje"), by: "booking-intake") }
+            section(title) { unanswered(context.localized("The trip", "El viaje"), by: "booking-intake") }
         }
     }
 
     /// Nothing if there are certainly none.
     @HTMLBuilder var letters: HTML {
-        let title = visit.say("Dead letters", "Mensajes fallidos")
+        let title = context.localized("Dead letters", "Mensajes fallidos")
         let letters = story.letters
         if letters.failure != nil {
-            section(title) { unanswered(visit.say("The list", "La lista"), by: "dead-letter") }
+            section(title) { unanswered(context.localized("The list", "La lista"), by: "dead-letter") }
         } else if !letters.found.isEmpty || letters.hasUnexamined {
             section(title) {
                 tag("ol", ["class": "story"]) { for letter in letters.found { item(letter) } }
@@ -93,10 +93,10 @@ extension BookingView {
 
     private func name(of status: LetterStatus) -> String {
         switch status {
-        case .open: visit.say("open", "abierto")
-        case .replaying: visit.say("being replayed", "reintentándose")
-        case .replayed: visit.say("replayed", "procesado")
-        case .discarded: visit.say("discarded", "descartado")
+        case .open: context.localized("open", "abierto")
+        case .replaying: context.localized("being replayed", "reintentándose")
+        case .replayed: context.localized("replayed", "procesado")
+        case .discarded: context.localized("discarded", "descartado")
         }
     }
 }

@@ -16,16 +16,16 @@ struct BookingView {
     let clock: LocalClock
     /// Where people reach dead-letter's page; nil if that is not set.
     let lettersAddress: String?
-    let visit: Visit
+    let context: RequestContext
 
     var words: HistoryWords {
-        HistoryWords(language: visit.language, clock: clock, of: story.booking?.outcome, flight: bookedFlight)
+        HistoryWords(language: context.language, clock: clock, of: story.booking?.outcome, flight: bookedFlight)
     }
 
     /// The booking as it is now.
     @HTMLBuilder var present: HTML {
         switch story.booking {
-        case nil: unanswered(visit.say("The booking", "La reserva"), by: "booking-intake")
+        case nil: unanswered(context.localized("The booking", "La reserva"), by: "booking-intake")
         case .pending: pending
         case .decided(let outcome): decided(outcome)
         }
@@ -36,13 +36,13 @@ struct BookingView {
         tag("p", ["class": "note"]) {
             words.wait(for: story.history?.waitsFor, since: request?.at) + " "
             if let commands = words.waitingCommands(story.history?.waitingCommands) { commands + " " }
-            link(visit.say("See the status of the services", "Ver el estado de los servicios"), "/health")
+            link(context.localized("See the status of the services", "Ver el estado de los servicios"), "/health")
         }
         tag("dl", ["class": "facts"]) {
-            fact(visit.say("Passenger", "Pasajero"), request?.after?.passengerName.map(words.orErased))
-            fact(visit.say("E-mail", "Correo"), request?.after?.email.map(words.orErased))
-            fact(visit.say("Origin", "Origen"), bookedFlight?.origin)
-            fact(visit.say("Destination", "Destino"), bookedFlight?.destination)
+            fact(context.localized("Passenger", "Pasajero"), request?.after?.passengerName.map(words.orErased))
+            fact(context.localized("E-mail", "Correo"), request?.after?.email.map(words.orErased))
+            fact(context.localized("Origin", "Origen"), bookedFlight?.origin)
+            fact(context.localized("Destination", "Destino"), bookedFlight?.destination)
             flight(story.flightID, of: nil)
             movedFrom(request?.after?.flightID)
             fact("Id", story.requestID)
@@ -57,21 +57,23 @@ struct BookingView {
             tag("ul", ["lang": "en"]) { for problem in problems { tag("li") { problem.inWords } } }
         }
         tag("dl", ["class": "facts"]) {
-            fact(visit.say("Passenger", "Pasajero"), outcome.passengerName.map(words.orErased))
-            fact(visit.say("E-mail", "Correo"), outcome.email.map(words.orErased))
-            fact(visit.say("Phone", "Teléfono"), outcome.phone)
-            fact(visit.say("Language", "Idioma"), outcome.language.map(words.languageName))
-            fact(visit.say("Age", "Edad"), outcome.passengerAge.map { String($0) })
-            fact(visit.say("Origin", "Origen"), outcome.origin ?? bookedFlight?.origin)
-            fact(visit.say("Destination", "Destino"), outcome.destination)
+            fact(context.localized("Passenger", "Pasajero"), outcome.passengerName.map(words.orErased))
+            fact(context.localized("E-mail", "Correo"), outcome.email.map(words.orErased))
+            fact(context.localized("Phone", "Teléfono"), outcome.phone)
+            fact(context.localized("Language", "Idioma"), outcome.language.map(words.languageName))
+            fact(context.localized("Age", "Edad"), outcome.passengerAge.map { String($0) })
+            fact(context.localized("Origin", "Origen"), outcome.origin ?? bookedFlight?.origin)
+            fact(context.localized("Destination", "Destino"), outcome.destination)
             flight(outcome.flightID, of: outcome)
             movedFrom(outcome.movedFrom?.flightID)
-            fact(visit.say("Pet", "Mascota"), outcome.hasPet == true ? visit.say("yes", "sí") : nil)
-            fact("Total", outcome.totalPrice.map(visit.price))
-            fact(visit.say("Price when rejected", "Precio al rechazarla"), outcome.currentTotal.map(visit.price))
-            exchange(visit.say("Replaces", "Reemplaza a"), outcome.replacedBooking)
-            exchange(visit.say("Replaced by", "Reemplazada por"), outcome.replacedBy)
-            fact(visit.say("Sales channel", "Canal de venta"), outcome.publisher)
+            fact(context.localized("Pet", "Mascota"), outcome.hasPet == true ? context.localized("yes", "sí") : nil)
+            fact("Total", outcome.totalPrice.map(context.price))
+            fact(
+                context.localized("Price when rejected", "Precio al rechazarla"),
+                outcome.currentTotal.map(context.price))
+            exchange(context.localized("Replaces", "Reemplaza a"), outcome.replacedBooking)
+            exchange(context.localized("Replaced by", "Reemplazada por"), outcome.replacedBy)
+            fact(context.localized("Sales channel", "Canal de venta"), outcome.publisher)
             fact("Id", outcome.requestID)
         }
     }
@@ -79,20 +81,20 @@ struct BookingView {
     @HTMLBuilder private func flight(_ id: String?, of outcome: BookingOutcome?) -> HTML {
         if let id {
             tag("div") {
-                tag("dt") { visit.say("Flight", "Vuelo") }
+                tag("dt") { context.localized("Flight", "Vuelo") }
                 tag("dd") {
                     link(id, flightPath(id))
                     if bookedFlight?.status == .cancelled {
                         " "
-                        tag("span", ["class": "badge cancelled"]) { visit.say("cancelled", "cancelado") }
+                        tag("span", ["class": "badge cancelled"]) { context.localized("cancelled", "cancelado") }
                     }
                 }
             }
-            let times = RouteTimes(of: outcome, flight: bookedFlight, clock: clock, language: visit.language)
+            let times = RouteTimes(of: outcome, flight: bookedFlight, clock: clock, language: context.language)
             let departure = outcome?.departsAt ?? bookedFlight?.departsAt
-            fact(visit.say("Departure", "Salida"), departure.map { times.long($0, at: .origin) })
+            fact(context.localized("Departure", "Salida"), departure.map { times.long($0, at: .origin) })
             let arrival = outcome?.arrivesAt ?? bookedFlight?.arrivesAt
-            fact(visit.say("Arrival", "Llegada"), arrival.map { times.long($0, at: .destination) })
+            fact(context.localized("Arrival", "Llegada"), arrival.map { times.long($0, at: .destination) })
         }
     }
 
@@ -100,19 +102,21 @@ struct BookingView {
         if let requestID {
             tag("div") {
                 tag("dt") { relation }
-                tag("dd") { visit.link(toBooking: requestID, among: bookedTrip?.bookings ?? []) }
+                tag("dd") { context.link(toBooking: requestID, among: bookedTrip?.bookings ?? []) }
             }
         }
     }
 
     /// The requested flight, if the booking was moved while it was pending.
     private func movedFrom(_ requested: String?) -> HTML {
-        fact(visit.say("Moved from flight", "Trasladada del vuelo"), requested == story.flightID ? nil : requested)
+        fact(
+            context.localized("Moved from flight", "Trasladada del vuelo"),
+            requested == story.flightID ? nil : requested)
     }
 
     func unanswered(_ part: String, by service: String) -> HTML {
         tag("p", ["class": "note"]) {
-            visit.say(
+            context.localized(
                 "\(part) can't be shown: \(service) does not reply, or stats has no permission to query it.",
                 "\(part): no se puede mostrar. \(service) no responde, o stats no tiene permiso para preguntarle.")
         }

@@ -8,10 +8,10 @@ import Logging
 
 /// The page of one booking, and its button.
 extension Pages {
-    func booking(_ visit: Visit) async -> Response {
-        guard let id = visit.query["id"]?.trimmed else { return .redirect(to: "/find") }
+    func booking(_ context: RequestContext) async -> Response {
+        guard let id = context.query["id"]?.trimmed else { return .redirect(to: "/find") }
         guard (try? BookingQuery.read(JSON.encode(BookingQuery(requestID: id)))) != nil else {
-            return unknownBooking(id, visit) {}
+            return unknownBooking(id, context) {}
         }
         async let trip = queries.trip(of: id)
         let story = await BookingWithHistory(of: id, readsGroup: false, queries)
@@ -19,48 +19,48 @@ extension Pages {
         if let flightID = story.flightID { flight = await queries.read(FlightQuery(flightID: flightID)) }
         let view = BookingView(
             story: story, bookedFlight: flight, bookedTrip: await trip, clock: forecasts.clock,
-            lettersAddress: lettersAddress, visit: visit)
+            lettersAddress: lettersAddress, context: context)
         // A request that could not be read is no booking, but may be a dead letter.
-        if story.isUnknown { return unknownBooking(id, visit) { view.letters } }
-        let title = visit.say("Booking ", "Reserva ") + (story.booking.map { String($0.number) } ?? id)
-        return visit.page(title, story.booking == nil ? .serviceUnavailable : .ok) {
+        if story.isUnknown { return unknownBooking(id, context) { view.letters } }
+        let title = context.localized("Booking ", "Reserva ") + (story.booking.map { String($0.number) } ?? id)
+        return context.page(title, story.booking == nil ? .serviceUnavailable : .ok) {
             tag("h1") {
                 title + " "
-                if let booking = story.booking { visit.badge(of: booking) }
+                if let booking = story.booking { context.badge(of: booking) }
             }
-            if visit.query["resent"] != nil {
+            if context.query["resent"] != nil {
                 tag("p", ["class": "good", "role": "status"]) {
-                    visit.say(
+                    context.localized(
                         "The mail is on its way. It appears in the history once the mail server has answered.",
                         "El correo va en camino. Aparece en el historial cuando el servidor de correo responda.")
                 }
             }
             view.present
-            if story.hasConfirmation { resendForm(id, visit) }
+            if story.hasConfirmation { resendForm(id, context) }
             view.trip
             view.history
             view.letters
         }
     }
 
-    private func unknownBooking(_ id: String, _ visit: Visit, @HTMLBuilder _ more: () -> HTML) -> Response {
-        let title = visit.say("There is no such booking", "Esa reserva no existe")
-        return visit.page(title, .notFound) {
+    private func unknownBooking(_ id: String, _ context: RequestContext, @HTMLBuilder _ more: () -> HTML) -> Response {
+        let title = context.localized("There is no such booking", "Esa reserva no existe")
+        return context.page(title, .notFound) {
             tag("h1") { title }
-            searchForm(visit, text: id)
+            searchForm(context, text: id)
             more()
         }
     }
 
-    @HTMLBuilder private func resendForm(_ id: String, _ visit: Visit) -> HTML {
-        if visit.visitor.mayChange {
-            visit.postForm("/booking/resend", "actions") {
+    @HTMLBuilder private func resendForm(_ id: String, _ context: RequestContext) -> HTML {
+        if context.visitor.mayChange {
+            context.postForm("/booking/resend", "actions") {
                 hidden("id", id)
-                button(visit.say("Send the confirmation again", "Reenviar la confirmación"))
+                button(context.localized("Send the confirmation again", "Reenviar la confirmación"))
             }
         } else {
             tag("p", ["class": "quiet"]) {
-                visit.say(
+                context.localized(
                     "Sending the confirmation again needs a login, which HTTP_ADMIN_TOKEN enables.",
                     "Para reenviar la confirmación hay que iniciar sesión, lo que requiere HTTP_ADMIN_TOKEN.")
             }
@@ -68,42 +68,42 @@ extension Pages {
     }
 
     /// Sends `booking.resend`. The form's idempotency key is in the message id, so a form sent twice makes one mail.
-    func resend(_ visit: Visit) async throws -> Response {
-        let command = try BookingResend.read(JSON.encode(BookingResend(requestID: visit.form["id"] ?? "")))
+    func resend(_ context: RequestContext) async throws -> Response {
+        let command = try BookingResend.read(JSON.encode(BookingResend(requestID: context.form["id"] ?? "")))
         let id = command.requestID
         let reply: CommandReply? =
-            switch await queries.ask(command, id: "\(id).resend.\(visit.action)") {
+            switch await queries.ask(command, id: "\(id).resend.\(context.action)") {
             case .success(let reply), .failure(.rejected(let reply)): reply
             case .failure: nil
             }
         if reply?.ok == true {
-            let author = visit.recordedAuthor ?? ""
+            let author = context.recordedAuthor ?? ""
             logger.info("resending a confirmation", metadata: ["request_id": "\(id)", "by": "\(author)"])
             return .redirect(to: (["id": id, "resent": "1"] as Form).link("/booking"))
         }
         let title =
             reply == nil
-            ? visit.say("booking-intake does not reply", "booking-intake no responde")
-            : visit.say("The mail was not sent", "No se envió el correo")
+            ? context.localized("booking-intake does not reply", "booking-intake no responde")
+            : context.localized("The mail was not sent", "No se envió el correo")
         let status: Response.Status =
             reply == nil ? .serviceUnavailable : reply?.code == .notFound ? .notFound : .conflict
-        return visit.page(title, status) {
+        return context.page(title, status) {
             tag("h1") { title }
-            tag("p") { whyNotResent(reply, visit) }
-            tag("p") { link(visit.say("Back to the booking", "Volver a la reserva"), bookingPath(id)) }
+            tag("p") { whyNotResent(reply, context) }
+            tag("p") { link(context.localized("Back to the booking", "Volver a la reserva"), bookingPath(id)) }
         }
     }
 
-    private func whyNotResent(_ reply: CommandReply?, _ visit: Visit) -> String {
+    private func whyNotResent(_ reply: CommandReply?, _ context: RequestContext) -> String {
         guard let reply else {
-            return visit.say(
+            return context.localized(
                 "The mail may still be sent. Look at the booking's history before you try again.",
                 "Puede que el correo se envíe todavía. Mire el historial de la reserva antes de intentar de nuevo.")
         }
         switch reply.code {
-        case .notFound: return visit.say("There is no such booking.", "Esa reserva no existe.")
+        case .notFound: return context.localized("There is no such booking.", "Esa reserva no existe.")
         case .notConfirmed:
-            return visit.say(
+            return context.localized(
                 "The booking is pending, has no address, or was made in another system.",
                 "La reserva está pendiente, no tiene correo o se hizo en otro sistema.")
         default: return (reply.detail ?? reply.rawCode ?? "").sentence

@@ -12,10 +12,10 @@ struct TripView {
     /// The booking whose page this is. It gets no link.
     let current: String
     let clock: LocalClock
-    let visit: Visit
+    let context: RequestContext
 
     @HTMLBuilder var html: HTML {
-        if let conflicts = trip.outOfOrder { tag("p", ["class": "alert"]) { conflicts.warning(in: visit.language) } }
+        if let conflicts = trip.outOfOrder { tag("p", ["class": "alert"]) { conflicts.warning(in: context.language) } }
         for leg in legs {
             tag("h3") { heading(of: leg.first?.outcome) }
             peopleTable(headings, style: "trip") { for booking in leg { row(booking) } }
@@ -24,7 +24,7 @@ struct TripView {
             totals
         } else {
             tag("p", ["class": "note"]) {
-                visit.say(
+                context.localized(
                     "Later bookings are missing here: the command bookings trip shows them.",
                     "Aquí faltan reservas posteriores: el comando bookings trip las muestra.")
             }
@@ -33,13 +33,13 @@ struct TripView {
 
     private var totals: HTML {
         tag("dl", ["class": "facts"]) {
-            fact(visit.say("Sold by", "Vendido por"), outcomes.compactMap(\.publisher).first)
-            fact(visit.say("Trip total", "Total del viaje"), total(of: .confirmed))
+            fact(context.localized("Sold by", "Vendido por"), outcomes.compactMap(\.publisher).first)
+            fact(context.localized("Trip total", "Total del viaje"), total(of: .confirmed))
             if outcomes.contains(where: { $0.standing == .cancelled }) {
-                fact(visit.say("Cancelled", "Cancelado"), total(of: .cancelled))
+                fact(context.localized("Cancelled", "Cancelado"), total(of: .cancelled))
             }
             if outcomes.contains(where: { $0.standing == .replaced }) {
-                fact(visit.say("Exchanged", "Cambiado"), total(of: .replaced))
+                fact(context.localized("Exchanged", "Cambiado"), total(of: .replaced))
             }
         }
     }
@@ -59,20 +59,21 @@ struct TripView {
     }
 
     private func total(of standing: BookingOutcome.Standing) -> String? {
-        outcomes.filter { $0.standing == standing }.compactMap(\.totalPrice).checkedSum.map(visit.price)
+        outcomes.filter { $0.standing == standing }.compactMap(\.totalPrice).checkedSum.map(context.price)
     }
 
     private var headings: [String] {
         [
-            visit.say("Passenger", "Pasajero"), visit.say("Booking", "Reserva"), visit.say("Status", "Estado"),
-            visit.say("Price", "Precio"), visit.say("E-mail", "Correo"),
+            context.localized("Passenger", "Pasajero"), context.localized("Booking", "Reserva"),
+            context.localized("Status", "Estado"),
+            context.localized("Price", "Precio"), context.localized("E-mail", "Correo"),
         ]
     }
 
     @HTMLBuilder private func heading(of outcome: BookingOutcome?) -> HTML {
         if let outcome {
             outcome.destination.map { route(from: outcome.origin, to: $0) }
-                ?? visit.say("No destination", "Sin destino")
+                ?? context.localized("No destination", "Sin destino")
             if let flightID = outcome.flightID {
                 ", "
                 link(flightID, flightPath(flightID))
@@ -80,28 +81,30 @@ struct TripView {
             if let departure = outcome.departsAt {
                 ", "
                 tag("span", ["class": "departure"]) {
-                    RouteTimes(of: outcome, clock: clock, language: visit.language).short(departure, at: .origin)
+                    RouteTimes(of: outcome, clock: clock, language: context.language).short(departure, at: .origin)
                 }
             }
         } else {
-            visit.say("Pending bookings", "Reservas pendientes")
+            context.localized("Pending bookings", "Reservas pendientes")
         }
     }
 
     private func row(_ booking: BookingStatus) -> HTML {
         let outcome = booking.outcome
-        let name = visit.name(ofPassenger: outcome?.passengerName ?? booking.id)
+        let name = context.name(ofPassenger: outcome?.passengerName ?? booking.id)
         return tag("tr") {
             tag("td") {
                 if booking.id == current { tag("strong") { name } } else { link(name, bookingPath(booking.id)) }
             }
-            tag("td") { visit.number(ofBooking: booking.number) }
+            tag("td") { context.number(ofBooking: booking.number) }
             tag("td") {
-                visit.badge(of: booking)
-                if let id = outcome?.replacedBooking { exchange(visit.say("replaces ", "reemplaza la "), id) }
-                if let id = outcome?.replacedBy { exchange(visit.say("replaced by ", "reemplazada por la "), id) }
+                context.badge(of: booking)
+                if let id = outcome?.replacedBooking { exchange(context.localized("replaces ", "reemplaza la "), id) }
+                if let id = outcome?.replacedBy {
+                    exchange(context.localized("replaced by ", "reemplazada por la "), id)
+                }
             }
-            tag("td", ["class": "number"]) { outcome?.totalPrice.map(visit.words.amount) ?? "" }
+            tag("td", ["class": "number"]) { outcome?.totalPrice.map(context.words.amount) ?? "" }
             tag("td", ["class": "wide"]) { outcome?.email ?? "" }
         }
     }
@@ -109,7 +112,7 @@ struct TripView {
     private func exchange(_ relation: String, _ requestID: String) -> HTML {
         tag("span", ["class": "quiet exchange"]) {
             relation
-            visit.link(toBooking: requestID, among: trip.bookings)
+            context.link(toBooking: requestID, among: trip.bookings)
         }
     }
 }
@@ -119,7 +122,7 @@ extension BookingOutcome {
     var replacedBooking: String? { status == .rejected ? nil : replaces }
 }
 
-extension Visit {
+extension RequestContext {
     /// A link that shows the booking's number, or its id if the booking is not among `bookings`.
     func link(toBooking requestID: String, among bookings: [BookingStatus]) -> HTML {
         let name = bookings.first { $0.id == requestID }.map { number(ofBooking: $0.number) }

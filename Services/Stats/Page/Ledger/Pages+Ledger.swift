@@ -11,30 +11,32 @@ import Logging
 /// The download of the ledger.
 extension Pages {
     /// The links to the ledger of a period. Showing them needs no query.
-    func ledgerSection(_ choice: TimeChoice, _ visit: Visit, @HTMLBuilder _ more: () -> HTML = { HTML() }) -> HTML {
+    func ledgerSection(_ choice: TimeChoice, _ context: RequestContext, @HTMLBuilder _ more: () -> HTML = { HTML() })
+        -> HTML
+    {
         tag("section", ["id": "ledger"]) {
-            tag("h2") { visit.say("Ledger", "Libro de ventas") }
+            tag("h2") { context.localized("Ledger", "Libro de ventas") }
             tag("p", ["class": "quiet"]) {
-                visit.say(
+                context.localized(
                     "A row for each sale and each refund of this period, with its flight, fare and taxes. ",
                     "Una fila por cada venta y cada reembolso de este periodo, con su vuelo, tarifa e impuestos. ")
                 more()
             }
-            TableFile.buttons("/ledger", choice.form + ["destination": visit.destination])
+            TableFile.buttons("/ledger", choice.form + ["destination": context.destination])
         }
     }
 
     /// Streams the ledger, one page of `query.sales` at a time. A failure after the first page aborts the connection,
     /// so that the browser reports a failed download.
-    func ledger(_ visit: Visit) async throws -> Response {
-        let choice = try TimeChoice(visit.query, today: today)
-        let file = try TableFile(visit.query["file"] ?? "csv", in: visit.language)
-        if file.format == .workbook, await exceedsExcel(choice, visit) { return tooManyRows(visit) }
-        guard let slot = ledgerDownloads.take() else { return tooManyDownloads(visit) }
-        guard let first = try await ledgerPage(choice, visit, after: nil) else { return unansweredLedger(visit) }
+    func ledger(_ context: RequestContext) async throws -> Response {
+        let choice = try TimeChoice(context.query, today: today)
+        let file = try TableFile(context.query["file"] ?? "csv", in: context.language)
+        if file.format == .workbook, await exceedsExcel(choice, context) { return tooManyRows(context) }
+        guard let slot = ledgerDownloads.take() else { return tooManyDownloads(context) }
+        guard let first = try await ledgerPage(choice, context, after: nil) else { return unansweredLedger(context) }
 
-        let title = ledgerTitle(choice, visit)
-        let columns = LedgerColumns(language: visit.language, clock: forecasts.clock)
+        let title = ledgerTitle(choice, context)
+        let columns = LedgerColumns(language: context.language, clock: forecasts.clock)
         let body = Response.Body.pieces { send in
             defer { withExtendedLifetime(slot) {} }
             var writer = SpreadsheetWriter(
@@ -43,7 +45,7 @@ extension Pages {
             while true {
                 try await send(writer.add(page.sales.map(columns.row)))
                 guard let after = page.next else { return try await send(writer.finish()) }
-                guard let next = try await ledgerPage(choice, visit, after: after) else {
+                guard let next = try await ledgerPage(choice, context, after: after) else {
                     logger.warning("a download of the ledger was aborted, because booking-intake did not reply")
                     throw CancellationError()
                 }
@@ -64,52 +66,53 @@ extension Pages {
         }
     }
 
-    private func ledgerPage(_ choice: TimeChoice, _ visit: Visit, after: String?) async throws -> SalesList? {
+    private func ledgerPage(_ choice: TimeChoice, _ context: RequestContext, after: String?) async throws -> SalesList?
+    {
         var query = SalesQuery(days: choice.days, after: after)
-        query.destination = visit.destination
+        query.destination = context.destination
         return try await askLedger(query)
     }
 
-    private func ledgerTitle(_ choice: TimeChoice, _ visit: Visit) -> String {
+    private func ledgerTitle(_ choice: TimeChoice, _ context: RequestContext) -> String {
         let (from, to) = (choice.days.lowerBound, choice.days.upperBound)
-        return visit.say("Ledger \(from) to \(to)", "Ventas \(from) a \(to)")
+        return context.localized("Ledger \(from) to \(to)", "Ventas \(from) a \(to)")
     }
 
     /// The statistics tell the number of rows before the download begins. Without them, the writer enforces the limit.
-    private func exceedsExcel(_ choice: TimeChoice, _ visit: Visit) async -> Bool {
-        guard let report = try? await report(choice.days, visit) else { return false }
+    private func exceedsExcel(_ choice: TimeChoice, _ context: RequestContext) async -> Bool {
+        guard let report = try? await report(choice.days, context) else { return false }
         return (report.sold?.count ?? 0) + (report.refunded?.count ?? 0) > SpreadsheetWriter.maxWorkbookRows
     }
 
-    private func tooManyRows(_ visit: Visit) -> Response {
-        let limit = visit.words.count(SpreadsheetWriter.maxWorkbookRows)
-        return visit.notice(
-            visit.say("The ledger is too long for Excel", "El libro de ventas es demasiado largo para Excel"),
+    private func tooManyRows(_ context: RequestContext) -> Response {
+        let limit = context.words.count(SpreadsheetWriter.maxWorkbookRows)
+        return context.notice(
+            context.localized("The ledger is too long for Excel", "El libro de ventas es demasiado largo para Excel"),
             .badRequest,
             [
-                visit.say(
+                context.localized(
                     "Excel holds at most \(limit) rows. Choose a shorter period, or download the CSV file.",
                     "Excel admite como máximo \(limit) filas. Elija un periodo más corto o descargue el archivo CSV.")
             ])
     }
 
-    private func tooManyDownloads(_ visit: Visit) -> Response {
+    private func tooManyDownloads(_ context: RequestContext) -> Response {
         let limit = ledgerDownloads.limit
-        return visit.notice(
-            visit.say("Too many downloads", "Demasiadas descargas"), .tooManyRequests,
+        return context.notice(
+            context.localized("Too many downloads", "Demasiadas descargas"), .tooManyRequests,
             [
-                visit.say(
+                context.localized(
                     "\(limit) downloads of the ledger are running. Try again later, or use the command bookings sales.",
                     "Hay \(limit) descargas del libro de ventas en curso. Intente más tarde o use el comando bookings sales."
                 )
             ])
     }
 
-    private func unansweredLedger(_ visit: Visit) -> Response {
-        let title = visit.say("The ledger is not available", "El libro de ventas no está disponible")
-        return visit.page(title, .serviceUnavailable) {
+    private func unansweredLedger(_ context: RequestContext) -> Response {
+        let title = context.localized("The ledger is not available", "El libro de ventas no está disponible")
+        return context.page(title, .serviceUnavailable) {
             tag("h1") { title }
-            nothing(true, "", visit)
+            nothing(true, "", context)
         }
     }
 }

@@ -10,39 +10,39 @@ import CarameloWorkbook
 /// The revenue of each route.
 extension Pages {
     /// booking-intake scans the period's bookings for each visit, so this page does not refresh itself.
-    func revenue(_ visit: Visit) async throws -> Response {
-        let choice = try TimeChoice(visit.query, today: today)
+    func revenue(_ context: RequestContext) async throws -> Response {
+        let choice = try TimeChoice(context.query, today: today)
         var query = RevenueQuery()
         query.from = choice.days.lowerBound
         query.to = choice.days.upperBound
-        query.destination = visit.destination
+        query.destination = context.destination
         let list = try await askLedger(query)
         let table = list.map { list in
             PageTable(
-                sheet: list.sheet(in: visit.language), path: "/revenue",
-                query: choice.form + ["destination": visit.destination], words: visit.words)
+                sheet: list.sheet(in: context.language), path: "/revenue",
+                query: choice.form + ["destination": context.destination], words: context.words)
         }
-        if let table, let format = visit.query["file"] { return try table.file(format) }
-        return visit.page(visit.say("Revenue", "Ingresos"), list == nil ? .serviceUnavailable : .ok) {
-            tag("h1") { visit.words.range(choice.days) }
-            timeMenu(choice, visit)
+        if let table, let format = context.query["file"] { return try table.file(format) }
+        return context.page(context.localized("Revenue", "Ingresos"), list == nil ? .serviceUnavailable : .ok) {
+            tag("h1") { context.words.range(choice.days) }
+            timeMenu(choice, context)
             tag("section", ["id": "routes"]) {
-                tag("h2") { RevenueList.title(in: visit.language) }
+                tag("h2") { RevenueList.title(in: context.language) }
                 if let table, list?.routes.isEmpty == false {
-                    tag("p", ["class": "quiet"]) { revenueExplanation(visit) }
+                    tag("p", ["class": "quiet"]) { revenueExplanation(context) }
                     table.html
                 } else {
-                    let text = visit.say(
+                    let text = context.localized(
                         "No sales or refunds in this period.", "No hay ventas ni reembolsos en este periodo.")
-                    nothing(list == nil, text, visit)
+                    nothing(list == nil, text, context)
                 }
             }
-            ledgerSection(choice, visit)
+            ledgerSection(choice, context)
         }
     }
 
-    private func revenueExplanation(_ visit: Visit) -> String {
-        visit.say(
+    private func revenueExplanation(_ context: RequestContext) -> String {
+        context.localized(
             "Taxes are included. A refund counts on the day of the cancellation. An exchange counts as a refund and a "
                 + "sale; the last two columns show that part of the refunds, which is not paid back. "
                 + "Bookings without an origin are listed under their destination alone.",
@@ -53,13 +53,14 @@ extension Pages {
 }
 
 extension RevenueList {
-    static let title = Phrase("Revenue by route", "Ingresos por ruta")
+    static let title = LocalizedText("Revenue by route", "Ingresos por ruta")
 
     /// A row for each route. The last row has the total or, if routes are missing, their number.
     func sheet(in language: Language) -> Spreadsheet {
         func row(_ name: String, _ routes: [RouteRevenue]) -> [Spreadsheet.Cell] {
             func sum(_ cell: (Int) -> Spreadsheet.Cell, _ value: (RouteRevenue) -> Int) -> Spreadsheet.Cell {
-                routes.map(value).checkedSum.map(cell) ?? .text(Phrase("too large", "demasiado grande")(in: language))
+                routes.map(value).checkedSum.map(cell)
+                    ?? .text(LocalizedText("too large", "demasiado grande")(in: language))
             }
             let (number, amount) = (Spreadsheet.Cell.number, Spreadsheet.Cell.amount)
             return [
@@ -69,11 +70,12 @@ extension RevenueList {
             ]
         }
         let headings = [
-            Phrase("Route", "Ruta"), Phrase("Sales", "Ventas"), Phrase("Sold", "Vendido"),
-            Phrase("Refunds", "Reembolsos"), Phrase("Refunded", "Reembolsado"), Phrase("Revenue", "Ingresos"),
-            Phrase("Exchanges", "Cambios"), Phrase("Exchanged", "Cambiado"),
+            LocalizedText("Route", "Ruta"), LocalizedText("Sales", "Ventas"), LocalizedText("Sold", "Vendido"),
+            LocalizedText("Refunds", "Reembolsos"), LocalizedText("Refunded", "Reembolsado"),
+            LocalizedText("Revenue", "Ingresos"),
+            LocalizedText("Exchanges", "Cambios"), LocalizedText("Exchanged", "Cambiado"),
         ]
-        let missing = Phrase(
+        let missing = LocalizedText(
             "Routes not shown: \(omitted). The command bookings sales --by route lists all routes.",
             "Rutas omitidas: \(omitted). El comando bookings sales --by route las muestra todas.")
         let last =

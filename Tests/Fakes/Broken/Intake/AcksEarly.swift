@@ -24,7 +24,7 @@ struct Subscription {
     init<Message>(
         batches queue: String, reading read: @escaping @Sendable (Delivery) throws -> Message, thread: HandlerThread,
         begin: @escaping @Sendable () async -> Void,
-        handle: @escaping @Sendable ([ReceivedEvent<Message>]) async throws -> [Verdict]
+        handle: @escaping @Sendable ([ReceivedEvent<Message>]) async throws -> [Disposition]
     ) {
         real = CarameloRuntime.Subscription(batches: queue, reading: read, thread: thread, begin: begin, handle: handle)
     }
@@ -46,8 +46,8 @@ struct Subscription {
             let requests = batch.filter(\.isPlainRequest)
             unstored.withLock { $0.append { try await right.handle(requests) } }
             let others = batch.filter { !$0.isPlainRequest }
-            let verdicts = others.isEmpty ? [] : try await right.handle(others)
-            let byID = Dictionary(uniqueKeysWithValues: zip(others.map(\.id), verdicts))
+            let dispositions = others.isEmpty ? [] : try await right.handle(others)
+            let byID = Dictionary(uniqueKeysWithValues: zip(others.map(\.id), dispositions))
             return batch.map { byID[$0.id] ?? .done() }
         }
     }
@@ -66,7 +66,7 @@ extension ServicePlan {
     }
 }
 
-private let unstored = Locked<[@Sendable () async throws -> [CarameloRuntime.Verdict]]>([])
+private let unstored = Locked<[@Sendable () async throws -> [CarameloRuntime.Disposition]]>([])
 
 private func storeLate(_ broker: BrokerAccess) async {
     let work = unstored.withLock { unstored in

@@ -25,7 +25,7 @@ import Testing
 
     @Test("a publisher that arrives behind a backlog is served in the current round, and keeps its own order")
     func rounds() async {
-        let buffer = DeliveryBuffer(takesTurns: true)
+        let buffer = DeliveryBuffer(usesFairQueuing: true)
         buffer.put(queries(of: "a", 1...7))
         #expect(await take(2, from: buffer) == "a1 a2")
         buffer.put(queries(of: "b", 1...2) + queries(of: "c", 1...1))
@@ -36,7 +36,7 @@ import Testing
 
     @Test("a login or a name in the key has one turn, whatever `app_id` claims")
     func identity() async {
-        let buffer = DeliveryBuffer(takesTurns: true)
+        let buffer = DeliveryBuffer(usesFairQueuing: true)
         for name in ["a", "b"] { buffer.put(queries(of: name, 1...1, login: "crawler")) }
         buffer.put(queries(of: "c", 1...1, key: "query.bookings.crawler") + queries(of: "d", 1...1))
         #expect(await take(9, from: buffer) == "a1 d1 b1 c1")
@@ -47,16 +47,17 @@ import Testing
         let buffer = DeliveryBuffer()
         buffer.put(queries(of: "a", 1...2) + queries(of: "b", 1...1))
         #expect(await take(9, from: buffer) == "a1 a2 b1")
-        let takesTurns = { (queue: String, batch: Int) in Subscription(queue, batchLimit: batch) { _ in [] }.takesTurns
+        let usesFairQueuing = { (queue: String, batch: Int) in
+            Subscription(queue, batchLimit: batch) { _ in [] }.usesFairQueuing
         }
-        #expect(takesTurns(QueueName.lists, 256) && takesTurns(QueueName.reports, 256))
-        #expect(!takesTurns(QueueName.requests, 256) && !takesTurns(QueueName.letterOperations, 8))
-        #expect(!takesTurns(QueueName.questions, 1))
+        #expect(usesFairQueuing(QueueName.lists, 256) && usesFairQueuing(QueueName.reports, 256))
+        #expect(!usesFairQueuing(QueueName.requests, 256) && !usesFairQueuing(QueueName.letterOperations, 8))
+        #expect(!usesFairQueuing(QueueName.questions, 1))
     }
 
     @Test("reading ahead ends at the limit of queries, and at that of bytes", arguments: [(2, 3_000), (65_536, 32)])
     func limits(size: Int, fitting: Int) async {
-        let buffer = DeliveryBuffer(takesTurns: true)
+        let buffer = DeliveryBuffer(usesFairQueuing: true)
         buffer.put(queries(of: "a", 1...fitting - 1, size: size))
         #expect(buffer.hasRoom)
         buffer.put(queries(of: "b", 1...1, size: size))

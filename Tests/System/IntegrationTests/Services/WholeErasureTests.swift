@@ -154,7 +154,7 @@ struct WholeErasureTests {
     /// Lets the mails that have waited for their retry go out.
     private func expectMails(at server: MailServer, _ system: TestSystem) async throws {
         try system.crash("notifier", environment: ["SMTP_URL": "smtp://127.0.0.1:\(server.port)"])
-        let queues = Topology(ladder: RetryLadder(fast: true)).queues.map(\.name)
+        let queues = Topology(retrySchedule: RetrySchedule(fast: true)).queues.map(\.name)
             .filter { $0.contains("retry") || $0.hasPrefix("notifier") }
         try await eventually("no mail waits", within: 60 + hangSeconds) {
             guard Set(try server.report().mails.map(\.recipient)).isSuperset(of: others) else { return false }

@@ -161,15 +161,15 @@ private struct Draw {
     /// queues, in which a cancellation waits for its request. RabbitMQ can't delete a quorum queue only if it is empty,
     /// and one may enter after a look.
     private static let queues: [String] = {
-        let retrySchedule = RetryLadder(fast: true)
+        let retrySchedule = RetrySchedule(fast: true)
         let commands = [
             QueueName.requests, QueueName.groups, QueueName.records, QueueName.changes, QueueName.aftersales,
             QueueName.mails, QueueName.resends, QueueName.refusedEvents, QueueName.holds,
         ]
         let kept =
-            commands + commands.map(QueueName.quarantine) + retrySchedule.rungs.prefix(3).map(\.name)
+            commands + commands.map(QueueName.quarantine) + retrySchedule.delays.prefix(3).map(\.name)
             + [QueueName.deadLetters, QueueName.deadLetterStore]
-        return Topology(ladder: retrySchedule).queues.map(\.name).filter { !kept.contains($0) }
+        return Topology(retrySchedule: retrySchedule).queues.map(\.name).filter { !kept.contains($0) }
     }()
 
     private mutating func service() -> String { one(of: TestSystem.services) }

@@ -75,9 +75,9 @@ extension Stage {
     /// Deletes a queue with its messages, but a retry queue only if it is empty, because it holds a command on rare
     /// occasions.
     private func delete(_ queue: String) async throws {
-        let retrySchedule = RetryLadder(fast: true)
-        if retrySchedule.rungs.contains(where: { $0.name == queue }),
-            let declared = Topology(ladder: retrySchedule).queues.first(where: { $0.name == queue })
+        let retrySchedule = RetrySchedule(fast: true)
+        if retrySchedule.delays.contains(where: { $0.name == queue }),
+            let declared = Topology(retrySchedule: retrySchedule).queues.first(where: { $0.name == queue })
         {
             var channel = try RawChannel(amqpURL)
             let waiting = try channel.waiting(in: queue, arguments: declared.arguments.mapValues(\.amqp))

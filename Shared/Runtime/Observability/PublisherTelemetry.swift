@@ -14,12 +14,12 @@ package final class PublisherTelemetry: Sendable {
     /// The counters of received messages, by their label values. Finding a counter in the registry is slow.
     private let received = Locked<[[String]: Counter]>([:])
 
-    /// Counts a message when it arrives from its sender, and again as a refusal if the verdict refuses it.
-    func record(_ verdict: Verdict, on delivery: Delivery) {
+    /// Counts a message when it arrives from its sender, and again as a refusal if the disposition refuses it.
+    func record(_ disposition: Disposition, on delivery: Delivery) {
         guard let route = delivery.routeFromOutside else { return }
         // A message from a retry queue or a store was counted when it first arrived.
         if !delivery.isFromOurselves { counter(of: label(of: delivery), key: route.key).increment() }
-        guard let reason = verdict.refusal else { return }
+        guard let reason = disposition.refusal else { return }
         Counter(label: "caramelo.publisher.refusals", dimensions: labels(delivery, reason: reason)).increment()
     }
 
@@ -60,7 +60,7 @@ extension Delivery {
     }
 }
 
-extension Verdict {
+extension Disposition {
     /// The code of the refusal, or the reason for the dead letter; `nil` if the message is not refused.
     fileprivate var refusal: String? {
         switch self {

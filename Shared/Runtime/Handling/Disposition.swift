@@ -2,17 +2,17 @@ import CarameloAMQP
 import CarameloContract
 
 /// What becomes of a message, as its handler decides.
-package enum Verdict: Sendable {
+package enum Disposition: Sendable {
     /// It took effect: publish these, then acknowledge it.
     case done([OutgoingMessage] = [], replies: [Reply] = [])
     /// It is in the service's ``MessageStore``, and is handled from there: acknowledge it.
     case stored
     /// It failed for a temporary reason: retry it after the next delay.
-    case tryLater(String)
+    case retry(String)
     /// It failed for a reason that may last for days, such as a full mailbox: retry it for five days.
-    case tryForDays(String)
+    case retryForDays(String)
     /// It was not handled, which is not a failure: requeue it at the end.
-    case putBack
+    case requeue
     /// It needs something that is in use, such as a locked row: deliver it again after the shortest retry delay. This
     /// does not count as an attempt.
     case setAside
@@ -35,31 +35,31 @@ package struct DependencyUnavailable: Error, CustomStringConvertible {
     package var description: String { "\(name) is unavailable: \(reason)" }
 }
 
-extension Verdict {
+extension Disposition {
     /// Whether the message is to be tried for days.
-    var isForDays: Bool { if case .tryForDays = self { true } else { false } }
+    var isForDays: Bool { if case .retryForDays = self { true } else { false } }
 
-    /// The verdict for a handler's error: a dead letter if the message is unreadable, otherwise a retry.
+    /// The disposition for a handler's error: a dead letter if the message is unreadable, otherwise a retry.
     package init(failure: any Error) {
         if let unreadable = failure as? Unreadable {
             self = .deadLetter(reason: unreadable.reason.rawValue, detail: unreadable.detail)
         } else {
-            self = .tryLater("\(failure)")
+            self = .retry("\(failure)")
         }
     }
 }
 
-extension Verdict {
-    /// The verdict for a message that the handler left without one.
-    static let unhandled = tryLater("it was not handled")
+extension Disposition {
+    /// The disposition for a message that the handler left without one.
+    static let unhandled = retry("it was not handled")
 
-    /// The verdict for a message whose routing key has no handler.
-    package static func unknown(_ delivery: Delivery) -> Verdict {
+    /// The disposition for a message whose routing key has no handler.
+    package static func unknown(_ delivery: Delivery) -> Disposition {
         .deadLetter(reason: DeadLetterReason.unknownCommand, detail: "routing key '\(delivery.routingKey)'")
     }
 
     /// Replies to a command. A refused command without a `reply_to` becomes a dead letter.
-    package static func answer(_ delivery: Delivery, _ reply: CommandReply) -> Verdict {
+    package static func answer(_ delivery: Delivery, _ reply: CommandReply) -> Disposition {
         guard let code = reply.rawCode, delivery.message.replyTo?.isEmpty != false else {
             return .done(replies: Reply.to(delivery, reply))
         }

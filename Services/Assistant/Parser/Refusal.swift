@@ -18,9 +18,9 @@ struct Refusal: Sendable {
         let names = interpretation.obstacles.prefix(8).map { "“\($0.prefix(40))”" }.joined(separator: ", ")
         let reason =
             names.isEmpty
-            ? wording.say("I can't answer that", "No puedo responder eso")
-            : wording.say("I can't answer that with \(names)", "No puedo responder eso con \(names)")
-        detail = reason + wording.say(", and I change nothing.", ", y no cambio nada.")
+            ? wording.localized("I can't answer that", "No puedo responder eso")
+            : wording.localized("I can't answer that with \(names)", "No puedo responder eso con \(names)")
+        detail = reason + wording.localized(", and I change nothing.", ", y no cambio nada.")
 
         let nearest = interpretation.nearest
         let chosen = nearest.filter { $0.topic == topic }

@@ -7,11 +7,11 @@ extension Sentences {
         let forecast = result.value
         let place = wording.to(outlook.places.isEmpty ? [] : [outlook.places[result.index]])
         if forecast.historyDays == 0 {
-            return say(
+            return localized(
                 "There are no bookings\(place) yet to base a forecast on.",
                 "Todavía no hay reservas\(place) para un pronóstico.")
         }
-        var span = say("In the coming \(forecast.days) days", "En los próximos \(forecast.days) días")
+        var span = localized("In the coming \(forecast.days) days", "En los próximos \(forecast.days) días")
         var low = words.count(forecast.bookings.low)
         var high = words.count(forecast.bookings.high)
         if case .day = outlook.span, let last = forecast.daily.last {
@@ -19,19 +19,19 @@ extension Sentences {
             low = words.count(last.low)
             high = words.count(last.high)
         }
-        let text = say(
+        let text = localized(
             "\(span) \(low) to \(high) bookings\(place) are expected",
             "\(span) se esperan de \(low) a \(high) reservas\(place)")
         guard outlook.isAboutTakings else { return text + "." }
         let least = money(forecast.collected.low)
         let most = money(forecast.collected.high)
-        return text + say(", which bring \(least) to \(most).", ", que traen de \(least) a \(most).")
+        return text + localized(", which bring \(least) to \(most).", ", que traen de \(least) a \(most).")
     }
 
     func candyStock(_ advice: Advice) -> String {
         let buy = words.count(advice.candies.buy)
         let days = words.count(advice.candies.days)
-        return say(
+        return localized(
             "Buy \(buy) candies for the coming \(days) days; they cost \(money(advice.candies.cost)).",
             "Compre \(buy) dulces para los próximos \(days) días; cuestan \(money(advice.candies.cost)).")
     }
@@ -47,22 +47,22 @@ extension Sentences {
         let others = places.filter { !(raised + promoted).contains($0) }
         var texts: [String] = []
         if !raised.isEmpty {
-            texts.append(say("The fare could be higher to ", "La tarifa podría subir a ") + some(raised))
+            texts.append(localized("The fare could be higher to ", "La tarifa podría subir a ") + some(raised))
         }
         if !promoted.isEmpty {
-            texts.append(say("A promotion would help for ", "Ayudaría una promoción para ") + some(promoted))
+            texts.append(localized("A promotion would help for ", "Ayudaría una promoción para ") + some(promoted))
         }
         if !others.isEmpty {
-            texts.append(say("I have no change to advise for ", "No aconsejo cambios para ") + some(others))
+            texts.append(localized("I have no change to advise for ", "No aconsejo cambios para ") + some(others))
         }
         if !raised.isEmpty || !promoted.isEmpty {
             texts.append(
-                say(
+                localized(
                     "Changing a destination's fare does not affect flights with their own fare.",
                     "Cambiar la tarifa de un destino no afecta a los vuelos con tarifa propia."))
         }
         return texts.isEmpty
-            ? say("I have no fare change to advise.", "No aconsejo ningún cambio de tarifa.")
+            ? localized("I have no fare change to advise.", "No aconsejo ningún cambio de tarifa.")
             : texts.joined(separator: " ")
     }
 }

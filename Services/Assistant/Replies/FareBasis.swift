@@ -47,21 +47,23 @@ extension Wording {
         }
     }
 
-    private var ownFareNote: String { say("A flight may have its own fare.", "Un vuelo puede tener su propia tarifa.") }
+    private var ownFareNote: String {
+        localized("A flight may have its own fare.", "Un vuelo puede tener su propia tarifa.")
+    }
 
     private func note(_ basis: FareBasis, to place: String) -> String? {
-        let standard = say("That is the standard fare to \(place). ", "Esa es la tarifa general a \(place). ")
+        let standard = localized("That is the standard fare to \(place). ", "Esa es la tarifa general a \(place). ")
         switch basis {
         case .uniform: return nil
         case .standard: return standard + ownFareNote
         case .noFlight(let origin):
             return standard
-                + say(
+                + localized(
                     "I find no flight from \(origin) with enough seats on sale.",
                     "No encuentro un vuelo desde \(origin) con suficientes asientos en venta.")
         case .flight(let flight):
             let name = name(of: flight)
-            return say(
+            return localized(
                 "That is the price of \(name), the next flight with enough seats. Other flights may have other fares.",
                 "Ese es el precio para \(name), el próximo con cupo. Otros vuelos pueden tener otras tarifas.")
         }
@@ -69,7 +71,7 @@ extension Wording {
 
     /// `flight AV10 from Bogotá to Cali`
     func name(of flight: Flight) -> String {
-        let origin = flight.origin.map { say(" from \($0)", " de \($0)") } ?? ""
-        return say("flight ", "el vuelo ") + flight.flightID + origin + to([flight.destination])
+        let origin = flight.origin.map { localized(" from \($0)", " de \($0)") } ?? ""
+        return localized("flight ", "el vuelo ") + flight.flightID + origin + to([flight.destination])
     }
 }

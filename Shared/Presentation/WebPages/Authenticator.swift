@@ -12,7 +12,7 @@ package struct Visitor: Sendable {
 }
 
 /// Decides who may see and change what.
-struct Gatekeeper: Sendable {
+struct Authenticator: Sendable {
     /// Why somebody is not let in.
     enum Refusal: Error {
         case noToken
@@ -30,13 +30,13 @@ struct Gatekeeper: Sendable {
     private let throttle = LoginThrottle()
     private let proxies: TrustedProxies
 
-    /// - Throws: ``WrongSetting`` if the token is too short or a proxy's address is invalid.
-    init(_ settings: Settings) throws(WrongSetting) {
+    /// - Throws: ``ConfigurationError`` if the token is too short or a proxy's address is invalid.
+    init(_ settings: Settings) throws(ConfigurationError) {
         proxies = try TrustedProxies(settings)
         // Trim the token, as forms and headers do.
         let token = settings.text("HTTP_ADMIN_TOKEN", default: "").trimmed
         guard token.isEmpty || token.utf8.count >= Self.minTokenLength else {
-            throw WrongSetting("HTTP_ADMIN_TOKEN", "is shorter than \(Self.minTokenLength) characters")
+            throw ConfigurationError("HTTP_ADMIN_TOKEN", "is shorter than \(Self.minTokenLength) characters")
         }
         seal = token.isEmpty ? nil : Seal(key: token)
         isLocal = IPAddress.isLoopback(settings.httpHost)

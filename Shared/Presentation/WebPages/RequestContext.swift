@@ -4,7 +4,7 @@ import CarameloLanguages
 import CarameloRuntime
 
 /// A request for a page, and the means to answer it.
-package struct Visit: Sendable {
+package struct RequestContext: Sendable {
     private let site: WebSite
     /// The part of the path that names something, such as a letter.
     package let id: String
@@ -28,7 +28,7 @@ package struct Visit: Sendable {
         self.site = site
         self.id = id
         query = Form(request.query)
-        address = site.gatekeeper.address(of: request)
+        address = site.authenticator.address(of: request)
         isSecure = request.header("x-forwarded-proto") == "https"
         path = request.path
         let known = site.languages.count > 1 ? site.languages : []
@@ -47,7 +47,9 @@ package struct Visit: Sendable {
     package var action: String { form["action"] ?? newAction }
 
     /// A text in the visitor's language.
-    package func say(_ english: String, _ spanish: String) -> String { Phrase(english, spanish)(in: language) }
+    package func localized(_ english: String, _ spanish: String) -> String {
+        LocalizedText(english, spanish)(in: language)
+    }
 
     // MARK: Answers
 
@@ -72,11 +74,11 @@ package struct Visit: Sendable {
                 }
             }
             tag("body") {
-                tag("a", ["class": "skip", "href": "#main"]) { say("Skip to the content", "Ir al contenido") }
+                tag("a", ["class": "skip", "href": "#main"]) { localized("Skip to the content", "Ir al contenido") }
                 tag("header") {
                     tag("div", ["class": "bar"]) {
                         tag("span", ["class": "brand"]) { site.title(in: language) }
-                        tag("nav", ["aria-label": say("Main", "Principal")]) {
+                        tag("nav", ["aria-label": localized("Main", "Principal")]) {
                             for (name, path) in site.menu {
                                 let name = name(in: language)
                                 tag("a", ["href": path, "aria-current": name == title ? "page" : nil]) { name }
@@ -111,17 +113,17 @@ package struct Visit: Sendable {
                 tag(
                     "span",
                     [
-                        "title": say(
+                        "title": localized(
                             "Your actions are recorded under this name",
                             "Lo que haga queda registrado con este nombre")
                     ]
                 ) { name }
-                button(say("Log out", "Cerrar sesión"), .plain)
+                button(localized("Log out", "Cerrar sesión"), .plain)
             }
-        } else if site.gatekeeper.hasToken {
-            tag("a", ["href": "/login", "class": "who"]) { say("Log in", "Iniciar sesión") }
+        } else if site.authenticator.hasToken {
+            tag("a", ["href": "/login", "class": "who"]) { localized("Log in", "Iniciar sesión") }
         } else {
-            tag("span", ["class": "who quiet"]) { say("Read only", "Solo lectura") }
+            tag("span", ["class": "who quiet"]) { localized("Read only", "Solo lectura") }
         }
     }
 
@@ -130,7 +132,7 @@ package struct Visit: Sendable {
         let problems = visitor.mayRead ? site.service.health.report : []
         if !problems.isEmpty {
             alert(
-                say(
+                localized(
                     "This service is not ready, so the page may be out of date. \(problems.joined(separator: "; "))",
                     "El servicio no está listo; los datos pueden ser de antes."))
         }
@@ -145,7 +147,7 @@ package struct Visit: Sendable {
                 tag("h1") { title }
                 for paragraph in paragraphs { tag("p") { paragraph } }
                 if !list.isEmpty { tag("ul") { for item in list { tag("li") { item } } } }
-                tag("p") { link(say("Home page", "Al inicio"), "/") }
+                tag("p") { link(localized("Home page", "Al inicio"), "/") }
             }
         }
     }

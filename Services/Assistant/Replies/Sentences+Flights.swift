@@ -43,26 +43,27 @@ extension Sentences {
         let isWhole = facts[index].nextPage == nil
         let kind =
             switch request.filter {
-            case .all: say("flights", "vuelos")
-            case .cancelled: say("cancelled flights", "vuelos cancelados")
-            case .full: say("full flights", "vuelos llenos")
-            case .withRoom: say("flights with seats", "vuelos con cupo")
+            case .all: localized("flights", "vuelos")
+            case .cancelled: localized("cancelled flights", "vuelos cancelados")
+            case .full: localized("full flights", "vuelos llenos")
+            case .withRoom: localized("flights with seats", "vuelos con cupo")
             }
-        let name = (request.days == nil ? say("upcoming ", "próximos ") : "") + kind + scope
+        let name = (request.days == nil ? localized("upcoming ", "próximos ") : "") + kind + scope
         guard let first = found.first else {
             return isWhole
-                ? say("There are no \(name).", "No hay \(name).")
-                : say(
+                ? localized("There are no \(name).", "No hay \(name).")
+                : localized(
                     "The first of the many flights include no \(name). Ask for fewer days.",
                     "Entre los primeros de muchos vuelos no hay \(name). Pregunte por menos días.")
         }
         if request.view == .first { return sentence(first) }
         let count =
-            (isWhole ? "" : say("at least ", "al menos ")) + words.count(derive("flights", found.count, at: index))
+            (isWhole ? "" : localized("at least ", "al menos "))
+            + words.count(derive("flights", found.count, at: index))
         let heading = "\(name.capitalisedFirst): \(count)."
         if request.view == .count { return heading }
         let shown = found.prefix(Self.mostFlights).map { sentence($0) }
-        let more = found.count > shown.count ? [say("Others follow.", "Siguen otros.")] : []
+        let more = found.count > shown.count ? [localized("Others follow.", "Siguen otros.")] : []
         return ([heading] + shown + more).joined(separator: " ")
     }
 
@@ -70,7 +71,7 @@ extension Sentences {
     func when(_ time: WallTime) -> String {
         let day = words.long(time.day)
         let hour = "\(time.minute) (\(time.zone))"
-        return say("on \(day) at \(hour)", "el \(day) a las \(hour)")
+        return localized("on \(day) at \(hour)", "el \(day) a las \(hour)")
     }
 
     private mutating func sentence(_ departure: Departure) -> String {
@@ -81,14 +82,15 @@ extension Sentences {
         let seats = words.count(flight.seats)
         switch flight.status {
         case .cancelled:
-            return say("\(name) is cancelled; it was to leave \(when).", "\(name) está cancelado; iba a salir \(when).")
+            return localized(
+                "\(name) is cancelled; it was to leave \(when).", "\(name) está cancelado; iba a salir \(when).")
         case .departed:
-            return say(
+            return localized(
                 "\(name) departed \(when), with \(taken) of its \(seats) seats taken.",
                 "\(name) ya salió \(when), con \(taken) de sus \(seats) asientos ocupados.")
         case .scheduled, nil:
             let room = availability(departure) + ownPrice(of: flight)
-            return say(
+            return localized(
                 "\(name) leaves \(when); \(taken) of its \(seats) seats are taken\(room)",
                 "\(name) sale \(when); tiene \(taken) de sus \(seats) asientos ocupados\(room)")
         }
@@ -99,18 +101,18 @@ extension Sentences {
         let flight = departure.flight
         var held = ""
         if let count = flight.seatsHeld, count > 0 {
-            let state = count == 1 ? say("is held", "apartado") : say("are held", "apartados")
-            held = say(" and ", " y ") + "\(words.count(count)) \(state)"
+            let state = count == 1 ? localized("is held", "apartado") : localized("are held", "apartados")
+            held = localized(" and ", " y ") + "\(words.count(count)) \(state)"
         }
-        if flight.availableSeats <= 0 { return held + say(": it is full.", ": está lleno.") }
-        if flight.hasSaleEnded { return held + say(", but the sale has ended.", ", pero la venta ya cerró.") }
+        if flight.availableSeats <= 0 { return held + localized(": it is full.", ": está lleno.") }
+        if flight.hasSaleEnded { return held + localized(", but the sale has ended.", ", pero la venta ya cerró.") }
         let free = words.count(derive("seats_free \(flight.flightID)", flight.availableSeats, at: departure.index))
-        return held + say(", so there is room for \(free).", ", así que hay cupo para \(free).")
+        return held + localized(", so there is room for \(free).", ", así que hay cupo para \(free).")
     }
 
     private func ownPrice(of flight: Flight) -> String {
         guard flight.hasOwnFare, let price = flight.totalPrice.map(money) else { return "" }
-        return say(" A seat costs \(price) with taxes.", " Un asiento cuesta \(price) con impuestos.")
+        return localized(" A seat costs \(price) with taxes.", " Un asiento cuesta \(price) con impuestos.")
     }
 }
 

@@ -14,7 +14,7 @@ private struct HealthResponder: Sendable {
     /// A shorter problem is normal, for example while a new replica opens its connections.
     private static let minProblemAge = Duration.seconds(2)
 
-    func handle(_ query: Received<HealthQuery>) async -> Verdict {
+    func handle(_ query: Received<HealthQuery>) async -> Disposition {
         async let queues = lookAtQueues()
         var health = await checked()
         health.queues = await queues

@@ -24,45 +24,48 @@ extension Sentences {
         case .total: break
         case .tax:
             let taxes = money(derive("taxes", sum { $0.tax + $0.petTax }, at: index))
-            text = say("You would pay \(taxes) of taxes. ", "Pagaría \(taxes) de impuestos. ")
+            text = localized("You would pay \(taxes) of taxes. ", "Pagaría \(taxes) de impuestos. ")
         case .fare:
             let fare = money(last.baseFare)
-            text = say("The base fare is \(fare) a person. ", "La tarifa base es de \(fare) por persona. ")
+            text = localized("The base fare is \(fare) a person. ", "La tarifa base es de \(fare) por persona. ")
         }
         if price.travellers == 1 { return text + quote(first) }
-        text += say("For each person: ", "Por persona: ") + quote(last)
+        text += localized("For each person: ", "Por persona: ") + quote(last)
         if price.pets > 0, others > 0 {
             let total = money(first.totalPrice)
-            text += say(" With a pet it is \(total).", " Con mascota son \(total).")
+            text += localized(" With a pet it is \(total).", " Con mascota son \(total).")
         }
         let all = money(derive("total_price", sum(\.totalPrice), at: index))
         let count = derive("travellers", price.travellers, at: index)
         var pets = ""
-        if price.pets == 1 { pets = say(" and a pet", " y una mascota") }
+        if price.pets == 1 { pets = localized(" and a pet", " y una mascota") }
         if price.pets > 1 {
-            pets = say(" and ", " y ") + "\(derive("pets", price.pets, at: index))" + say(" pets", " mascotas")
+            pets =
+                localized(" and ", " y ") + "\(derive("pets", price.pets, at: index))" + localized(" pets", " mascotas")
         }
-        return text + say(" For \(count) people\(pets) it is \(all).", " Para \(count) personas\(pets) son \(all).")
+        return text
+            + localized(" For \(count) people\(pets) it is \(all).", " Para \(count) personas\(pets) son \(all).")
     }
 
     private func quote(_ quote: Quote) -> String {
-        var parts = [say("fare \(money(quote.baseFare))", "tarifa \(money(quote.baseFare))")]
+        var parts = [localized("fare \(money(quote.baseFare))", "tarifa \(money(quote.baseFare))")]
         if quote.discount > 0 {
-            parts.append(say("less \(money(quote.discount)) discount", "menos \(money(quote.discount)) de descuento"))
+            parts.append(
+                localized("less \(money(quote.discount)) discount", "menos \(money(quote.discount)) de descuento"))
         }
-        parts.append(say("taxes \(money(quote.tax))", "impuestos \(money(quote.tax))"))
+        parts.append(localized("taxes \(money(quote.tax))", "impuestos \(money(quote.tax))"))
         if quote.petTax > 0 {
             parts.append(
-                say("tax on the pet \(money(quote.petTax))", "impuesto por la mascota \(money(quote.petTax))"))
+                localized("tax on the pet \(money(quote.petTax))", "impuesto por la mascota \(money(quote.petTax))"))
         }
-        let price = say(
+        let price = localized(
             "A journey to \(quote.destination) costs \(money(quote.totalPrice)) in all: ",
             "Viajar a \(quote.destination) cuesta \(money(quote.totalPrice)) en total: ")
         return price + parts.joined(separator: ", ") + "."
     }
 
     func rates(_ destination: Destination) -> String {
-        say(
+        localized(
             "For \(destination.destination) the fare is \(money(destination.baseFare)), the tax "
                 + "\(money(destination.tax)), and the tax on a pet \(money(destination.petTax)).",
             "Para \(destination.destination) la tarifa es de \(money(destination.baseFare)), el impuesto de "
@@ -72,31 +75,33 @@ extension Sentences {
     mutating func list(_ result: Result<DestinationList>, _ listing: Request.Listing) -> String {
         let sorted = result.value.destinations.sorted { $0.baseFare + $0.tax < $1.baseFare + $1.tax }
         guard let first = sorted.first, let last = sorted.last else {
-            return say("There are no destinations yet.", "Todavía no hay destinos.")
+            return localized("There are no destinations yet.", "Todavía no hay destinos.")
         }
-        let start = say("We fly to ", "Volamos a ")
+        let start = localized("We fly to ", "Volamos a ")
         switch listing {
-        case .cheapest: return say("The cheapest is \(rate(first)).", "El más barato es \(rate(first)).")
-        case .dearest: return say("The most expensive is \(rate(last)).", "El más caro es \(rate(last)).")
+        case .cheapest: return localized("The cheapest is \(rate(first)).", "El más barato es \(rate(first)).")
+        case .dearest: return localized("The most expensive is \(rate(last)).", "El más caro es \(rate(last)).")
         case .names: return start + some(sorted.map(\.destination))
         case .fares: return start + some(sorted.map(rate))
         case .petTaxes:
             let taxes = sorted.map { "\($0.destination) \(money($0.petTax))" }
-            return say("The tax on a pet: ", "El impuesto por mascota: ") + some(taxes)
+            return localized("The tax on a pet: ", "El impuesto por mascota: ") + some(taxes)
         case .count:
             let count = words.count(derive("destinations", sorted.count, at: result.index))
-            return say("Destinations: \(count). ", "Destinos: \(count). ") + start + some(sorted.map(\.destination))
+            return localized("Destinations: \(count). ", "Destinos: \(count). ") + start
+                + some(sorted.map(\.destination))
         }
     }
 
     private func rate(_ destination: Destination) -> String {
         let fare = money(destination.baseFare)
         let tax = money(destination.tax)
-        return destination.destination + say(" (fare \(fare), tax \(tax))", " (tarifa \(fare), impuesto \(tax))")
+        return destination.destination + localized(" (fare \(fare), tax \(tax))", " (tarifa \(fare), impuesto \(tax))")
     }
 
     /// The first twenty entries of a list, to the end of the sentence.
     func some(_ entries: [String]) -> String {
-        entries.prefix(20).joined(separator: ", ") + (entries.count > 20 ? say(", and others.", " y otros.") : ".")
+        entries.prefix(20).joined(separator: ", ")
+            + (entries.count > 20 ? localized(", and others.", " y otros.") : ".")
     }
 }

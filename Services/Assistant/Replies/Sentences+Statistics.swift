@@ -5,7 +5,7 @@ extension Sentences {
     /// The sentences of all reports, after a warning if the figures are being rebuilt.
     mutating func reports(_ sentence: (inout Sentences, Result<Report>, ReportQuery) -> String) -> String? {
         let isRebuilding = facts.contains { $0.value(Report.self)?.rebuilding == true }
-        let warning = say(
+        let warning = localized(
             "The figures are being rebuilt, so some may be missing. ",
             "Las cifras se están recalculando; pueden faltar. ")
         let text = each(Report.self) { sentences, result in
@@ -46,7 +46,7 @@ extension Sentences {
 
     private func figure(_ measure: Request.Measure, of report: Report) -> String {
         func count(_ number: Int, _ english: String, _ spanish: String) -> String {
-            words.count(number) + " " + say(english, spanish)
+            words.count(number) + " " + localized(english, spanish)
         }
         // A report by dates counts a cancellation on its own day.
         let cancelled = report.refunded?.count ?? report.bookingsCancelled
@@ -55,11 +55,12 @@ extension Sentences {
             ? count(1, "cancellation or exchange", "cancelación o cambio")
             : count(cancelled, "cancellations or exchanges", "cancelaciones o cambios")
         switch measure {
-        case .takings: return money(report.revenue) + say(" of revenue", " de ingresos")
+        case .takings: return money(report.revenue) + localized(" of revenue", " de ingresos")
         case .bookings: return words.count(report.bookingsConfirmed, "booking", "reserva")
-        case .tax: return money(report.taxCollected) + say(" of taxes", " de impuestos")
+        case .tax: return money(report.taxCollected) + localized(" of taxes", " de impuestos")
         case .cancellations: return cancellations
-        case .refunds: return cancellations + (report.refunded.map { say(" for ", " por ") + money($0.amount) } ?? "")
+        case .refunds:
+            return cancellations + (report.refunded.map { localized(" for ", " por ") + money($0.amount) } ?? "")
         case .rejections:
             return count(report.bookingsRejected, "rejected", report.bookingsRejected == 1 ? "rechazada" : "rechazadas")
         case .children:
@@ -67,7 +68,7 @@ extension Sentences {
         case .candies: return count(report.candies.count, "candies for ", "dulces por ") + money(report.candies.cost)
         case .pets: return count(report.pets, "with a pet", "con mascota")
         case .promotions: return count(report.promotions, "with the promotion", "con promoción")
-        case .discounts: return money(report.discounts) + say(" of discounts", " de descuentos")
+        case .discounts: return money(report.discounts) + localized(" of discounts", " de descuentos")
         case .points: return words.count(report.loyaltyPoints, "point", "punto")
         case .customers: return report.customers.map { words.count($0, "customer", "cliente") } ?? ""
         }
@@ -79,7 +80,7 @@ extension Sentences {
         guard let first = part.from else { return "" }
         return switch unit {
         case .day: words.long(first)
-        case .week: say("the week from \(words.date(first))", "la semana del \(words.date(first))")
+        case .week: localized("the week from \(words.date(first))", "la semana del \(words.date(first))")
         case .month: words.month(first)
         }
     }
@@ -94,7 +95,8 @@ extension Sentences {
             return noBookings
         }
         let figures = measures([.bookings, .takings], of: part)
-        return name(of: part, unit) + say(" had ", " tuvo ") + wording.extreme(isMoney, isLeast) + " (\(figures))."
+        return name(of: part, unit) + localized(" had ", " tuvo ") + wording.extreme(isMoney, isLeast)
+            + " (\(figures))."
     }
 
     /// The average of a booking, or of a day, week or month.
@@ -105,7 +107,7 @@ extension Sentences {
         let hasRevenue = isMoney && unit != nil && query.days != nil && report.revenue != 0
         guard report.bookingsConfirmed > 0 || hasRevenue else { return String(noBookings.dropLast()) }
         var units = Double(report.bookingsConfirmed)
-        var each = say("booking", "reserva")
+        var each = localized("booking", "reserva")
         if let unit, let days = query.days {
             let count = Double(days.upperBound.daysSince1970 - days.lowerBound.daysSince1970 + 1)
             units = count / (unit == .day ? 1 : unit == .week ? 7 : 365.25 / 12)
@@ -116,11 +118,11 @@ extension Sentences {
             Int((Double(unit == nil ? report.totalCollected : report.revenue) / units / Double(step)).rounded()) * step
         let bookings = Int((Double(report.bookingsConfirmed) / units).rounded())
         let figure = derive(isMoney ? "amount" : "bookings", isMoney ? amount : bookings, at: result.index)
-        let text = isMoney ? money(figure) : words.count(figure) + say(" bookings", " reservas")
-        return text + say(" a \(each) on average", " por \(each) en promedio")
+        let text = isMoney ? money(figure) : words.count(figure) + localized(" bookings", " reservas")
+        return text + localized(" a \(each) on average", " por \(each) en promedio")
     }
 
-    private var noBookings: String { say("there were no bookings.", "no hubo reservas.") }
+    private var noBookings: String { localized("there were no bookings.", "no hubo reservas.") }
 
     // MARK: Destinations
 
@@ -133,8 +135,8 @@ extension Sentences {
         }
         if lines.isEmpty { return noBookings }
         if count == nil { return some(lines) }
-        let had = say(" had ", lines.count == 1 ? " tuvo " : " tuvieron ") + wording.extreme(isMoney, isLeast)
-        let among = isLeast ? say(", of the destinations with bookings", ", de los destinos con reservas") : ""
+        let had = localized(" had ", lines.count == 1 ? " tuvo " : " tuvieron ") + wording.extreme(isMoney, isLeast)
+        let among = isLeast ? localized(", of the destinations with bookings", ", de los destinos con reservas") : ""
         return lines.joined(separator: ", ") + had + among + "."
     }
 
@@ -142,7 +144,7 @@ extension Sentences {
         guard let favourite = report.destinations.first else { return heading(query) + noBookings }
         let count = words.count(favourite.bookings, "booking", "reserva")
         let when = wording.period(query.days)
-        return say(
+        return localized(
             "I recommend \(favourite.destination): most people chose it, \(when) (\(count)).",
             "Le recomiendo \(favourite.destination): es lo que más gente eligió, \(when) (\(count)).")
     }
@@ -150,16 +152,16 @@ extension Sentences {
     /// Summarises passengers' comments. The totals are reliable, although single comments may be misclassified.
     func opinions(_ report: Report, _ query: ReportQuery) -> String {
         guard let comments = report.comments else {
-            return heading(query) + say("nobody has written a comment.", "nadie ha escrito un comentario.")
+            return heading(query) + localized("nobody has written a comment.", "nadie ha escrito un comentario.")
         }
         let good = words.count(comments.positive, "positive comment", "elogio")
         let bad = words.count(comments.negative, "complaint", "queja")
         let neutral = words.count(comments.neutral, "neutral comment", "comentario")
         let rating = comments.rating.map { rating in
             let number = words.language == .spanish ? "\(rating)".replacing(".", with: ",") : "\(rating)"
-            return say("; the average rating is \(number) stars", "; la nota media es de \(number) estrellas")
+            return localized("; the average rating is \(number) stars", "; la nota media es de \(number) estrellas")
         }
-        let counts = say(
+        let counts = localized(
             "\(good), \(bad) and \(neutral)",
             "\(good), \(bad) y \(neutral) sin elogio ni queja")
         return heading(query) + counts + (rating ?? "") + "."

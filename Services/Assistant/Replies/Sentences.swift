@@ -10,7 +10,7 @@ struct Sentences {
 
     var words: Words { wording.words }
 
-    func say(_ english: String, _ spanish: String) -> String { wording.say(english, spanish) }
+    func localized(_ english: String, _ spanish: String) -> String { wording.localized(english, spanish) }
 
     /// An amount to the hundredth: `EUR 89.90`. Pesos are named, and have no decimals if whole: `395,600 pesos`.
     func money(_ hundredths: Int) -> String {
@@ -67,12 +67,12 @@ struct Sentences {
 
     private func missing(_ request: Request) -> String {
         switch request {
-        case .flight(let id): say("I find no flight \(id).", "No encuentro el vuelo \(id).")
+        case .flight(let id): localized("I find no flight \(id).", "No encuentro el vuelo \(id).")
         case .booking(let id) where Int(id) != nil:
-            say("I find no booking with the number \(id).", "No encuentro una reserva con el número \(id).")
+            localized("I find no booking with the number \(id).", "No encuentro una reserva con el número \(id).")
         case .booking(let id):
-            say("I find no booking with the id \(id).", "No encuentro una reserva con el identificador \(id).")
-        default: say("I find nothing about that.", "No encuentro nada sobre eso.")
+            localized("I find no booking with the id \(id).", "No encuentro una reserva con el identificador \(id).")
+        default: localized("I find nothing about that.", "No encuentro nada sobre eso.")
         }
     }
 
@@ -81,26 +81,26 @@ struct Sentences {
     private func booking(_ result: Result<BookingStatus>, named id: String) -> String {
         switch result.value {
         case .pending:
-            return say("Booking \(id) is still pending.", "La reserva \(id) todavía está pendiente.")
+            return localized("Booking \(id) is still pending.", "La reserva \(id) todavía está pendiente.")
         case .decided(let outcome):
             let place = outcome.destination ?? ""
             switch outcome.standing {
             case .confirmed:
                 let price = money(outcome.totalPrice ?? 0)
-                let text = say(
+                let text = localized(
                     "Booking \(id) to \(place) is confirmed, for \(price).",
                     "La reserva \(id) a \(place) está confirmada, por \(price).")
                 guard let flight = outcome.flightID else { return text }
                 let time = facts[result.index].localDepartures.first.map { ", " + when($0) } ?? ""
-                return text + say(" Its flight is \(flight)\(time).", " Su vuelo es el \(flight)\(time).")
-            case .cancelled: return say("Booking \(id) was cancelled.", "La reserva \(id) fue cancelada.")
+                return text + localized(" Its flight is \(flight)\(time).", " Su vuelo es el \(flight)\(time).")
+            case .cancelled: return localized("Booking \(id) was cancelled.", "La reserva \(id) fue cancelada.")
             case .replaced:
-                return say(
+                return localized(
                     "Booking \(id) was exchanged for a new booking.",
                     "La reserva \(id) se cambió por una reserva nueva.")
             case .rejected:
-                let why = outcome.rawReason.map { Phrase(reason: $0)(in: words.language) } ?? ""
-                return say("Booking \(id) was rejected: \(why).", "La reserva \(id) fue rechazada: \(why).")
+                let why = outcome.rawReason.map { LocalizedText(reason: $0)(in: words.language) } ?? ""
+                return localized("Booking \(id) was rejected: \(why).", "La reserva \(id) fue rechazada: \(why).")
             }
         }
     }
@@ -108,7 +108,7 @@ struct Sentences {
     private func customer(_ customer: CustomerAnswer) -> String {
         let points = words.count(customer.loyaltyPoints, "point", "punto")
         let bookings = words.count(customer.bookings, "booking", "reserva")
-        return say(
+        return localized(
             "\(customer.email) has \(points) and \(bookings).",
             "\(customer.email) tiene \(points) y \(bookings).")
     }

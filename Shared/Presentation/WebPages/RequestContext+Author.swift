@@ -1,6 +1,6 @@
 import CarameloRuntime
 
-extension Visit {
+extension RequestContext {
     /// The most code points of a name that leave room for the mark in a field of 100.
     private static let longestName = 85
 
