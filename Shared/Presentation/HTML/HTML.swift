@@ -1,14 +1,15 @@
 import CarameloContract
 import CarameloLanguages
 
-/// A piece of a page.
+/// A fragment of an HTML page.
 ///
-/// Only ``init(text:)`` and ``tag(_:_:_:)`` make one, and both escape. So untrusted input can't become markup.
+/// Texts and attribute values are always escaped, and element names, attribute names and style sheets must be
+/// literals. Untrusted input therefore cannot become markup.
 package struct HTML: Sendable {
-    /// As it is sent.
+    /// The HTML source, ready to be sent.
     package private(set) var markup = ""
 
-    /// A text. Characters that can't be seen, or that change the direction of writing, are replaced.
+    /// Escapes a text. Invisible characters, and characters that change the writing direction, are replaced.
     package init(text: String) {
         let lines = text.unicodeScalars.split(omittingEmptySubsequences: false) { $0 == "\n" }
         let visible = lines.map { String($0).replacing("\t", with: "    ").printable }.joined(separator: "\n")
@@ -29,16 +30,23 @@ package struct HTML: Sendable {
         if let content { markup += content.markup + "</\(tag)>" }
     }
 
-    /// A field of several lines, which contains exactly this text.
+    /// A multi-line input field that contains exactly this text.
     package static func textarea(_ attributes: KeyValuePairs<StaticString, String?>, _ text: String) -> HTML {
         var content = HTML()
-        // Browsers leave out the first line break.
+        // Browsers ignore a line break that directly follows the start tag.
         content.markup = "\n" + text.asHTML
         return HTML(tag: "textarea", attributes, content: content)
     }
+
+    /// A `style` element with these style sheets. CSS cannot be escaped, so only literals are accepted.
+    package static func style(_ sheets: StaticString...) -> HTML {
+        var content = HTML()
+        content.markup = sheets.map { "\($0)" }.joined(separator: "\n")
+        return HTML(tag: "style", [:], content: content)
+    }
 }
 
-/// An element with its attributes and its content. Attributes that are `nil` are left out.
+/// An element with its attributes and its content. Attributes that are `nil` are omitted.
 package func tag(
     _ name: StaticString, _ attributes: KeyValuePairs<StaticString, String?> = [:],
     @HTMLBuilder _ content: () -> HTML
@@ -46,12 +54,12 @@ package func tag(
     HTML(tag: name, attributes, content: content())
 }
 
-/// An element without content and end tag, such as `input`.
+/// A void element, such as `input`, which has neither content nor an end tag.
 package func tag(_ name: StaticString, _ attributes: KeyValuePairs<StaticString, String?>) -> HTML {
     HTML(tag: name, attributes, content: nil)
 }
 
-/// Builds a page of texts and elements.
+/// The result builder that joins texts and elements into an ``HTML`` fragment.
 @resultBuilder
 package enum HTMLBuilder {
     package static func buildExpression(_ text: String) -> HTML { HTML(text: text) }

@@ -1,47 +1,39 @@
+import CarameloHTML
 import Foundation
 
-/// A self-contained HTML page. It follows the reader's light or dark theme and fits phones.
+/// A self-contained HTML page for a report. It follows the reader's light or dark theme and fits on a phone's screen.
 package struct Page {
     private let title: String
-    private let style: Markup
-    private let header: Markup
-    private let main: Markup
+    private let style: StaticString
+    private let header: HTML
+    private let main: HTML
 
-    /// - Parameter style: CSS in addition to the common one.
-    package init(title: String, style: Markup, header: Markup, main: Markup) {
+    /// - Parameter style: CSS that is added to the style sheet that all reports share.
+    package init(title: String, style: StaticString, @HTMLBuilder header: () -> HTML, @HTMLBuilder main: () -> HTML) {
         self.title = title
         self.style = style
-        self.header = header
-        self.main = main
+        self.header = header()
+        self.main = main()
     }
 
-    package var markup: Markup {
-        """
-        <!DOCTYPE html>
-        <html lang="en">
-        <head>
-        <meta charset="utf-8">
-        <meta name="viewport" content="width=device-width, initial-scale=1">
-        <title>\(title) – Caramelo</title>
-        <style>
-        \(Self.look)
-        \(style)
-        </style>
-        </head>
-        <body>
-        <header>
-        \(header)
-        </header>
-        <main>
-        \(main)
-        </main>
-        </body>
-        </html>
-
-        """
+    /// The source of the whole document.
+    package var markup: String {
+        let html = tag("html", ["lang": "en"]) {
+            tag("head") {
+                tag("meta", ["charset": "utf-8"])
+                tag("meta", ["name": "viewport", "content": "width=device-width, initial-scale=1"])
+                tag("title") { "\(title) – Caramelo" }
+                HTML.style(Self.commonStyle, style)
+            }
+            tag("body") {
+                tag("header") { header }
+                tag("main") { main }
+            }
+        }
+        return "<!DOCTYPE html>\n\(html.markup)\n"
     }
 
-    private static let look: Markup = """
+    private static let commonStyle: StaticString = """
         :root { color-scheme: light dark; --paper: #fff; --ink: #1d1b19; --soft: #625c55; --line: #ddd7cf; --shade: #f6f3ef;
           --good: #0b6b3f; --bad: #b3211a; --bad-shade: #fdeceb; }
         @media (prefers-color-scheme: dark) {
@@ -79,7 +71,7 @@ extension Page {
     package func write(_ name: String, with json: Data, to folder: URL) throws {
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         try json.write(to: folder.appending(path: name + ".json"), options: .atomic)
-        try Data(markup.text.utf8).write(to: folder.appending(path: name + ".html"), options: .atomic)
+        try Data(markup.utf8).write(to: folder.appending(path: name + ".html"), options: .atomic)
     }
 }
 

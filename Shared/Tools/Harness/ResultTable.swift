@@ -1,6 +1,7 @@
 import CarameloCommandLine
+import CarameloHTML
 
-/// A table of results, for the terminal and for a page. The first column has names, the others numbers.
+/// A table of results, for the terminal and for a page. The first column has names, and the rest have numbers.
 package struct ResultTable {
     private let title: String
     private let caption: String
@@ -24,31 +25,30 @@ package struct ResultTable {
         table.write(to: output, indent: 2)
     }
 
-    /// A section of a page; empty if the table has no rows.
-    package var markup: Markup {
-        if rows.isEmpty { return "" }
-        func cells(_ row: [String]) -> Markup {
-            Markup(
-                row.enumerated().map { index, text -> Markup in
-                    index == 0 ? #"<th scope="row">\#(text)</th>"# : #"<td class="number">\#(text)</td>"#
-                })
+    /// The table as a section of a page, or an empty fragment if the table has no rows.
+    package var html: HTML {
+        if rows.isEmpty { return HTML() }
+        let head = tag("tr") {
+            for (index, heading) in headings.enumerated() {
+                tag("th", ["scope": "col", "class": index == 0 ? nil : "number"]) { heading }
+            }
         }
-        let head = headings.enumerated().map { index, text -> Markup in
-            index == 0 ? #"<th scope="col">\#(text)</th>"# : #"<th scope="col" class="number">\#(text)</th>"#
+        return tag("section") {
+            tag("h2") { title }
+            tag("div", ["class": "wide"]) {
+                tag("table") {
+                    tag("caption") { caption }
+                    tag("thead") { head }
+                    tag("tbody") { HTML(rows.map(Self.row)) }
+                }
+            }
         }
-        return """
-            <section>
-            <h2>\(title)</h2>
-            <div class="wide">
-            <table>
-            <caption>\(caption)</caption>
-            <thead><tr>\(Markup(head))</tr></thead>
-            <tbody>
-            \(Markup(rows.map { "<tr>\(cells($0))</tr>" }))
-            </tbody>
-            </table>
-            </div>
-            </section>
-            """
+    }
+
+    private static func row(_ cells: [String]) -> HTML {
+        tag("tr") {
+            if let name = cells.first { tag("th", ["scope": "row"]) { name } }
+            for number in cells.dropFirst() { tag("td", ["class": "number"]) { number } }
+        }
     }
 }

@@ -1,3 +1,4 @@
+import CarameloHTML
 import CarameloSupport
 import Foundation
 import Testing
@@ -61,7 +62,7 @@ struct ReportTests {
             verdict.gaps = [.init(queue: nasty, key: nasty, gap: nasty, hits: 1)]
             verdict.timeline.faults = [.init(fault: nasty, target: nasty, begins: 1, ends: 2)]
         }
-        let page = Report.page(run).markup.text
+        let page = Report.page(run).markup
         #expect(!page.contains("<script"))
         #expect(!page.unicodeScalars.contains("\u{0}") && !page.unicodeScalars.contains("\u{202E}"))
         let escaped = "&lt;script&gt;alert(&#39;1&#39;)&lt;/script&gt;&amp;amp;&quot;\u{FFFD}\u{FFFD}"
@@ -74,12 +75,12 @@ struct ReportTests {
         let run = verdict { verdict in
             verdict.findings = (1...1_234).map { .init(kind: "lost", subject: "request-\($0)", problem: "no effect") }
         }
-        let page = Report.page(run).markup.text
+        let page = Report.page(run).markup
         #expect(page.contains("1,234 findings"))
         #expect(page.contains("request-200<") && !page.contains("request-201<"))
         #expect(page.contains("And 1,034 more"))
         #expect(page.contains(#"<h1 class="bad">"#))
-        #expect(!Report.page(verdict()).markup.text.contains("Findings"))
+        #expect(!Report.page(verdict()).markup.contains("Findings"))
     }
 
     @Test("distinguishes gaps without a kill from gaps that do not occur")
@@ -87,7 +88,7 @@ struct ReportTests {
         let gaps =
             [("received", 3), ("stored", 0)].map { Verdict.Gap(queue: "q", key: "a", gap: $0, hits: $1) }
             + [Verdict.Gap(queue: "q", key: "b", gap: "published", hits: 1_000)]
-        let table = Report.gaps(gaps).text
+        let table = Report.gaps(gaps).markup
         #expect(table.contains("1 of 3 were not hit"))
         let cells = table.components(separatedBy: "<td class=\"").dropFirst().map { $0.prefix { $0 != "/" } }
         #expect(
@@ -99,13 +100,13 @@ struct ReportTests {
 
     @Test("draws the timeline within its bounds")
     func drawing() throws {
-        let empty = Report.timeline(Timeline()).text
+        let empty = Report.timeline(Timeline()).markup
         #expect(!empty.contains("nan") && !empty.contains("inf"))
         var timeline = Timeline()
         timeline.seconds = [.init(confirmed: 7, outcomes: 0, backlog: 3), .init(), .init(confirmed: 1, backlog: 9_999)]
         timeline.faults = [.init(fault: "kill", target: "stats", begins: -1, ends: 99)]
         timeline.quiet = 2.5
-        let drawing = Report.timeline(timeline).text
+        let drawing = Report.timeline(timeline).markup
         #expect(drawing.contains("a backlog of up to 9,999 messages"))
         let numbers = drawing.matches(of: /(?:x="|width="|points="|[ML])(-?[0-9.]+)/).compactMap { Double($0.output.1) }
         #expect(numbers.count > 30)
@@ -151,7 +152,7 @@ struct ReportTests {
                 These times were measured with debug builds.
                 """)
         #expect(run.setup.commandLine.hasSuffix(" --replicas 2 --rollout sigterm --rounds 2 --from 'a b'"))
-        let cells = Report.handovers(run.handovers).markup.text.matches(of: /<td class="number">([^<]*)</).map {
+        let cells = Report.handovers(run.handovers).html.markup.matches(of: /<td class="number">([^<]*)</).map {
             String($0.1)
         }
         #expect(cells == ["1", "12 s", "12 s", "never", "never", "2", "250 ms", "500 ms", "1.0 s", "2.0 s"])
@@ -187,6 +188,6 @@ struct ReportTests {
         #expect(read.timeline.seconds.map(\.backlog) == [nil, 0])
         #expect(try encoded(read) == written)
         let page = try String(contentsOf: folder.appending(path: "report.html"), encoding: .utf8)
-        #expect(page == Report.page(run).markup.text)
+        #expect(page == Report.page(run).markup)
     }
 }

@@ -1,3 +1,4 @@
+import CarameloHTML
 import CarameloSupport
 import Foundation
 import Testing
@@ -32,7 +33,7 @@ struct WaitsTests {
     @Test("are in the report and in its JSON")
     func reported() throws {
         #expect(verdict.waits.sentence == "4 of 6 bookings waited over 1 s, 1 over 10 s, the longest 12 s")
-        let cells = verdict.tableOfWaits.markup.text.matches(of: /<td class="number">([^<]*)</).map { String($0.1) }
+        let cells = verdict.tableOfWaits.html.markup.matches(of: /<td class="number">([^<]*)</).map { String($0.1) }
         #expect(cells == ["4", "3", "1", "12 s", "1", "1", "0", "1.5 s"])
         let json = try JSONSerialization.jsonObject(with: JSONEncoder().encode(verdict)) as? [String: Any]
         let waits = try #require(json?["waits"] as? [String: Any])

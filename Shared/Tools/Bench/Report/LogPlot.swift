@@ -1,4 +1,4 @@
-import CarameloHarness
+import CarameloHTML
 import Foundation
 
 /// A plot with a logarithmic axis in milliseconds. Lengths are in pixels.
@@ -13,7 +13,7 @@ struct LogPlot {
     struct Line {
         let name: String
         /// The CSS variable that holds its colour.
-        let colour: Markup
+        let colour: String
         var isDashed = false
         /// The horizontal positions (0 to 1) and the milliseconds.
         let points: [(x: Double, milliseconds: Double)]
@@ -44,61 +44,57 @@ struct LogPlot {
         return Self.bottom - share * (Self.bottom - Self.top)
     }
 
-    var markup: Markup {
-        """
-        <ul class="legend">
-        \(Markup(lines.map { line in
-            #"<li class="\#(line.isDashed ? "dashed" : "solid")" style="--colour: var(--\#(line.colour))">\#(line.name)</li>"#
-        }))
-        </ul>
-        <div class="wide" role="region" aria-label="\(title)" tabindex="0">
-        <svg viewBox="0 0 \(Self.width) \(Self.height)" role="img" aria-label="\(description)">
-        <title>\(title)</title>
-        \(background)
-        \(Markup(horizontals))
-        \(Markup(verticals))
-        \(Markup(lines.map(drawn)))
-        </svg>
-        </div>
-        """
+    @HTMLBuilder var html: HTML {
+        tag("ul", ["class": "legend"]) {
+            for line in lines {
+                tag("li", ["class": line.isDashed ? "dashed" : "solid", "style": Self.colourStyle(line)]) { line.name }
+            }
+        }
+        tag("div", ["class": "wide", "role": "region", "aria-label": title, "tabindex": "0"]) {
+            let viewBox = "0 0 \(SVG.number(Self.width)) \(SVG.number(Self.height))"
+            tag("svg", ["viewBox": viewBox, "role": "img", "aria-label": description]) {
+                tag("title") { title }
+                background
+                for decade in decades { horizontalGridLine(decade) }
+                verticalGridLines
+                for line in lines { polyline(line) }
+            }
+        }
     }
 
-    private var background: Markup {
-        guard let shade else { return "" }
+    private var background: HTML {
+        guard let shade else { return HTML() }
         let from = x(shade.lowerBound)
         let to = x(shade.upperBound)
-        return
-            #"<rect class="shade" x="\#(from)" y="\#(Self.top)" width="\#(to - from)" height="\#(Self.bottom - Self.top)"/>"#
+        return SVG.rectangle(class: "shade", x: from, y: Self.top, width: to - from, height: Self.bottom - Self.top)
     }
 
-    private var horizontals: [Markup] {
-        decades.map { decade in
-            let time = pow(10, Double(decade))
-            let name = time < 1_000 ? "\(time < 1 ? "\(time)" : "\(Int(time))") ms" : "\(Int(time / 1_000)) s"
-            return """
-                <path class="grid" d="M\(Self.left) \(y(time))H\(Self.width - Self.right)"/>\
-                <text class="end" x="\(Self.left - 8)" y="\(y(time) + 4)">\(name)</text>
-                """
+    private func horizontalGridLine(_ decade: Int) -> HTML {
+        let time = pow(10, Double(decade))
+        let name = time < 1_000 ? "\(time < 1 ? "\(time)" : "\(Int(time))") ms" : "\(Int(time / 1_000)) s"
+        return HTML {
+            SVG.horizontalLine(class: "grid", y: y(time), from: Self.left, to: Self.width - Self.right)
+            SVG.text(name, class: "end", x: Self.left - 8, y: y(time) + 4)
         }
     }
 
-    private var verticals: [Markup] {
-        marks.map { mark in
-            """
-            <path class="grid" d="M\(x(mark.x)) \(Self.top)V\(Self.bottom)"/>\
-            <text class="middle" x="\(x(mark.x))" y="\(Self.bottom + 22)">\(mark.name)</text>
-            """
+    @HTMLBuilder private var verticalGridLines: HTML {
+        for mark in marks {
+            SVG.verticalLine(class: "grid", x: x(mark.x), from: Self.top, to: Self.bottom)
+            SVG.text(mark.name, class: "middle", x: x(mark.x), y: Self.bottom + 22)
         }
     }
 
-    private func drawn(_ line: Line) -> Markup {
-        let points = line.points.map { point -> Markup in "\(x(point.x)),\(y(point.milliseconds))" }
-        let kind: Markup = line.isDashed ? "rate dashed" : "rate"
-        return #"<polyline class="\#(kind)" style="--colour: var(--\#(line.colour))" points="\#(Markup(points))"/>"#
+    private func polyline(_ line: Line) -> HTML {
+        let points = SVG.points(line.points.map { (x: x($0.x), y: y($0.milliseconds)) })
+        let classes = line.isDashed ? "rate dashed" : "rate"
+        return tag("polyline", ["class": classes, "style": Self.colourStyle(line), "points": points]) {}
     }
+
+    private static func colourStyle(_ line: Line) -> String { "--colour: var(--\(line.colour))" }
 
     /// The CSS for pages with such plots.
-    static let style: Markup = """
+    static let style: StaticString = """
         :root { --first: #0b5cad; --second: #d2600a; --third: #7a4fc2; --fourth: #0b7f77; --fifth: #b0308f; }
         @media (prefers-color-scheme: dark) {
           :root { --first: #6bb1ff; --second: #ffa04d; --third: #b79bff; --fourth: #45cfc4; --fifth: #ee85d3; } }
@@ -106,5 +102,5 @@ struct LogPlot {
         .legend li.dashed::before { background: repeating-linear-gradient(90deg, var(--colour) 0 .25rem, transparent .25rem .4rem); }
         """
     /// The colours in ``style``.
-    static let colours: [Markup] = ["first", "second", "third", "fourth", "fifth"]
+    static let colours = ["first", "second", "third", "fourth", "fifth"]
 }

@@ -1,18 +1,19 @@
 import CarameloCommandLine
+import CarameloHTML
 import CarameloHarness
 import CarameloLanguages
 import Foundation
 
 extension Results {
     var page: Page {
-        Page(
-            title: sentence, style: LogPlot.style,
-            header: """
-                <p class="about">Caramelo benchmark, \(setup.description)</p>
-                <h1>\(sentence)</h1>
-                <p class="\(isComplete ? "good" : "bad")">\(conclusion)</p>
-                """,
-            main: Markup([curves] + tables.map(\.markup)))
+        Page(title: sentence, style: LogPlot.style) {
+            tag("p", ["class": "about"]) { "Caramelo benchmark, \(setup.description)" }
+            tag("h1") { sentence }
+            tag("p", ["class": isComplete ? "good" : "bad"]) { conclusion }
+        } main: {
+            curves
+            for table in tables { table.html }
+        }
     }
 
     /// Prints the tables and the conclusion.
@@ -48,9 +49,9 @@ extension Results {
         return "\(NumberFormat.count(Int(searches.perSecond))) searches and \(rate) checkouts per second"
     }
 
-    private var curves: Markup {
+    private var curves: HTML {
         let measured = rates.filter { $0.outcome != nil }
-        if measured.isEmpty { return "" }
+        if measured.isEmpty { return HTML() }
         let nines = max(2, log10(Double(measured.map(\.sent).max() ?? 100)))
         let own = measured.filter { $0.subject != "raw" }
         let lines = measured.map { measurement in
@@ -72,13 +73,11 @@ extension Results {
             description: lines.map { "\($0.name): up to \(($0.points.last?.milliseconds ?? 0).milliseconds)" }
                 .joined(separator: "; "),
             marks: marks.filter { $0.0 <= nines }.map { ($0.0 / nines, $0.1) }, lines: lines)
-        return """
-            <section>
-            <h2>Latency by percentile</h2>
-            <p>From when a request was due, even if it could not be sent then, until its outcome arrived.</p>
-            \(plot.markup)
-            </section>
-            """
+        return tag("section") {
+            tag("h2") { "Latency by percentile" }
+            tag("p") { "From when a request was due, even if it could not be sent then, until its outcome arrived." }
+            plot.html
+        }
     }
 }
 

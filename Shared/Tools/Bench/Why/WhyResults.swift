@@ -1,4 +1,5 @@
 import CarameloCommandLine
+import CarameloHTML
 import CarameloHarness
 import CarameloLanguages
 
@@ -47,17 +48,22 @@ struct WhyResults: Codable, Sendable {
     }
 
     var page: Page {
-        Page(
-            title: "What callers notice", style: LogPlot.style,
-            header: """
-                <p class="about">Caramelo, \(setup.description)</p>
-                <h1>\(sentence)</h1>
-                <p>\(NumberFormat.count(rate)) requests per second for \(seconds) s; each disturbance lasts for the middle half.</p>
-                """,
-            main: Markup([table.markup] + scenes.map(drawn)))
+        Page(title: "What callers notice", style: LogPlot.style) {
+            tag("p", ["class": "about"]) { "Caramelo, \(setup.description)" }
+            tag("h1") { sentence }
+            tag("p") {
+                """
+                \(NumberFormat.count(rate)) requests per second for \(seconds) s; each disturbance lasts for the \
+                middle half.
+                """
+            }
+        } main: {
+            table.html
+            for result in scenes { section(result) }
+        }
     }
 
-    private func drawn(_ result: DisturbanceResult) -> Markup {
+    private func section(_ result: DisturbanceResult) -> HTML {
         let length = Double(seconds)
         func points(_ wait: (DisturbanceResult.Moment) -> Double) -> [(x: Double, milliseconds: Double)] {
             result.moments.map { (min(1, $0.second / length), max(wait($0), 0.1)) }
@@ -75,12 +81,12 @@ struct WhyResults: Codable, Sendable {
                 .init(name: "until the outcome arrived", colour: "second", points: points(\.outcome)),
             ],
             shade: result.scene == .allWell ? nil : min(1, from)...min(1, to))
-        return """
-            <section>
-            <h2>\(result.scene.rawValue.prefix(1).uppercased() + result.scene.rawValue.dropFirst())</h2>
-            <p>The longest waits of the requests that were due in each quarter of a second.</p>
-            \(plot.markup)
-            </section>
-            """
+        let name = result.scene.rawValue
+        let heading = name.prefix(1).uppercased() + String(name.dropFirst())
+        return tag("section") {
+            tag("h2") { heading }
+            tag("p") { "The longest waits of the requests that were due in each quarter of a second." }
+            plot.html
+        }
     }
 }

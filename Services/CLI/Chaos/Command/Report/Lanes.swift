@@ -1,4 +1,4 @@
-import CarameloHarness
+import CarameloHTML
 import CarameloLanguages
 
 /// Draws the faults of a run, with a lane for each kind of fault.
@@ -22,50 +22,43 @@ struct Lanes {
     private func y(_ lane: Int) -> Double { top + Double(lane) * Self.height }
 
     /// Shades every other lane.
-    var background: Markup {
-        Markup(
-            stride(from: 0, to: lanes.count, by: 2).map { lane -> Markup in
-                #"<rect class="lane" x="0" y="\#(y(lane))" width="\#(Plot.width)" height="\#(Self.height)"/>"#
-            })
+    @HTMLBuilder var background: HTML {
+        for lane in stride(from: 0, to: lanes.count, by: 2) {
+            SVG.rectangle(class: "lane", x: 0, y: y(lane), width: Plot.width, height: Self.height)
+        }
     }
 
-    /// Draws names, counts and bars. Kills have no length, so their bars get a minimum width.
-    var bars: Markup {
-        Markup(
-            lanes.enumerated().map { lane, kind -> Markup in
-                let bars = kind.faults.map { fault -> Markup in
-                    let from = plot.x(fault.begins)
-                    let length = fault.ends - fault.begins
-                    let lasting = length >= 0.05 ? ", for \(Words.seconds(length))" : ""
-                    let waits = fault.waits.map { "; \($0.sentence)" } ?? ""
-                    return """
-                        <rect class="fault" x="\(from)" y="\(y(lane) + 4)" width="\(max(2.5, plot.x(fault.ends) - from))" \
-                        height="\(Self.height - 8)"><title>\(fault.fault): \(fault.target) at \(Words.clock(fault.begins))\
-                        \(lasting)\(waits)</title></rect>
-                        """
-                }
-                return """
-                    <text class="name" x="4" y="\(y(lane) + 14.5)">\(kind.name)</text>\
-                    <text class="end" x="\(Plot.left - 8)" y="\(y(lane) + 14.5)">×\(NumberFormat.count(kind.faults.count))</text>
-                    <g style="--colour: var(--\(kind.affected.colour))">
-                    \(Markup(bars))
-                    </g>
-                    """
-            })
+    /// Draws each lane's name, number of faults and bars.
+    @HTMLBuilder var bars: HTML {
+        for (lane, kind) in lanes.enumerated() {
+            let baseline = y(lane) + 14.5
+            SVG.text(kind.name, class: "name", x: 4, y: baseline)
+            SVG.text("×\(NumberFormat.count(kind.faults.count))", class: "end", x: Plot.left - 8, y: baseline)
+            tag("g", ["style": "--colour: var(--\(kind.affected.colour))"]) {
+                for fault in kind.faults { bar(fault, in: lane) }
+            }
+        }
+    }
+
+    /// Kills have no duration, so each bar has a minimum width.
+    private func bar(_ fault: Timeline.Span, in lane: Int) -> HTML {
+        let from = plot.x(fault.begins)
+        let length = fault.ends - fault.begins
+        let lasting = length >= 0.05 ? ", for \(Words.seconds(length))" : ""
+        let waits = fault.waits.map { "; \($0.sentence)" } ?? ""
+        return SVG.rectangle(
+            class: "fault", x: from, y: y(lane) + 4, width: max(2.5, plot.x(fault.ends) - from),
+            height: Self.height - 8,
+            tooltip: "\(fault.fault): \(fault.target) at \(Words.clock(fault.begins))\(lasting)\(waits)")
     }
 
     /// Explains the colours.
-    var legend: Markup {
-        let affected = Affected.allCases.filter { each in lanes.contains { $0.affected == each } }
-        if affected.isEmpty { return "" }
-        let items = affected.map { each -> Markup in
-            #"<li style="--colour: var(--\#(each.colour))">\#(each.rawValue)</li>"#
+    var legend: HTML {
+        let affected = Affected.allCases.filter { part in lanes.contains { $0.affected == part } }
+        if affected.isEmpty { return HTML() }
+        return tag("ul", ["class": "legend", "aria-label": "Parts that the faults affected"]) {
+            for part in affected { tag("li", ["style": "--colour: var(--\(part.colour))"]) { part.rawValue } }
         }
-        return """
-            <ul class="legend" aria-label="Parts that the faults affected">
-            \(Markup(items))
-            </ul>
-            """
     }
 }
 

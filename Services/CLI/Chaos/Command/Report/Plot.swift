@@ -1,4 +1,4 @@
-import CarameloHarness
+import CarameloHTML
 import CarameloLanguages
 
 /// The geometry of the timeline's plot: panels below each other with the same time axis. Lengths are in pixels.
@@ -60,37 +60,34 @@ struct Panel {
     private func y(_ value: Int) -> Double { bottom - Double(value) / Double(scale.top) * height }
 
     /// The title, and the grid lines with their numbers.
-    var frame: Markup {
-        let lines = stride(from: 0, through: scale.top, by: scale.step).map { value -> Markup in
-            """
-            <path class="\(value == 0 ? "axis" : "grid")" d="M\(Plot.left) \(y(value))H\(Plot.width - Plot.right)"/>\
-            <text class="end" x="\(Plot.left - 8)" y="\(y(value) + 4)">\(NumberFormat.count(value))</text>
-            """
+    @HTMLBuilder var frame: HTML {
+        SVG.text(title, class: "name", x: Plot.left, y: top - 9)
+        for value in stride(from: 0, through: scale.top, by: scale.step) {
+            let style = value == 0 ? "axis" : "grid"
+            SVG.horizontalLine(class: style, y: y(value), from: Plot.left, to: Plot.width - Plot.right)
+            SVG.text(NumberFormat.count(value), class: "end", x: Plot.left - 8, y: y(value) + 4)
         }
-        return """
-            <text class="name" x="\(Plot.left)" y="\(top - 9)">\(title)</text>
-            \(Markup(lines))
-            """
     }
 
     /// Draws a line through the middle of each second.
-    func line(_ values: [Int], _ colour: Markup) -> Markup {
-        let points = values.enumerated().map { second, value -> Markup in
-            "\(plot.x(Double(second) + 0.5)),\(y(value))"
-        }
-        return #"<polyline class="rate" style="--colour: var(--\#(colour))" points="\#(Markup(points))"/>"#
+    func line(_ values: [Int], _ colour: String) -> HTML {
+        let points = values.enumerated().map { second, value in (x: plot.x(Double(second) + 0.5), y: y(value)) }
+        let style = "--colour: var(--\(colour))"
+        return tag("polyline", ["class": "rate", "style": style, "points": SVG.points(points)]) {}
     }
 
     /// Draws a column for each second. Seconds without a value are shaded.
-    func columns(_ values: [Int?], _ colour: Markup) -> Markup {
-        func column(_ second: Int, _ top: Double) -> Markup {
-            "M\(plot.x(Double(second))) \(bottom)V\(top)H\(plot.x(Double(second + 1)))V\(bottom)Z"
+    func columns(_ values: [Int?], _ colour: String) -> HTML {
+        func column(_ second: Int, _ top: Double) -> String {
+            let left = SVG.number(plot.x(Double(second)))
+            let right = SVG.number(plot.x(Double(second + 1)))
+            return "M\(left) \(SVG.number(bottom))V\(SVG.number(top))H\(right)V\(SVG.number(bottom))Z"
         }
         let known = values.enumerated().compactMap { second, value in value.map { column(second, y($0)) } }
         let unknown = values.enumerated().filter { $0.element == nil }.map { column($0.offset, top) }
-        return """
-            <path class="away" d="\(Markup(unknown))"/>
-            <path class="area" style="--colour: var(--\(colour))" d="\(Markup(known))"/>
-            """
+        return HTML {
+            tag("path", ["class": "away", "d": unknown.joined(separator: " ")]) {}
+            tag("path", ["class": "area", "style": "--colour: var(--\(colour))", "d": known.joined(separator: " ")]) {}
+        }
     }
 }

@@ -1,34 +1,31 @@
+import CarameloHTML
 import CarameloHarness
 
 /// Makes the page of a run.
 enum Report {
     static func page(_ verdict: Verdict) -> Page {
-        let rank: Markup = verdict.isValid ? "good" : "bad"
-        let waits: Markup = verdict.waits.bookings > 0 ? "<p>\(verdict.waits.sentence).</p>" : ""
-        let unchecked = verdict.unchecked.map { part -> Markup in "<p>\(part.sentence).</p>" }
-        return Page(
-            title: verdict.sentence, style: style,
-            header: """
-                <p class="about">Caramelo chaos run, seed \(String(verdict.setup.seed))</p>
-                <h1 class="\(rank)">\(verdict.isValid ? "✔" : "✘") \(verdict.sentence)</h1>
-                <p>\(verdict.course)</p>
-                \(waits)
-                \(Markup(unchecked))
-                """,
-            main: """
-                \(timeline(verdict.timeline))
-                \(findings(verdict.findings))
-                \(counts(verdict.counts))
-                \(verdict.tableOfWaits.markup)
-                \(handovers(verdict.handovers).markup)
-                \(Holdings.table(verdict.holdings).markup)
-                \(gaps(verdict.gaps))
-                \(setup(verdict.setup))
-                """)
+        Page(title: verdict.sentence, style: style) {
+            tag("p", ["class": "about"]) { "Caramelo chaos run, seed \(verdict.setup.seed)" }
+            tag("h1", ["class": verdict.isValid ? "good" : "bad"]) {
+                "\(verdict.isValid ? "✔" : "✘") \(verdict.sentence)"
+            }
+            tag("p") { verdict.course }
+            if verdict.waits.bookings > 0 { tag("p") { "\(verdict.waits.sentence)." } }
+            for part in verdict.unchecked { tag("p") { "\(part.sentence)." } }
+        } main: {
+            timeline(verdict.timeline)
+            findings(verdict.findings)
+            counts(verdict.counts)
+            verdict.tableOfWaits.html
+            handovers(verdict.handovers).html
+            Holdings.table(verdict.holdings).html
+            gaps(verdict.gaps)
+            setup(verdict.setup)
+        }
     }
 
     /// The CSS in addition to that of all pages.
-    static let style: Markup = """
+    static let style: StaticString = """
         :root { --confirmed: #0b5cad; --outcomes: #d2600a; --backlog: #8b6fd0;
           --services: #c0322b; --broker: #d2600a; --database: #2563c9; --redis: #b0308f; --network: #0b7f77; --clocks: #6b6660; }
         @media (prefers-color-scheme: dark) {

@@ -1,8 +1,8 @@
-import CarameloHarness
+import CarameloHTML
 
 extension Report {
     /// Shows the options of the run, and the command that repeats it.
-    static func setup(_ setup: Verdict.Setup) -> Markup {
+    static func setup(_ setup: Verdict.Setup) -> HTML {
         var rows = [
             row("Seed", String(setup.seed)), row("Length", "\(setup.seconds) s"),
             row("Load", "\(setup.rate) commands per second"),
@@ -19,23 +19,25 @@ extension Report {
                 rows.append(row("Faults", setup.faults.isEmpty ? "none" : setup.faults.joined(separator: ", ")))
             }
         }
-        return """
-            <section>
-            <h2>Setup</h2>
-            <table class="setup">
-            <tbody>
-            \(Markup(rows))
-            </tbody>
-            </table>
-            <p>To repeat it:</p>
-            <pre tabindex="0"><code>\(setup.commandLine)</code></pre>
-            <p>The same seed sends the same commands and schedules the same faults, but the order in which things happen differs.</p>
-            </section>
-            """
+        return tag("section") {
+            tag("h2") { "Setup" }
+            tag("table", ["class": "setup"]) { tag("tbody") { HTML(rows) } }
+            tag("p") { "To repeat it:" }
+            tag("pre", ["tabindex": "0"]) { tag("code") { setup.commandLine } }
+            tag("p") {
+                """
+                The same seed sends the same commands and schedules the same faults, but the order in which things \
+                happen differs.
+                """
+            }
+        }
     }
 
-    private static func row(_ name: String, _ value: String) -> Markup {
-        #"<tr><th scope="row">\#(name)</th><td>\#(value)</td></tr>"#
+    private static func row(_ name: String, _ value: String) -> HTML {
+        tag("tr") {
+            tag("th", ["scope": "row"]) { name }
+            tag("td") { value }
+        }
     }
 }
 

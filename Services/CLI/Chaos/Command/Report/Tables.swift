@@ -1,78 +1,86 @@
+import CarameloHTML
 import CarameloHarness
 import CarameloLanguages
 
 extension Report {
     /// Shows the counts and explains them.
-    static func counts(_ counts: Verdict.Counts) -> Markup {
+    static func counts(_ counts: Verdict.Counts) -> HTML {
         let sent = counts.commands.values.reduce(0, +)
-        let rows = counts.rows.map { row -> Markup in
-            let rank: Markup = row.mustBeZero ? (row.number == 0 ? " good" : " bad") : ""
-            return """
-                <tr><th scope="row">\(row.name)</th><td class="number\(rank)">\(NumberFormat.count(row.number))</td>\
-                <td>\(row.meaning)</td></tr>
-                """
+        let head = tag("tr") {
+            tag("th", ["scope": "col"]) { "What" }
+            tag("th", ["scope": "col", "class": "number"]) { "Number" }
+            tag("th", ["scope": "col"]) { "Meaning" }
         }
-        return """
-            <section>
-            <h2>Counts</h2>
-            <table class="stacked">
-            <caption>\(Words.count(sent, "command")) and their results</caption>
-            <thead><tr><th scope="col">What</th><th scope="col" class="number">Number</th><th scope="col">Meaning</th></tr></thead>
-            <tbody>
-            \(Markup(rows))
-            </tbody>
-            </table>
-            <div class="pair">
-            \(tally("Commands by kind", counts.commands))
-            \(tally("Outcomes by status or reason", counts.outcomes))
-            </div>
-            </section>
-            """
+        let rows = counts.rows.map { row -> HTML in
+            let highlight = row.mustBeZero ? (row.number == 0 ? " good" : " bad") : ""
+            return tag("tr") {
+                tag("th", ["scope": "row"]) { row.name }
+                tag("td", ["class": "number\(highlight)"]) { NumberFormat.count(row.number) }
+                tag("td") { row.meaning }
+            }
+        }
+        return tag("section") {
+            tag("h2") { "Counts" }
+            table("\(Words.count(sent, "command")) and their results", class: "stacked", head: head, rows: rows)
+            tag("div", ["class": "pair"]) {
+                tally("Commands by kind", counts.commands)
+                tally("Outcomes by status or reason", counts.outcomes)
+            }
+        }
     }
 
     /// A table of numbers by name, the largest first.
-    private static func tally(_ title: String, _ numbers: [String: Int]) -> Markup {
-        let rows = numbers.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map { name, number -> Markup in
-            #"<tr><th scope="row">\#(name)</th><td class="number">\#(NumberFormat.count(number))</td></tr>"#
+    private static func tally(_ title: String, _ numbers: [String: Int]) -> HTML {
+        if numbers.isEmpty { return HTML() }
+        let head = tag("tr") {
+            tag("th", ["scope": "col"]) { "Name" }
+            tag("th", ["scope": "col", "class": "number"]) { "Number" }
         }
-        if rows.isEmpty { return "" }
-        return """
-            <table>
-            <caption>\(title)</caption>
-            <thead><tr><th scope="col">Name</th><th scope="col" class="number">Number</th></tr></thead>
-            <tbody>
-            \(Markup(rows))
-            </tbody>
-            </table>
-            """
+        let sorted = numbers.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+        let rows = sorted.map { name, number -> HTML in
+            tag("tr") {
+                tag("th", ["scope": "row"]) { name }
+                tag("td", ["class": "number"]) { NumberFormat.count(number) }
+            }
+        }
+        return table(title, head: head, rows: rows)
     }
 
     /// The page shows this many findings. `report.json` has all.
     static let shownFindings = 200
 
-    static func findings(_ findings: [Verdict.Finding]) -> Markup {
-        if findings.isEmpty { return "" }
-        let rows = findings.prefix(shownFindings).map { finding -> Markup in
-            """
-            <tr><th scope="row">\(finding.kind)</th><td class="subject"><code>\(finding.subject)</code></td><td>\(finding.problem)</td></tr>
-            """
+    static func findings(_ findings: [Verdict.Finding]) -> HTML {
+        if findings.isEmpty { return HTML() }
+        let head = tag("tr") {
+            for heading in ["Kind", "Subject", "Problem"] { tag("th", ["scope": "col"]) { heading } }
+        }
+        let rows = findings.prefix(shownFindings).map { finding -> HTML in
+            tag("tr") {
+                tag("th", ["scope": "row"]) { finding.kind }
+                tag("td", ["class": "subject"]) { tag("code") { finding.subject } }
+                tag("td") { finding.problem }
+            }
         }
         let rest = findings.count - rows.count
-        let more: Markup =
-            rest > 0 ? "<p>And \(NumberFormat.count(rest)) more, all in <code>report.json</code>.</p>" : ""
-        return """
-            <section>
-            <h2>Findings</h2>
-            <table class="stacked">
-            <caption>\(Words.count(findings.count, "finding"))</caption>
-            <thead><tr><th scope="col">Kind</th><th scope="col">Subject</th><th scope="col">Problem</th></tr></thead>
-            <tbody>
-            \(Markup(rows))
-            </tbody>
-            </table>
-            \(more)
-            </section>
-            """
+        return tag("section") {
+            tag("h2") { "Findings" }
+            table(Words.count(findings.count, "finding"), class: "stacked", head: head, rows: rows)
+            if rest > 0 {
+                tag("p") {
+                    "And \(NumberFormat.count(rest)) more, all in "
+                    tag("code") { "report.json" }
+                    "."
+                }
+            }
+        }
+    }
+
+    private static func table(_ caption: String, class name: String? = nil, head: HTML, rows: [HTML]) -> HTML {
+        tag("table", ["class": name]) {
+            tag("caption") { caption }
+            tag("thead") { head }
+            tag("tbody") { HTML(rows) }
+        }
     }
 
     /// Shows how long it took to replace the replicas of each service.

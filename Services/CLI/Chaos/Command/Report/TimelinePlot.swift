@@ -1,10 +1,10 @@
 import CarameloCommandLine
-import CarameloHarness
+import CarameloHTML
 import CarameloLanguages
 
 extension Report {
     /// Draws the rates, the backlog and the faults over time.
-    static func timeline(_ timeline: Timeline) -> Markup {
+    static func timeline(_ timeline: Timeline) -> HTML {
         let plot = Plot(timeline)
         let seconds = timeline.seconds
         let rates = Panel(
@@ -14,43 +14,35 @@ extension Report {
             plot, "backlog, messages", top: rates.bottom + 38, height: 90,
             maximum: seconds.compactMap(\.backlog).max() ?? 0)
         let lanes = Lanes(plot, timeline.faults, top: backlog.bottom + 20)
-        let times = plot.ticks.map { second -> Markup in
-            """
-            <path class="grid" d="M\(plot.x(second)) \(rates.top)V\(lanes.bottom + 5)"/>\
-            <text class="middle" x="\(plot.x(second))" y="\(lanes.bottom + 20)">\(Words.clock(second))</text>
-            """
+        let viewBox = "0 0 \(SVG.number(Plot.width)) \(SVG.number(lanes.bottom + 28))"
+        let drawing = tag("svg", ["viewBox": viewBox, "role": "img", "aria-labelledby": "plot-title plot-text"]) {
+            tag("title", ["id": "plot-title"]) { "Load, backlog and faults over \(Words.clock(plot.length)) minutes" }
+            tag("desc", ["id": "plot-text"]) { description(timeline) }
+            lanes.background
+            backlog.columns(bridged(seconds.map(\.backlog)), "backlog")
+            for second in plot.ticks {
+                SVG.verticalLine(class: "grid", x: plot.x(second), from: rates.top, to: lanes.bottom + 5)
+                SVG.text(Words.clock(second), class: "middle", x: plot.x(second), y: lanes.bottom + 20)
+            }
+            rates.frame
+            backlog.frame
+            rates.line(seconds.map(\.confirmed), "confirmed")
+            rates.line(seconds.map(\.outcomes), "outcomes")
+            lanes.bars
+            if let healed = timeline.healed { mark("repaired", x: plot.x(healed), y: 18, to: lanes.bottom) }
+            if let quiet = timeline.quiet { mark("done", x: plot.x(quiet), y: 36, to: lanes.bottom) }
         }
-        let marks = [("repaired", timeline.healed, 18.0), ("done", timeline.quiet, 36.0)].compactMap {
-            name, second, y in
-            second.map { mark(name, x: plot.x($0), y: y, to: lanes.bottom) }
+        return tag("section") {
+            tag("h2") { "Timeline" }
+            tag("ul", ["class": "legend"]) {
+                tag("li", ["style": "--colour: var(--confirmed)"]) { "commands confirmed per second" }
+                tag("li", ["style": "--colour: var(--outcomes)"]) { "outcomes seen per second" }
+                tag("li", ["style": "--colour: var(--backlog)"]) { "backlog: messages in all work queues" }
+                tag("li", ["style": "--colour: var(--line)"]) { "the broker didn’t answer" }
+            }
+            tag("div", ["class": "wide", "role": "region", "aria-label": "Timeline", "tabindex": "0"]) { drawing }
+            lanes.legend
         }
-        return """
-            <section>
-            <h2>Timeline</h2>
-            <ul class="legend">
-            <li style="--colour: var(--confirmed)">commands confirmed per second</li>
-            <li style="--colour: var(--outcomes)">outcomes seen per second</li>
-            <li style="--colour: var(--backlog)">backlog: messages in all work queues</li>
-            <li style="--colour: var(--line)">the broker didn’t answer</li>
-            </ul>
-            <div class="wide" role="region" aria-label="Timeline" tabindex="0">
-            <svg viewBox="0 0 \(Plot.width) \(lanes.bottom + 28)" role="img" aria-labelledby="plot-title plot-text">
-            <title id="plot-title">Load, backlog and faults over \(Words.clock(plot.length)) minutes</title>
-            <desc id="plot-text">\(description(timeline))</desc>
-            \(lanes.background)
-            \(backlog.columns(bridged(seconds.map(\.backlog)), "backlog"))
-            \(Markup(times))
-            \(rates.frame)
-            \(backlog.frame)
-            \(rates.line(seconds.map(\.confirmed), "confirmed"))
-            \(rates.line(seconds.map(\.outcomes), "outcomes"))
-            \(lanes.bars)
-            \(Markup(marks))
-            </svg>
-            </div>
-            \(lanes.legend)
-            </section>
-            """
     }
 
     /// Fills gaps of up to three seconds between readings, because the backlog wasn't read every second.
@@ -66,11 +58,10 @@ extension Report {
         return readings
     }
 
-    private static func mark(_ name: String, x: Double, y: Double, to bottom: Double) -> Markup {
-        """
-        <path class="mark \(name)" d="M\(x) \(y - 12)V\(bottom)"/>\
-        <text class="mark-name end" x="\(x - 6)" y="\(y)">\(name)</text>
-        """
+    /// Draws a labelled vertical line that marks a moment of the run.
+    @HTMLBuilder private static func mark(_ name: String, x: Double, y: Double, to bottom: Double) -> HTML {
+        SVG.verticalLine(class: "mark \(name)", x: x, from: y - 12, to: bottom)
+        SVG.text(name, class: "mark-name end", x: x - 6, y: y)
     }
 
     /// Describes the drawing for screen readers.
