@@ -130,17 +130,17 @@ extension AMQPMessage {
 
     private mutating func copy(_ source: UnsafeRawBufferPointer) -> amqp_bytes_t {
         guard let start = source.baseAddress, unsafe !source.isEmpty,
-            let room = unsafe amqp_pool_alloc(&pool, source.count)
+            let storage = unsafe amqp_pool_alloc(&pool, source.count)
         else { return unsafe amqp_empty_bytes }
-        unsafe room.copyMemory(from: start, byteCount: source.count)
-        return unsafe amqp_bytes_t(len: source.count, bytes: room)
+        unsafe storage.copyMemory(from: start, byteCount: source.count)
+        return unsafe amqp_bytes_t(len: source.count, bytes: storage)
     }
 
     @unsafe mutating func table(_ table: AMQPTable) -> amqp_table_t {
         guard !table.isEmpty,
-            let room = unsafe amqp_pool_alloc(&pool, table.count * MemoryLayout<amqp_table_entry_t>.stride)
+            let storage = unsafe amqp_pool_alloc(&pool, table.count * MemoryLayout<amqp_table_entry_t>.stride)
         else { return unsafe amqp_empty_table }
-        let entries = unsafe room.bindMemory(to: amqp_table_entry_t.self, capacity: table.count)
+        let entries = unsafe storage.bindMemory(to: amqp_table_entry_t.self, capacity: table.count)
         for (index, (key, value)) in table.enumerated() {
             unsafe entries[index] = unsafe amqp_table_entry_t(key: bytes(key), value: field(value))
         }
@@ -186,8 +186,8 @@ extension AMQPMessage {
 
     private mutating func array(_ values: [AMQPValue]) -> amqp_array_t {
         let size = unsafe max(values.count, 1) * MemoryLayout<amqp_field_value_t>.stride
-        guard let room = unsafe amqp_pool_alloc(&pool, size) else { return unsafe amqp_empty_array }
-        let entries = unsafe room.bindMemory(to: amqp_field_value_t.self, capacity: max(values.count, 1))
+        guard let storage = unsafe amqp_pool_alloc(&pool, size) else { return unsafe amqp_empty_array }
+        let entries = unsafe storage.bindMemory(to: amqp_field_value_t.self, capacity: max(values.count, 1))
         for (index, value) in values.enumerated() { unsafe entries[index] = field(value) }
         return unsafe amqp_array_t(num_entries: Int32(values.count), entries: entries)
     }

@@ -14,8 +14,8 @@ extension AMQPConnection {
     /// numbers are zero, the queue may also have no leader.
     package mutating func look(at queue: String, channel: UInt16) throws(AMQPError) -> QueueCounts? {
         let start = ContinuousClock.now
-        let answer = try declareQueue(queue, isPassive: true, channel: channel)
-        let counts = (answer.messages, answer.consumers)
+        let reply = try declareQueue(queue, isPassive: true, channel: channel)
+        let counts = (reply.messages, reply.consumers)
         return Self.isFromLeader(counts) || .now - start <= Self.leaderReplyLimit ? counts : nil
     }
 

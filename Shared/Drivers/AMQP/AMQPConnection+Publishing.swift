@@ -6,30 +6,30 @@ import Glibc
     /// The buffer's size. Larger messages are sent separately, as are those that exceed the negotiated frame size.
     private static let size = 16_384
 
-    private let room = UnsafeMutablePointer<UInt8>.allocate(capacity: size)
+    private let storage = UnsafeMutablePointer<UInt8>.allocate(capacity: size)
     private(set) var used = 0
 
-    deinit { unsafe room.deallocate() }
+    deinit { unsafe storage.deallocate() }
 
     /// Adds a message.
     /// - Parameter largestFrame: the frame size agreed with the broker.
     /// - Returns: whether there was room for it.
     @unsafe mutating func add(
         _ method: inout amqp_basic_publish_t, _ properties: inout amqp_basic_properties_t, _ body: amqp_bytes_t,
-        channel: UInt16, largestFrame: Int
+        channel: UInt16, maxFrameSize: Int
     ) -> Bool {
         let size = unsafe caramelo_amqp_publish(
-            channel, &method, &properties, body, room + used, Self.size - used, largestFrame)
+            channel, &method, &properties, body, storage + used, Self.size - used, maxFrameSize)
         used += size
         return size > 0
     }
 
     /// Writes the buffer to the socket.
     /// - Returns: `false` if the socket stays full for longer than the timeout of a method.
-    mutating func empty(into socket: Int32) -> Bool {
+    mutating func drain(into socket: Int32) -> Bool {
         var sent = 0
         while sent < used {
-            let count = unsafe send(socket, room + sent, used - sent, Int32(MSG_NOSIGNAL))
+            let count = unsafe send(socket, storage + sent, used - sent, Int32(MSG_NOSIGNAL))
             if count > 0 {
                 sent += count
             } else {
@@ -55,9 +55,9 @@ extension AMQPConnection {
     ) throws(AMQPError) {
         arena.recycle()
         var message = message
-        let largestFrame = Int(unsafe amqp_get_frame_max(state))
-        if largestFrame < Self.usualFrame {
-            _ = message.shedHeaders(toFit: largestFrame) { $0.hasPrefix("caramelo-") }
+        let maxFrameSize = Int(unsafe amqp_get_frame_max(state))
+        if maxFrameSize < Self.defaultFrameSize {
+            _ = message.shedHeaders(toFit: maxFrameSize) { $0.hasPrefix("caramelo-") }
         }
         var properties = unsafe arena.properties(message, appID)
         var method = unsafe amqp_basic_publish_t(
@@ -70,7 +70,7 @@ extension AMQPConnection {
             isAdded = unsafe message.body.withUnsafeBytes { body in
                 unsafe writeBuffer.add(
                     &method, &properties, Self.bytes(body), channel: channel,
-                    largestFrame: largestFrame)
+                    maxFrameSize: maxFrameSize)
             }
             if !isAdded { try flush() }
         }
@@ -88,7 +88,7 @@ extension AMQPConnection {
     /// Sends the held messages. Call it before any other method.
     package mutating func flush() throws(AMQPError) {
         guard writeBuffer.used > 0 else { return }
-        guard writeBuffer.empty(into: socket) else {
+        guard writeBuffer.drain(into: socket) else {
             throw AMQPError(.connectionLost, "publishing: the connection does not accept data")
         }
     }

@@ -3,16 +3,16 @@ import Glibc
 
 extension AMQPConnection {
     /// A partly received message. It is a class so that the body grows in place.
-    final class Partial {
+    final class PartialMessage {
         enum Kind {
             case delivery(tag: UInt64, isRedelivered: Bool)
-            case returned(why: String)
+            case returned(reason: String)
         }
         let kind: Kind
         let exchange: String
         let routingKey: String
         var message = AMQPMessage()
-        var missing = 0
+        var missingBytes = 0
 
         init(kind: Kind, exchange: String, routingKey: String) {
             self.kind = kind
@@ -20,15 +20,15 @@ extension AMQPConnection {
             self.routingKey = routingKey
         }
 
-        func whole(channel: UInt16) -> AMQPIncoming {
+        func completed(channel: UInt16) -> AMQPIncoming {
             switch kind {
             case .delivery(let tag, let isRedelivered):
                 .delivery(
                     AMQPDelivery(
                         channel: channel, tag: tag, isRedelivered: isRedelivered, exchange: exchange,
                         routingKey: routingKey, message: message))
-            case .returned(let why):
-                .returned(exchange: exchange, routingKey: routingKey, message: message, why: why)
+            case .returned(let reason):
+                .returned(exchange: exchange, routingKey: routingKey, message: message, reason: reason)
             }
         }
     }
@@ -38,14 +38,14 @@ extension AMQPConnection {
     package mutating func next() throws(AMQPError) -> AMQPIncoming? {
         while true {
             var frame = unsafe amqp_frame_t()
-            var none = timeval(tv_sec: 0, tv_usec: 0)
-            let status = unsafe amqp_simple_wait_frame_noblock(state, &frame, &none)
+            var noWait = timeval(tv_sec: 0, tv_usec: 0)
+            let status = unsafe amqp_simple_wait_frame_noblock(state, &frame, &noWait)
             if status == AMQP_STATUS_TIMEOUT.rawValue {
                 unsafe amqp_maybe_release_buffers(state)
                 return nil
             }
             guard status == 0 else { throw AMQPError(status: status, while: "reading") }
-            if let incoming = try unsafe take(frame) { return incoming }
+            if let incoming = try unsafe handle(frame) { return incoming }
         }
     }
 
@@ -53,32 +53,32 @@ extension AMQPConnection {
     package mutating func next(before deadline: ContinuousClock.Instant) throws(AMQPError) -> AMQPIncoming? {
         while true {
             if let incoming = try next() { return incoming }
-            let rest = (deadline - .now) / .milliseconds(1)
-            if rest <= 0 { return nil }
+            let remainingMilliseconds = (deadline - .now) / .milliseconds(1)
+            if remainingMilliseconds <= 0 { return nil }
             var descriptor = pollfd(fd: socket, events: Int16(POLLIN), revents: 0)
-            _ = unsafe poll(&descriptor, 1, Int32(min(rest + 1, 2_000)))
+            _ = unsafe poll(&descriptor, 1, Int32(min(remainingMilliseconds + 1, 2_000)))
         }
     }
 
-    private mutating func take(_ frame: amqp_frame_t) throws(AMQPError) -> AMQPIncoming? {
+    private mutating func handle(_ frame: amqp_frame_t) throws(AMQPError) -> AMQPIncoming? {
         switch Int32(unsafe frame.frame_type) {
         case AMQP_FRAME_METHOD:
-            return try unsafe take(frame.payload.method, channel: frame.channel)
+            return try unsafe handle(frame.payload.method, channel: frame.channel)
         case AMQP_FRAME_HEADER:
             let header = unsafe frame.payload.properties
             let size = Int(clamping: unsafe header.body_size)
             let properties = unsafe header.decoded.load(as: amqp_basic_properties_t.self)
             guard let partial = unsafe partial[frame.channel] else { return nil }
             partial.message = unsafe AMQPMessage(properties, bodySize: size, &textCache)
-            partial.missing = size
+            partial.missingBytes = size
             return size == 0 ? finish(unsafe frame.channel) : nil
         case AMQP_FRAME_BODY:
             guard let partial = unsafe partial[frame.channel] else { return nil }
             let fragment = unsafe frame.payload.body_fragment
             let bytes = unsafe UnsafeRawBufferPointer(start: fragment.bytes, count: fragment.len)
             unsafe partial.message.body.append(contentsOf: bytes)
-            partial.missing -= bytes.count
-            return partial.missing == 0 ? finish(unsafe frame.channel) : nil
+            partial.missingBytes -= bytes.count
+            return partial.missingBytes == 0 ? finish(unsafe frame.channel) : nil
         default:
             return nil
         }
@@ -86,38 +86,38 @@ extension AMQPConnection {
 
     private mutating func finish(_ channel: UInt16) -> AMQPIncoming? {
         guard let finished = partial.removeValue(forKey: channel) else { return nil }
-        unreleased += finished.message.body.count + 1_024
+        unreleasedBytes += finished.message.body.count + 1_024
         // Everything has been copied, so release librabbitmq's buffers. This is the only chance to do so while messages
         // arrive without a pause, as when a whole stream is read.
-        if unreleased > 1 << 18, partial.isEmpty {
+        if unreleasedBytes > 1 << 18, partial.isEmpty {
             unsafe amqp_maybe_release_buffers(state)
-            unreleased = 0
+            unreleasedBytes = 0
         }
-        return finished.whole(channel: channel)
+        return finished.completed(channel: channel)
     }
 
-    private mutating func take(_ method: amqp_method_t, channel: UInt16) throws(AMQPError) -> AMQPIncoming? {
+    private mutating func handle(_ method: amqp_method_t, channel: UInt16) throws(AMQPError) -> AMQPIncoming? {
         guard let decoded = unsafe method.decoded else { return nil }
         switch unsafe method.id {
         case AMQP_BASIC_DELIVER_METHOD:
             let deliver = unsafe decoded.load(as: amqp_basic_deliver_t.self)
-            partial[channel] = unsafe Partial(
+            partial[channel] = unsafe PartialMessage(
                 kind: .delivery(tag: deliver.delivery_tag, isRedelivered: deliver.redelivered != 0),
                 exchange: textCache.exchange.text(deliver.exchange),
                 routingKey: textCache.routingKey.text(deliver.routing_key))
             return nil
         case AMQP_BASIC_GET_OK_METHOD:
-            let got = unsafe decoded.load(as: amqp_basic_get_ok_t.self)
-            partial[channel] = unsafe Partial(
-                kind: .delivery(tag: got.delivery_tag, isRedelivered: got.redelivered != 0),
-                exchange: String(got.exchange), routingKey: String(got.routing_key))
+            let getOK = unsafe decoded.load(as: amqp_basic_get_ok_t.self)
+            partial[channel] = unsafe PartialMessage(
+                kind: .delivery(tag: getOK.delivery_tag, isRedelivered: getOK.redelivered != 0),
+                exchange: String(getOK.exchange), routingKey: String(getOK.routing_key))
             return nil
         case AMQP_BASIC_GET_EMPTY_METHOD:
             return .empty(channel: channel)
         case AMQP_BASIC_RETURN_METHOD:
             let returned = unsafe decoded.load(as: amqp_basic_return_t.self)
-            partial[channel] = unsafe Partial(
-                kind: .returned(why: "\(returned.reply_code) \(String(returned.reply_text))"),
+            partial[channel] = unsafe PartialMessage(
+                kind: .returned(reason: "\(returned.reply_code) \(String(returned.reply_text))"),
                 exchange: String(returned.exchange), routingKey: String(returned.routing_key))
             return nil
         case AMQP_BASIC_ACK_METHOD:

@@ -14,16 +14,16 @@ import Glibc
     }
 
     /// The frame size that we ask for, RabbitMQ's default; the broker may demand less.
-    static let usualFrame = 131_072
+    static let defaultFrameSize = 131_072
 
     let state: amqp_connection_state_t
     let isTLS: Bool
     var arena: Arena
     var writeBuffer = WriteBuffer()
     /// Messages whose header has arrived, but not yet the whole body, by channel.
-    var partial: [UInt16: Partial]
+    var partial: [UInt16: PartialMessage]
     /// About how many bytes of received messages librabbitmq still keeps.
-    var unreleased = 0
+    var unreleasedBytes = 0
     /// Texts that most messages have in common.
     var textCache = TextCache()
 
@@ -57,9 +57,9 @@ import Glibc
         do throws(AMQPError) {
             try unsafe open(state, to: address)
             let reply = unsafe caramelo_amqp_login(
-                state, address.vhost, Int32(usualFrame), heartbeatSeconds, name, address.user, address.password)
-            let place = "\(address.authority), vhost '\(address.vhost)', as '\(address.user)'"
-            if let error = unsafe AMQPError(reply, while: "logging in to \(place)") {
+                state, address.vhost, Int32(defaultFrameSize), heartbeatSeconds, name, address.user, address.password)
+            let target = "\(address.authority), vhost '\(address.vhost)', as '\(address.user)'"
+            if let error = unsafe AMQPError(reply, while: "logging in to \(target)") {
                 // The broker refuses a client certificate only after the handshake.
                 guard address.isTLS, error.code == .connectionLost else { throw error }
                 throw AMQPError(error.code, error.description + " (\(address.files.question))")
@@ -72,20 +72,20 @@ import Glibc
     }
 
     private static func open(_ state: amqp_connection_state_t, to address: AMQPAddress) throws(AMQPError) {
-        let place = address.authority
+        let target = address.authority
         guard let socket = unsafe address.isTLS ? amqp_ssl_socket_new(state) : amqp_tcp_socket_new(state)
-        else { throw AMQPError(.connectionLost, "cannot create a socket for \(place)") }
-        if address.isTLS { try unsafe secure(socket, with: address.files) }
-        var limit = timeval(tv_sec: Limits.rpcSeconds, tv_usec: 0)
-        unsafe amqp_set_handshake_timeout(state, &limit)
-        unsafe amqp_set_rpc_timeout(state, &limit)
-        let status = unsafe amqp_socket_open_noblock(socket, address.host, Int32(address.port), &limit)
+        else { throw AMQPError(.connectionLost, "cannot create a socket for \(target)") }
+        if address.isTLS { try unsafe configureTLS(socket, with: address.files) }
+        var timeout = timeval(tv_sec: Limits.rpcSeconds, tv_usec: 0)
+        unsafe amqp_set_handshake_timeout(state, &timeout)
+        unsafe amqp_set_rpc_timeout(state, &timeout)
+        let status = unsafe amqp_socket_open_noblock(socket, address.host, Int32(address.port), &timeout)
         guard status == 0 else {
-            throw AMQPError(untrusted: status, address) ?? AMQPError(status: status, while: "connecting to \(place)")
+            throw AMQPError(untrusted: status, address) ?? AMQPError(status: status, while: "connecting to \(target)")
         }
     }
 
-    private static func secure(_ socket: OpaquePointer, with files: TLSFiles) throws(AMQPError) {
+    private static func configureTLS(_ socket: OpaquePointer, with files: TLSFiles) throws(AMQPError) {
         unsafe amqp_ssl_socket_set_verify_peer(socket, 1)
         unsafe amqp_ssl_socket_set_verify_hostname(socket, 1)
         guard unsafe amqp_ssl_socket_set_cacert(socket, files.trusted) == 0 else {
@@ -180,13 +180,13 @@ import Glibc
         _ name: String, isDurable: Bool = true, isPassive: Bool = false, arguments: AMQPTable = [:], channel: UInt16
     ) throws(AMQPError) -> (name: String, messages: Int, consumers: Int) {
         arena.recycle()
-        let answer = unsafe amqp_queue_declare(
+        let reply = unsafe amqp_queue_declare(
             state, channel, arena.bytes(name), isPassive ? 1 : 0, isDurable ? 1 : 0, isDurable ? 0 : 1,
             isDurable ? 0 : 1, arena.table(arguments))
         try check("\(isPassive ? "looking for" : "declaring") the queue '\(name)'")
-        guard let answer = unsafe answer else { throw AMQPError(.connectionLost, "declaring '\(name)': no answer") }
+        guard let reply = unsafe reply else { throw AMQPError(.connectionLost, "declaring '\(name)': no answer") }
         return unsafe (
-            String(answer.pointee.queue), Int(answer.pointee.message_count), Int(answer.pointee.consumer_count)
+            String(reply.pointee.queue), Int(reply.pointee.message_count), Int(reply.pointee.consumer_count)
         )
     }
 
@@ -247,10 +247,10 @@ import Glibc
             try check("setting the prefetch of '\(queue)'")
         }
         arena.recycle()
-        let answer = unsafe amqp_basic_consume(
+        let reply = unsafe amqp_basic_consume(
             state, channel, arena.bytes(queue), amqp_empty_bytes, 0, noAck ? 1 : 0, 0, arena.table(arguments))
         try check("consuming '\(queue)'")
-        return unsafe answer.map { unsafe String($0.pointee.consumer_tag) } ?? ""
+        return unsafe reply.map { unsafe String($0.pointee.consumer_tag) } ?? ""
     }
 
     /// Ends a consumer. The messages that it has received can still be acknowledged.

@@ -33,14 +33,14 @@ public struct AMQPError: Error, Sendable, CustomStringConvertible {
 
     /// The error for an untrusted certificate; `nil` for any other status.
     init?(untrusted status: Int32, _ address: AMQPAddress) {
-        let place = "the certificate of \(address.authority)"
+        let certificate = "the certificate of \(address.authority)"
         switch status {
         case AMQP_STATUS_SSL_HOSTNAME_VERIFY_FAILED.rawValue:
-            self.init(.connectionLost, "\(place) does not match the host in AMQP_URL")
+            self.init(.connectionLost, "\(certificate) does not match the host in AMQP_URL")
         case AMQP_STATUS_SSL_PEER_VERIFY_FAILED.rawValue:
             self.init(
                 .connectionLost,
-                "\(place) has expired, or is not signed by a CA in TLS_CA_FILE ('\(address.files.trusted)')")
+                "\(certificate) has expired, or is not signed by a CA in TLS_CA_FILE ('\(address.files.trusted)')")
         default: return nil
         }
     }

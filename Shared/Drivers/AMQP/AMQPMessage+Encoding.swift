@@ -9,7 +9,7 @@ extension AMQPMessage {
     package var encodedProperties: [UInt8]? {
         var arena = Arena()
         var properties = unsafe arena.properties(self, nil)
-        var bytes = [UInt8](repeating: 0, count: Self.propertyRoom + headers.encodedSize)
+        var bytes = [UInt8](repeating: 0, count: Self.reservedPropertyBytes + headers.encodedSize)
         let size = unsafe bytes.withUnsafeMutableBytes { buffer in
             unsafe amqp_encode_properties(
                 Self.basicClass, &properties, amqp_bytes_t(len: buffer.count, bytes: buffer.baseAddress))

@@ -121,7 +121,7 @@ package enum AMQPIncoming: Sendable {
     /// The broker could not store the message with this delivery tag (`multiple`: and all before it).
     case refused(tag: UInt64, multiple: Bool, channel: UInt16)
     /// No queue is bound for a mandatory message. Its confirm follows.
-    case returned(exchange: String, routingKey: String, message: AMQPMessage, why: String)
+    case returned(exchange: String, routingKey: String, message: AMQPMessage, reason: String)
     /// The broker ended a consumer, because its queue was deleted or lost its leader.
     case consumerCancelled(tag: String)
     /// An alarm: the broker reads no further messages from this connection.

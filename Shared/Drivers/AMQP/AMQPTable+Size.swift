@@ -1,6 +1,6 @@
 extension AMQPMessage {
     /// The bytes of a frame that other properties may need.
-    static let propertyRoom = 3_072
+    static let reservedPropertyBytes = 3_072
 
     /// Removes headers, the largest first, until the rest fits into a frame. A message may arrive with headers that
     /// leave no room for ours, and then no connection could send it.
@@ -11,7 +11,7 @@ extension AMQPMessage {
     public mutating func shedHeaders(
         toFit largestFrame: Int = 131_072, except isKept: (String) -> Bool
     ) -> [String] {
-        let limit = largestFrame - Self.propertyRoom
+        let limit = largestFrame - Self.reservedPropertyBytes
         var shed: [String] = []
         var size = headers.encodedSize
         guard size > limit else { return [] }

@@ -18,11 +18,11 @@ package actor BrokerConnection<Role: ConnectionRole> {
     package private(set) var isStopping = false
     private var wasReady = false
     /// Tasks that wait until the connection is open and ready.
-    private var waiting: [CheckedContinuation<Void, Never>] = []
+    private var readyWaiters: [CheckedContinuation<Void, Never>] = []
     /// Tasks that wait until the connection is open, or every node has failed.
-    private var connecting: [CheckedContinuation<AMQPError?, Never>] = []
+    private var connectWaiters: [CheckedContinuation<AMQPError?, Never>] = []
     /// The task that waits for the connection's end.
-    private var ended: CheckedContinuation<Void, Never>?
+    private var closeWaiter: CheckedContinuation<Void, Never>?
 
     /// - Parameters:
     ///   - name: the name on the broker's management page.
@@ -65,18 +65,18 @@ package actor BrokerConnection<Role: ConnectionRole> {
                 try connect(to: addresses[node])
                 attempt = 0
                 // The connection may have closed during its set-up, so check again where the continuation is stored.
-                await withCheckedContinuation { if connection == nil { $0.resume() } else { ended = $0 } }
+                await withCheckedContinuation { if connection == nil { $0.resume() } else { closeWaiter = $0 } }
             } catch {
                 fail(error)
-                if (attempt + 1) % addresses.count == 0 { resumeConnecting(error) }
+                if (attempt + 1) % addresses.count == 0 { resumeConnectWaiters(error) }
             }
             guard !isStopping else { return }
             node = (node + 1) % addresses.count
             attempt += 1
             // Try the cluster's next node soon, but give its queues time to elect new leaders. The backoff grows with
             // each round of the nodes.
-            let isRound = attempt % addresses.count == 0
-            let delay = isRound ? Backoff.delay(attempt / addresses.count - 1) : .seconds(1)
+            let hasTriedAllNodes = attempt % addresses.count == 0
+            let delay = hasTriedAllNodes ? Backoff.delay(attempt / addresses.count - 1) : .seconds(1)
             try? await Task.sleep(for: min(delay, maxBackoff))
         }
     }
@@ -87,7 +87,7 @@ package actor BrokerConnection<Role: ConnectionRole> {
         try role.open(on: &connection)
         self.connection = consume connection
         report(.connected(address))
-        resumeConnecting(nil)
+        resumeConnectWaiters(nil)
         read()
     }
 
@@ -98,10 +98,10 @@ package actor BrokerConnection<Role: ConnectionRole> {
         role.lose(nil)
         if let connection = connection.take() { connection.close() }
         report(.stopped)
-        resumeConnecting(AMQPError(.connectionLost, "the connection was closed"))
-        resumeEnded()
-        for task in waiting { task.resume() }
-        waiting = []
+        resumeConnectWaiters(AMQPError(.connectionLost, "the connection was closed"))
+        resumeCloseWaiter()
+        for task in readyWaiters { task.resume() }
+        readyWaiters = []
     }
 
     /// Closes the connection, losing everything in flight. ``run()`` opens a new one.
@@ -113,17 +113,17 @@ package actor BrokerConnection<Role: ConnectionRole> {
         thread.watch(nil, for: self)
         role.lose(error)
         if !isStopping { report(.lost(error)) }
-        resumeEnded()
+        resumeCloseWaiter()
     }
 
-    private func resumeEnded() {
-        ended?.resume()
-        ended = nil
+    private func resumeCloseWaiter() {
+        closeWaiter?.resume()
+        closeWaiter = nil
     }
 
-    private func resumeConnecting(_ error: AMQPError?) {
-        for task in connecting { task.resume(returning: error) }
-        connecting = []
+    private func resumeConnectWaiters(_ error: AMQPError?) {
+        for task in connectWaiters { task.resume(returning: error) }
+        connectWaiters = []
     }
 
     // MARK: Waiting for it
@@ -134,14 +134,14 @@ package actor BrokerConnection<Role: ConnectionRole> {
         guard connection == nil else { return }
         if isStopping { throw AMQPError(.connectionLost, "the connection was closed") }
         start()
-        if let error = await withCheckedContinuation({ connecting.append($0) }) { throw error }
+        if let error = await withCheckedContinuation({ connectWaiters.append($0) }) { throw error }
     }
 
     /// Returns when the connection is open and its role is ready.
     /// - Throws: `CancellationError` after ``stop()``.
     package func ready() async throws(CancellationError) {
         while !isStopping, !isUsable {
-            await withCheckedContinuation { if isStopping || isUsable { $0.resume() } else { waiting.append($0) } }
+            await withCheckedContinuation { if isStopping || isUsable { $0.resume() } else { readyWaiters.append($0) } }
         }
         if isStopping { throw CancellationError() }
     }
@@ -193,7 +193,7 @@ package actor BrokerConnection<Role: ConnectionRole> {
             thread.watch(
                 .init(socket: socket, interval: interval) { [weak self] in self?.assumeIsolated { $0.read() } },
                 for: self)
-            resumeWaiting()
+            resumeReadyWaiters()
         } catch {
             fail(error)
         }
@@ -207,13 +207,13 @@ package actor BrokerConnection<Role: ConnectionRole> {
         }
     }
 
-    private func resumeWaiting() {
+    private func resumeReadyWaiters() {
         let isReady = isUsable
         if isReady, !wasReady { report(.ready) }
         wasReady = isReady
         guard isReady else { return }
-        for task in waiting { task.resume() }
-        waiting = []
+        for task in readyWaiters { task.resume() }
+        readyWaiters = []
     }
 }
 

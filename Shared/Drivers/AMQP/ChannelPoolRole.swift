@@ -7,7 +7,7 @@ package struct ChannelPoolRole: RoundPublisher {
     /// A missing confirm can also mean that this node is cut off from its cluster. The connection is then replaced.
     private static let confirmTimeout = Duration.seconds(20)
     /// For how long no further channel is tried after the broker has refused a channel.
-    private static let refusalTime = Duration.seconds(600)
+    private static let refusalBackoff = Duration.seconds(600)
 
     private let maxChannels: Int
     /// How many channels were open at that refusal. The broker does not announce the limits of a user or a node, and
@@ -42,7 +42,7 @@ package struct ChannelPoolRole: RoundPublisher {
     private mutating func idleChannel(on connection: inout AMQPConnection) throws(AMQPError) -> Int? {
         if let index = channels.firstIndex(where: \.role.isIdle) { return index }
         guard channels.count < min(maxChannels, connection.maxChannels) else { return nil }
-        if let refusal, channels.count >= refusal.channels, .now - refusal.at < Self.refusalTime { return nil }
+        if let refusal, channels.count >= refusal.channels, .now - refusal.at < Self.refusalBackoff { return nil }
         var role = PublishingRole(channel: UInt16(channels.count + 1))
         do throws(AMQPError) {
             try role.open(on: &connection)

@@ -7,25 +7,25 @@ package struct ConfirmTimeout: Sendable {
     private static let minTimeout = Duration.seconds(6)
     private static let maxTimeout = Duration.seconds(96)
 
-    private var limit = minTimeout
+    private var timeout = minTimeout
     private var start = ContinuousClock.now
 
     /// Begins with the shortest time, 6 s.
     package init() {}
 
     /// Called when a confirm arrives.
-    package mutating func restore() { limit = Self.minTimeout }
+    package mutating func reset() { timeout = Self.minTimeout }
 
     /// Restarts the timeout at the end of an alarm, during which no confirm could come.
-    package mutating func begin() { start = .now }
+    package mutating func restart() { start = .now }
 
     /// Checks whether the oldest unconfirmed message has waited too long.
     /// - Parameter published: when it was published.
     /// - Throws: ``AMQPError`` with the code `timedOut` if it has.
     package mutating func check(_ published: ContinuousClock.Instant) throws(AMQPError) {
-        guard ContinuousClock.now - max(published, start) > limit else { return }
-        let waited = limit.components.seconds
-        limit = min(limit * 2, Self.maxTimeout)
+        guard ContinuousClock.now - max(published, start) > timeout else { return }
+        let waited = timeout.components.seconds
+        timeout = min(timeout * 2, Self.maxTimeout)
         throw AMQPError(.timedOut, "publishing: no confirm within \(waited) s")
     }
 }

@@ -63,41 +63,41 @@ package enum DeepHeaders {
 
     private static func flatten(_ frame: UnsafeMutableRawBufferPointer, _ range: Range<Int>, isTable: Bool, depth: Int)
     {
-        var place = range.lowerBound
-        while place < range.upperBound {
-            if isTable { place += 1 + Int(unsafe frame[place]) }
-            guard place < range.upperBound else { return }
-            let kind = unsafe frame[place]
-            place += 1
-            guard let next = unsafe end(frame, place, of: kind), next <= range.upperBound else { return }
+        var position = range.lowerBound
+        while position < range.upperBound {
+            if isTable { position += 1 + Int(unsafe frame[position]) }
+            guard position < range.upperBound else { return }
+            let kind = unsafe frame[position]
+            position += 1
+            guard let next = unsafe end(frame, position, of: kind), next <= range.upperBound else { return }
             if kind == table || kind == list {
                 if depth == maxDepth {
-                    unsafe frame[place - 1] = bytes
+                    unsafe frame[position - 1] = bytes
                 } else {
-                    unsafe flatten(frame, place + 4..<next, isTable: kind == table, depth: depth + 1)
+                    unsafe flatten(frame, position + 4..<next, isTable: kind == table, depth: depth + 1)
                 }
             }
-            place = next
+            position = next
         }
     }
 
     /// The end of a value that begins with its length in four bytes.
-    private static func end(_ frame: UnsafeMutableRawBufferPointer, _ place: Int) -> Int? {
-        guard place + 4 <= frame.count else { return nil }
-        let size = UInt32(bigEndian: unsafe frame.loadUnaligned(fromByteOffset: place, as: UInt32.self))
-        return place + 4 + Int(size) <= frame.count ? place + 4 + Int(size) : nil
+    private static func end(_ frame: UnsafeMutableRawBufferPointer, _ position: Int) -> Int? {
+        guard position + 4 <= frame.count else { return nil }
+        let size = UInt32(bigEndian: unsafe frame.loadUnaligned(fromByteOffset: position, as: UInt32.self))
+        return position + 4 + Int(size) <= frame.count ? position + 4 + Int(size) : nil
     }
 
     /// The end of a value of a kind; `nil` for an unknown kind.
-    private static func end(_ frame: UnsafeMutableRawBufferPointer, _ place: Int, of kind: UInt8) -> Int? {
+    private static func end(_ frame: UnsafeMutableRawBufferPointer, _ position: Int, of kind: UInt8) -> Int? {
         switch UnicodeScalar(kind) {
-        case "V": place
-        case "t", "b", "B": place + 1
-        case "s", "u": place + 2
-        case "I", "i", "f": place + 4
-        case "D": place + 5
-        case "l", "L", "d", "T": place + 8
-        case "S", "x", "F", "A": unsafe end(frame, place)
+        case "V": position
+        case "t", "b", "B": position + 1
+        case "s", "u": position + 2
+        case "I", "i", "f": position + 4
+        case "D": position + 5
+        case "l", "L", "d", "T": position + 8
+        case "S", "x", "F", "A": unsafe end(frame, position)
         default: nil
         }
     }

@@ -9,7 +9,7 @@ package struct PublishingRole: RoundPublisher {
         let round: PublishingRound
         let index: Int
         var returned: Unconfirmed.Reason?
-        var isSettled = false
+        var isResolved = false
     }
 
     private let channel: UInt16
@@ -20,7 +20,7 @@ package struct PublishingRole: RoundPublisher {
     private var head = 0
     private var firstTag: UInt64 = 1
     /// The first that is not sent yet.
-    private var unsent = 0
+    private var firstUnsent = 0
     private var confirmTimeout = ConfirmTimeout()
     private var renewedAt = ContinuousClock.now
     /// Whether the broker takes messages: it has no alarm.
@@ -67,21 +67,21 @@ package struct PublishingRole: RoundPublisher {
 
     /// Sends what there is room for; confirms make room for the rest.
     mutating func send(on connection: inout AMQPConnection) throws(AMQPError) {
-        guard isReady, unsent < entries.count else { return }
-        var room = 0
-        while unsent < entries.count {
+        guard isReady, firstUnsent < entries.count else { return }
+        var writableBytes = 0
+        while firstUnsent < entries.count {
             // A writable socket takes at least this much.
-            if room <= 0 {
+            if writableBytes <= 0 {
                 try connection.flush()
                 guard connection.isWritable else { return }
-                room = 4_096
+                writableBytes = 4_096
             }
-            let outgoing = entries[unsent].round.messages[entries[unsent].index]
-            unsent += 1
+            let outgoing = entries[firstUnsent].round.messages[entries[firstUnsent].index]
+            firstUnsent += 1
             try connection.publish(
                 outgoing.message, to: outgoing.exchange, routingKey: outgoing.routingKey,
                 isMandatory: outgoing.isMandatory, isHeld: true, channel: channel)
-            room -= outgoing.message.body.count + 256
+            writableBytes -= outgoing.message.body.count + 256
         }
         try connection.flush()
     }
@@ -92,14 +92,14 @@ package struct PublishingRole: RoundPublisher {
     ) throws(AMQPError) {
         switch incoming {
         case .confirmed(let tag, let multiple, _):
-            confirmTimeout.restore()
-            settle(tag, multiple, nil)
-        case .refused(let tag, let multiple, _): settle(tag, multiple, .refused)
-        case .returned(let exchange, let routingKey, let message, let why):
-            noteReturn(exchange, routingKey, message, why)
+            confirmTimeout.reset()
+            resolve(tag, multiple, nil)
+        case .refused(let tag, let multiple, _): resolve(tag, multiple, .refused)
+        case .returned(let exchange, let routingKey, let message, let reason):
+            recordReturn(exchange, routingKey, message, reason)
         case .blocked: isReady = false
         case .unblocked:
-            confirmTimeout.begin()
+            confirmTimeout.restart()
             isReady = true
         case .delivery(let delivery): return deliver(delivery.message)
         case .empty, .consumerCancelled: return
@@ -107,12 +107,12 @@ package struct PublishingRole: RoundPublisher {
         try send(on: &connection)
     }
 
-    private mutating func settle(_ tag: UInt64, _ multiple: Bool, _ reason: Unconfirmed.Reason?) {
+    private mutating func resolve(_ tag: UInt64, _ multiple: Bool, _ reason: Unconfirmed.Reason?) {
         guard tag >= firstTag, tag - firstTag < UInt64(entries.count - head) else { return }
         let position = head + Int(tag - firstTag)
-        if multiple { for each in head..<position { settle(at: each, reason) } }
-        settle(at: position, reason)
-        while head < entries.count, entries[head].isSettled {
+        if multiple { for each in head..<position { resolve(at: each, reason) } }
+        resolve(at: position, reason)
+        while head < entries.count, entries[head].isResolved {
             head += 1
             firstTag += 1
         }
@@ -120,27 +120,29 @@ package struct PublishingRole: RoundPublisher {
         // other entries.
         if head * 2 >= entries.count {
             entries.removeFirst(head)
-            unsent -= head
+            firstUnsent -= head
             head = 0
         }
     }
 
-    private mutating func settle(at position: Int, _ reason: Unconfirmed.Reason?) {
-        guard !entries[position].isSettled else { return }
-        entries[position].isSettled = true
+    private mutating func resolve(at position: Int, _ reason: Unconfirmed.Reason?) {
+        guard !entries[position].isResolved else { return }
+        entries[position].isResolved = true
         let entry = entries[position]
-        entry.round.settle(entry.index, entry.returned ?? reason)
+        entry.round.resolve(entry.index, entry.returned ?? reason)
     }
 
     /// A returned message has no delivery tag, so it is found by its contents. Its confirm follows.
-    private mutating func noteReturn(_ exchange: String, _ routingKey: String, _ message: AMQPMessage, _ why: String) {
+    private mutating func recordReturn(
+        _ exchange: String, _ routingKey: String, _ message: AMQPMessage, _ reason: String
+    ) {
         let position = entries[head...].firstIndex { entry in
             let sent = entry.round.messages[entry.index]
-            return !entry.isSettled && entry.returned == nil && sent.exchange == exchange
+            return !entry.isResolved && entry.returned == nil && sent.exchange == exchange
                 && sent.routingKey == routingKey && sent.message.messageID == message.messageID
                 && sent.message.correlationID == message.correlationID && sent.message.body == message.body
         }
-        if let position { entries[position].returned = .returned(why) }
+        if let position { entries[position].returned = .returned(reason) }
     }
 
     /// The resolution of the timeout for confirms.
@@ -160,8 +162,8 @@ package struct PublishingRole: RoundPublisher {
         let lost = entries[head...]
         entries = []
         head = 0
-        unsent = 0
+        firstUnsent = 0
         isReady = true
-        for entry in lost where !entry.isSettled { entry.round.settle(entry.index, .lost(error)) }
+        for entry in lost where !entry.isResolved { entry.round.resolve(entry.index, .lost(error)) }
     }
 }

@@ -29,7 +29,7 @@ package struct Unconfirmed: Sendable {
             switch self {
             case .lost: "the connection was lost"
             case .refused: "the broker refused it"
-            case .returned(let why): why
+            case .returned(let reason): reason
             }
         }
     }
@@ -42,14 +42,14 @@ package struct Unconfirmed: Sendable {
 package final class PublishingRound: @unchecked Sendable {
     let messages: [Publication]
     let start = ContinuousClock.now
-    private var missing: Int
+    private var pendingCount: Int
     private var unconfirmed: [Unconfirmed] = []
     private var continuation: CheckedContinuation<[Unconfirmed], Never>?
 
     init(_ messages: [Publication], _ continuation: CheckedContinuation<[Unconfirmed], Never>) {
         self.messages = messages
         self.continuation = continuation
-        missing = messages.count
+        pendingCount = messages.count
         if messages.isEmpty { finish() }
     }
 
@@ -59,10 +59,10 @@ package final class PublishingRound: @unchecked Sendable {
         finish()
     }
 
-    func settle(_ index: Int, _ reason: Unconfirmed.Reason?) {
+    func resolve(_ index: Int, _ reason: Unconfirmed.Reason?) {
         if let reason { unconfirmed.append(Unconfirmed(index: index, reason: reason)) }
-        missing -= 1
-        if missing == 0 { finish() }
+        pendingCount -= 1
+        if pendingCount == 0 { finish() }
     }
 
     private func finish() {
@@ -95,13 +95,13 @@ extension BrokerConnection where Role: RoundPublisher {
     ) async throws {
         var start = 0
         while start < messages.count {
-            var rest = Array(messages[start...].prefix(Self.window))
+            var pending = Array(messages[start...].prefix(Self.window))
             var round = 0
             while true {
-                let unconfirmed = try await publish(rest, onSent: onSent)
+                let unconfirmed = try await publish(pending, onSent: onSent)
                 if unconfirmed.isEmpty { break }
-                rest = try await recover(unconfirmed.map { (rest[$0.index], $0.reason) }, round)
-                if rest.isEmpty { break }
+                pending = try await recover(unconfirmed.map { (pending[$0.index], $0.reason) }, round)
+                if pending.isEmpty { break }
                 let isRefused = unconfirmed.contains { if case .refused = $0.reason { true } else { false } }
                 if isRefused, round % 3 == 2 {
                     // A channel that was opened while a queue had no leader may refuse messages for ever.

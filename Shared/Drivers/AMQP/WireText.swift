@@ -3,31 +3,31 @@
 /// An invalid byte is stored as one of the last 256 private-use code points, and is sent again unchanged. A reply must
 /// carry exactly its query's correlation id, and a repaired text might be too long to send.
 enum WireText {
-    private static let first: UInt32 = 0x10FF00
+    private static let escapeBase: UInt32 = 0x10FF00
     /// The first bytes of those code points in UTF-8.
-    private static let lead: UInt8 = 0xF4
+    private static let leadByte: UInt8 = 0xF4
 
     static func text(_ bytes: UnsafeRawBufferPointer) -> String {
-        if unsafe !bytes.contains(lead), let text = unsafe String(validating: bytes, as: UTF8.self) { return text }
+        if unsafe !bytes.contains(leadByte), let text = unsafe String(validating: bytes, as: UTF8.self) { return text }
         var text = String.UnicodeScalarView()
         var rest = unsafe bytes[...]
         var parser = Unicode.UTF8.ForwardParser()
         var iterator = unsafe bytes.makeIterator()
-        func keep(_ count: Int) {
-            unsafe text.append(contentsOf: rest.prefix(count).compactMap { Unicode.Scalar(first + UInt32($0)) })
+        func escape(_ count: Int) {
+            unsafe text.append(contentsOf: rest.prefix(count).compactMap { Unicode.Scalar(escapeBase + UInt32($0)) })
             unsafe rest = rest.dropFirst(count)
         }
         while true {
             switch unsafe parser.parseScalar(from: &iterator) {
             case .valid(let encoded):
                 let scalar = Unicode.UTF8.decode(encoded)
-                if scalar.value >= first {
-                    keep(encoded.count)
+                if scalar.value >= escapeBase {
+                    escape(encoded.count)
                 } else {
                     text.append(scalar)
                     unsafe rest = rest.dropFirst(encoded.count)
                 }
-            case .error(let length): keep(length)
+            case .error(let length): escape(length)
             case .emptyInput: return String(text)
             }
         }
@@ -35,16 +35,16 @@ enum WireText {
 
     /// Stores U+0000 in the same way.
     fileprivate static func escapingZero(_ text: String) -> String {
-        guard text.utf8.contains(0), let escaped = Unicode.Scalar(first) else { return text }
+        guard text.utf8.contains(0), let escaped = Unicode.Scalar(escapeBase) else { return text }
         return String(String.UnicodeScalarView(text.unicodeScalars.map { $0.value == 0 ? escaped : $0 }))
     }
 
     /// The original bytes of a text that was not UTF-8; `nil` for nearly all.
     static func bytes(_ text: String) -> [UInt8]? {
         var text = text
-        guard text.withUTF8({ unsafe $0.contains(lead) }) else { return nil }
+        guard text.withUTF8({ unsafe $0.contains(leadByte) }) else { return nil }
         return text.unicodeScalars.flatMap { scalar in
-            scalar.value >= first ? [UInt8(truncatingIfNeeded: scalar.value)] : Array(String(scalar).utf8)
+            scalar.value >= escapeBase ? [UInt8(truncatingIfNeeded: scalar.value)] : Array(String(scalar).utf8)
         }
     }
 }

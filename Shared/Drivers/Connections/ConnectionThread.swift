@@ -46,8 +46,8 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
     /// - Parameter name: shown by tools such as `top -H`; at most 15 bytes are kept.
     package init(name: String) {
         var ends: [Int32] = [-1, -1]
-        let failedPipe = pipe(&ends)
-        precondition(failedPipe == 0, "cannot create a pipe (errno \(errno))")
+        let pipeStatus = pipe(&ends)
+        precondition(pipeStatus == 0, "cannot create a pipe (errno \(errno))")
         for end in ends {
             _ = fcntl(end, F_SETFL, O_NONBLOCK)
             _ = fcntl(end, F_SETFD, FD_CLOEXEC)
@@ -61,7 +61,7 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
         pthread_attr_init(&attributes)
         pthread_attr_setstacksize(&attributes, 16 << 20)
         pthread_attr_setdetachstate(&attributes, Int32(PTHREAD_CREATE_DETACHED))
-        let failed = pthread_create(
+        let threadStatus = pthread_create(
             &thread, &attributes,
             { argument in
                 guard let argument else { return nil }
@@ -72,7 +72,7 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
             }, start.toOpaque())
         pthread_attr_destroy(&attributes)
         // Nothing here works without threads.
-        precondition(failed == 0, "cannot start a thread (errno \(failed))")
+        precondition(threadStatus == 0, "cannot start a thread (errno \(threadStatus))")
     }
 
     deinit {
@@ -157,8 +157,8 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
         for number in Self.crashSignals { sigdelset(&all, number) }
         pthread_sigmask(SIG_SETMASK, &all, nil)
         pthread_setspecific(Self.key, Unmanaged.passUnretained(self).toOpaque())
-        var lastLook = ContinuousClock.now
-        var lastCall = ContinuousClock.now
+        var lastPoll = ContinuousClock.now
+        var lastCallback = ContinuousClock.now
         while true {
             let (jobs, watches, isStopped) = state.withLock { state in
                 defer { state.jobs.removeAll(keepingCapacity: true) }
@@ -169,16 +169,16 @@ package final class ConnectionThread: SerialExecutor, TaskExecutor, @unchecked S
             }
             // Jobs usually lead straight to further jobs. So poll the sockets only when no job waits, or once a
             // millisecond.
-            if !jobs.isEmpty, watches.isEmpty || .now - lastLook < .milliseconds(1) { continue }
+            if !jobs.isEmpty, watches.isEmpty || .now - lastPoll < .milliseconds(1) { continue }
             if isStopped, jobs.isEmpty { return }
-            let due = watches.map { lastCall + .milliseconds($0.interval) }.min()
+            let due = watches.map { lastCallback + .milliseconds($0.interval) }.min()
             let isReadable = wait(for: watches, until: jobs.isEmpty ? due : .now)
             if isReadable || due.map({ $0 <= .now }) == true {
                 // Call all watchers. Otherwise one busy socket would keep the others' intervals from ever ending.
                 for watch in watches { watch.onReady() }
-                lastCall = .now
+                lastCallback = .now
             }
-            lastLook = .now
+            lastPoll = .now
         }
     }
 

@@ -13,20 +13,20 @@ package struct Login: Sendable {
     ///   - usualPort: the default port of such servers; nil if their paths can't contain an `@`.
     ///   - isPostgres: whether libpq's rules apply: a password may contain `?` and `#`, and options may contain an `@`.
     /// - Throws: ``ServerURL/Invalid``, which names the characters that must be escaped.
-    package static func takenOff(
-        _ text: Substring, usualPort: Int?, isPostgres: Bool = false
+    package static func extract(
+        _ text: Substring, defaultPort: Int?, isPostgres: Bool = false
     ) throws(ServerURL.Invalid) -> (login: Login?, rest: Substring) {
-        let ends = isPostgres ? "/" : "/?#"
-        let start = text.prefix { !ends.contains($0) }.firstIndex(of: "@") ?? text.startIndex
+        let terminators = isPostgres ? "/" : "/?#"
+        let start = text.prefix { !terminators.contains($0) }.firstIndex(of: "@") ?? text.startIndex
         let end = text[start...].firstIndex { "/?#".contains($0) } ?? text.endIndex
         let at = text[..<end].lastIndex(of: "@")
         let rest = at.map { text[text.index(after: $0)...] } ?? text
-        let later = isPostgres ? text[end...].prefix { $0 != "?" } : text[end...]
-        if let last = later.lastIndex(of: "@"), text[..<last].contains(":"),
-            !isServer(rest[..<end], usualPort: at == nil ? nil : usualPort)
+        let afterHost = isPostgres ? text[end...].prefix { $0 != "?" } : text[end...]
+        if let last = afterHost.lastIndex(of: "@"), text[..<last].contains(":"),
+            !isCertainlyHost(rest[..<end], defaultPort: at == nil ? nil : defaultPort)
         {
             throw ServerURL.Invalid(
-                advice(for: text[..<last]) + (usualPort == nil ? "" : ", and an @ after the host as %40"))
+                advice(for: text[..<last]) + (defaultPort == nil ? "" : ", and an @ after the host as %40"))
         }
         return (at.map { Login(text[..<$0]) }, rest)
     }
@@ -38,11 +38,11 @@ package struct Login: Sendable {
     }
 
     /// Whether this can't be a part of a password: an IP address, localhost, or a host with its usual port.
-    private static func isServer(_ text: Substring, usualPort: Int?) -> Bool {
+    private static func isCertainlyHost(_ text: Substring, defaultPort: Int?) -> Bool {
         guard let (host, port) = try? ServerURL.hostAndPort(text.prefix { $0 != "," }) else { return false }
         let numbers = host.split(separator: ".", omittingEmptySubsequences: false)
         let isAddress = host.contains(":") || (numbers.count == 4 && numbers.allSatisfy { UInt8($0) != nil })
-        return isAddress || host == "localhost" || (port != nil && port == usualPort)
+        return isAddress || host == "localhost" || (port != nil && port == defaultPort)
     }
 
     /// Advice on how to escape the characters in `text` that could end a host.

@@ -38,16 +38,16 @@ public struct ServerURL: Sendable {
             throw Invalid("it must begin with \(schemes.map { $0 + "://" }.joined(separator: " or "))")
         }
         self.scheme = scheme
-        let parts = try Login.takenOff(text.dropFirst(scheme.count + 3), usualPort: Self.usualPorts[scheme])
+        let parts = try Login.extract(text.dropFirst(scheme.count + 3), defaultPort: Self.defaultPorts[scheme])
         guard text.unicodeScalars.allSatisfy({ $0.value >= 32 && $0.value != 127 }), !parts.rest.contains(" ") else {
             throw Invalid("it must not contain spaces or control characters: write them as %20 and so on")
         }
         user = try (parts.login?.user).map(Self.decoded)
         password = try (parts.login?.password).map(Self.decoded)
         var rest = parts.rest
-        let mark = rest.firstIndex { $0 == "?" || $0 == "#" }
-        options = mark.map { rest[$0...] }
-        rest = rest[..<(mark ?? rest.endIndex)]
+        let optionsStart = rest.firstIndex { $0 == "?" || $0 == "#" }
+        options = optionsStart.map { rest[$0...] }
+        rest = rest[..<(optionsStart ?? rest.endIndex)]
         let slash = rest.firstIndex(of: "/")
         path = slash.map { rest[rest.index(after: $0)...] } ?? ""
         (host, port) = try Self.hostAndPort(rest[..<(slash ?? rest.endIndex)])
@@ -59,7 +59,7 @@ public struct ServerURL: Sendable {
     }
 
     /// Of servers whose paths may contain an `@`.
-    private static let usualPorts = ["amqp": 5672, "amqps": 5671]
+    private static let defaultPorts = ["amqp": 5672, "amqps": 5671]
 
     /// Text without its percent-encoding.
     /// - Throws: ``Invalid`` if it is malformed, not UTF-8, or contains U+0000.
@@ -101,8 +101,9 @@ public struct ServerURL: Sendable {
             host = text[..<colon]
             port = text[text.index(after: colon)...]
         }
-        let others = isAddress ? ".:%-_" : ".-_"
-        guard !host.isEmpty, host.allSatisfy({ ($0.isASCII && ($0.isLetter || $0.isNumber)) || others.contains($0) })
+        let punctuation = isAddress ? ".:%-_" : ".-_"
+        guard !host.isEmpty,
+            host.allSatisfy({ ($0.isASCII && ($0.isLetter || $0.isNumber)) || punctuation.contains($0) })
         else { throw Invalid("the host is missing, or contains invalid characters") }
         guard let port else { return (String(host), nil) }
         // Digits only: Swift would also take a sign.

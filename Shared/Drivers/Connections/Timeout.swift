@@ -13,10 +13,10 @@ package func withTimeout<Value: Sendable>(
     _ timeout: Duration, clock: some Clock<Duration> = ContinuousClock(),
     _ operation: @escaping @Sendable () async throws -> Value
 ) async throws -> Value {
-    let (results, feed) = AsyncThrowingStream<Value, any Error>.makeStream()
-    let timer = Task.after(timeout, clock: clock) { feed.finish(throwing: TimedOut(timeout: timeout)) }
+    let (results, continuation) = AsyncThrowingStream<Value, any Error>.makeStream()
+    let timer = Task.after(timeout, clock: clock) { continuation.finish(throwing: TimedOut(timeout: timeout)) }
     let work = Task {
-        do { feed.yield(try await operation()) } catch { feed.finish(throwing: error) }
+        do { continuation.yield(try await operation()) } catch { continuation.finish(throwing: error) }
     }
     defer {
         timer.cancel()

@@ -10,11 +10,11 @@ package final class HTTPClient {
     }
 
     private let handle: UnsafeMutableRawPointer
-    private let failureText = UnsafeMutablePointer<CChar>.allocate(capacity: Int(CURL_ERROR_SIZE))
+    private let errorBuffer = UnsafeMutablePointer<CChar>.allocate(capacity: Int(CURL_ERROR_SIZE))
     private var headers: UnsafeMutablePointer<curl_slist>?
     private let largestAnswer: Int
     /// Where libcurl's callback puts what arrives.
-    private var answer: [UInt8] = []
+    private var response: [UInt8] = []
 
     /// Does not connect yet.
     /// - Parameters:
@@ -31,11 +31,11 @@ package final class HTTPClient {
         guard let opened = curl_easy_init() else { throw Failure(description: "libcurl can't be set up") }
         handle = opened
         self.largestAnswer = largestAnswer
-        failureText.initialize(repeating: 0, count: Int(CURL_ERROR_SIZE))
+        errorBuffer.initialize(repeating: 0, count: Int(CURL_ERROR_SIZE))
         for header in headers { self.headers = curl_slist_append(self.headers, header) }
-        try expect(caramelo_curl_set_error_buffer(handle, failureText))
+        try expect(caramelo_curl_set_error_buffer(handle, errorBuffer))
         try expect(caramelo_curl_set_list(handle, CURLOPT_HTTPHEADER, self.headers))
-        try takeAnswers()
+        try installWriteCallback()
         for (option, value) in [(CURLOPT_NOSIGNAL, 1), (CURLOPT_CONNECTTIMEOUT, 5), (CURLOPT_TIMEOUT, seconds)] {
             try expect(caramelo_curl_set_number(handle, option, value))
         }
@@ -49,7 +49,7 @@ package final class HTTPClient {
     deinit {
         curl_easy_cleanup(handle)
         curl_slist_free_all(headers)
-        failureText.deallocate()
+        errorBuffer.deallocate()
     }
 
     /// Gets a resource, or posts to it.
@@ -60,8 +60,8 @@ package final class HTTPClient {
     package func ask(
         _ url: String, posting body: String? = nil, method: String? = nil
     ) throws(Failure) -> (status: Int, body: [UInt8]) {
-        answer = []
-        failureText[0] = 0
+        response = []
+        errorBuffer[0] = 0
         caramelo_curl_block_sigpipe()
         try expect(caramelo_curl_set_text(handle, CURLOPT_URL, url))
         // The handle would otherwise send the body of the previous call again.
@@ -70,21 +70,21 @@ package final class HTTPClient {
         try expect(caramelo_curl_set_text(handle, CURLOPT_CUSTOMREQUEST, method))
         let code = curl_easy_perform(handle)
         guard code == CURLE_OK else {
-            let text = String(cString: failureText)
+            let text = String(cString: errorBuffer)
             let reason = text.isEmpty ? String(cString: curl_easy_strerror(code)) : text
             throw Failure(description: reason + (code == CURLE_PEER_FAILED_VERIFICATION ? " (TLS_CA_FILE)" : ""))
         }
-        return (caramelo_curl_status(handle), answer)
+        return (caramelo_curl_status(handle), response)
     }
 
-    private func takeAnswers() throws(Failure) {
+    private func installWriteCallback() throws(Failure) {
         let code = caramelo_curl_set_writer(
             handle,
             { bytes, size, count, context in
                 guard let bytes, let context else { return 0 }
                 let client = Unmanaged<HTTPClient>.fromOpaque(context).takeUnretainedValue()
-                guard client.answer.count + size * count <= client.largestAnswer else { return 0 }
-                client.answer += UnsafeRawBufferPointer(start: bytes, count: size * count)
+                guard client.response.count + size * count <= client.largestAnswer else { return 0 }
+                client.response += UnsafeRawBufferPointer(start: bytes, count: size * count)
                 return size * count
             }, Unmanaged.passUnretained(self).toOpaque())
         try expect(code)

@@ -16,7 +16,7 @@ package struct BrokerResource: Sendable {
     package func table(_ name: String) -> [String: String]? {
         guard let value = json[name] else { return nil }
         let object = value.object
-        return .init((object?.names ?? []).map { ($0, object?[$0]?.written ?? "") }) { $1 }
+        return .init((object?.names ?? []).map { ($0, object?[$0]?.stringValue ?? "") }) { $1 }
     }
 
     package var name: String { text("name") }
@@ -37,5 +37,5 @@ package struct BrokerResource: Sendable {
 }
 
 extension JSON.Value {
-    fileprivate var written: String { string ?? integer.map(String.init) ?? bool.map(String.init) ?? "…" }
+    fileprivate var stringValue: String { string ?? integer.map(String.init) ?? bool.map(String.init) ?? "…" }
 }

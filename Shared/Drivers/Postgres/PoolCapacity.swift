@@ -27,7 +27,7 @@ struct PoolCapacity {
     }
 
     /// Records that the server had room for a connection besides those of the pool.
-    mutating func recordRoom() {
+    mutating func recordSpareConnection() {
         if current == size { shortage = nil } else { current += 1 }
         recordSuccess()
     }

@@ -15,5 +15,5 @@ struct PoolTelemetry: Sendable {
     }
 
     /// Records how long a task waited for a connection.
-    func waited(since start: ContinuousClock.Instant) { waits.record(duration: ContinuousClock.now - start) }
+    func recordWait(since start: ContinuousClock.Instant) { waits.record(duration: ContinuousClock.now - start) }
 }

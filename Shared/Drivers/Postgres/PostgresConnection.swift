@@ -22,7 +22,7 @@ package actor PostgresConnection {
     /// session. So nothing that outlives a transaction may be left in a session, or expected there.
     private var isPooled = false
     /// The statements that were used on this connection, by their text.
-    private var known: [String: Prepared] = [:]
+    private var statementCache: [String: Prepared] = [:]
     /// By kind of statement.
     private var timers: [String: Timer] = [:]
     private var nextName = 0
@@ -61,7 +61,7 @@ package actor PostgresConnection {
     /// - Parameter thread: a thread to share, whose other users can wait for this connection; `nil` for one of its own.
     init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(),
-        statementLimit: Duration = .seconds(30), idleLimit: Duration? = nil, connectSeconds: Int = 5,
+        statementLimit: Duration = .seconds(30), idleTimeout: Duration? = nil, connectSeconds: Int = 5,
         thread: ConnectionThread? = nil
     ) {
         ownsThread = thread == nil
@@ -70,7 +70,7 @@ package actor PostgresConnection {
         self.applicationName = applicationName
         self.files = files
         self.statementLimit = statementLimit
-        session = PostgresSession(statementLimit: statementLimit, idleLimit: idleLimit)
+        session = PostgresSession(statementLimit: statementLimit, idleTimeout: idleTimeout)
         self.connectSeconds = connectSeconds
     }
 
@@ -88,7 +88,7 @@ package actor PostgresConnection {
     package func transaction<T: Sendable>(
         _ body: @Sendable (isolated PostgresConnection) throws(PostgresError) -> T
     ) async throws(PostgresError) -> T {
-        try retrying { () throws(PostgresError) in try once(body) }
+        try retrying { () throws(PostgresError) in try attemptTransaction(body) }
     }
 
     /// Runs `body` on the connection's thread in autocommit mode: each statement is a transaction of its own. That
@@ -132,7 +132,7 @@ package actor PostgresConnection {
     package func execute(script: String) throws(PostgresError) {
         try sendQueued()
         let timer = timer(of: script)
-        _ = try using { (link) throws(PostgresError) in
+        _ = try withLink { (link) throws(PostgresError) in
             try timed(timer) { () throws(PostgresError) in try link.run(script: script, within: statementLimit) }
         }
     }
@@ -140,10 +140,10 @@ package actor PostgresConnection {
     /// Closes the connection; the next use opens it again.
     package func close() {
         link = nil
-        known = [:]
+        statementCache = [:]
     }
 
-    private func once<T>(
+    private func attemptTransaction<T>(
         _ body: (isolated PostgresConnection) throws(PostgresError) -> T
     ) throws(PostgresError) -> T {
         try begin()
@@ -170,7 +170,7 @@ package actor PostgresConnection {
     private func begin() throws(PostgresError) {
         _ = try usableLink()
         if isPooled {
-            try execute(script: session.beginShared)
+            try execute(script: session.beginBehindPooler)
         } else {
             enqueue(QueuedStatement("BEGIN", isPrepared: false))
         }
@@ -183,7 +183,7 @@ package actor PostgresConnection {
         let statements = queued
         queued = []
         let results = try retrying { () throws(PostgresError) in
-            try using { (link) throws(PostgresError) in try execute(statements, on: link) }
+            try withLink { (link) throws(PostgresError) in try execute(statements, on: link) }
         }
         for (statement, result) in zip(statements, results) { statement.rows = PostgresRows(result) }
     }
@@ -196,15 +196,15 @@ package actor PostgresConnection {
             do throws(PostgresError) {
                 return try attempt()
             } catch {
-                let isWorthwhile = error.isRepeatable || error.isStaleStatement
-                guard isWorthwhile, !isInTransaction, count < Self.maxAttempts else { throw error }
+                let canRetry = error.isRetryable || error.isStaleStatement
+                guard canRetry, !isInTransaction, count < Self.maxAttempts else { throw error }
                 count += 1
             }
         }
     }
 
     /// Runs `body` with the open connection, and closes that if it broke.
-    private func using<T>(_ body: (PostgresLink) throws(PostgresError) -> T) throws(PostgresError) -> T {
+    private func withLink<T>(_ body: (PostgresLink) throws(PostgresError) -> T) throws(PostgresError) -> T {
         let link = try usableLink()
         do throws(PostgresError) {
             return try body(link)
@@ -231,7 +231,7 @@ package actor PostgresConnection {
         let loginThread = ConnectionThread(name: "postgres login")
         defer { loginThread.stop() }
         return await Task(executorPreference: loginThread) {
-            do throws(PostgresError) { await self.take(try self.logIn()) } catch { return error }
+            do throws(PostgresError) { await self.adopt(try self.logIn()) } catch { return error }
             return nil
         }.value
     }
@@ -243,10 +243,10 @@ package actor PostgresConnection {
     private nonisolated func logIn() throws(PostgresError) -> sending Login {
         let link = try PostgresLink.connect(
             url: url, applicationName: applicationName, files: files, timeoutSeconds: connectSeconds)
-        return (link, try !session.begin(on: link))
+        return (link, try !session.configure(on: link))
     }
 
-    private func take(_ login: sending Login) { (link, isPooled) = login }
+    private func adopt(_ login: sending Login) { (link, isPooled) = login }
 
     /// Makes one round trip, which the metrics attribute to the last statement.
     private func execute(
@@ -268,22 +268,22 @@ package actor PostgresConnection {
             }
         } catch {
             // A migration makes many stale at once. They get new names, since the server still has the old ones.
-            if error.isStaleStatement { known = [:] }
+            if error.isStaleStatement { statementCache = [:] }
             throw error
         }
     }
 
     private func prepare(_ statement: QueuedStatement, on link: PostgresLink) throws(PostgresError) -> Prepared {
         let sql = statement.sql
-        if let prepared = known[sql] { return prepared }
-        let isKept = known.count < Self.maxPrepared
-        let isNamed = statement.isPrepared && isKept && !isPooled
+        if let prepared = statementCache[sql] { return prepared }
+        let isCached = statementCache.count < Self.maxPrepared
+        let isNamed = statement.isPrepared && isCached && !isPooled
         let prepared = Prepared(name: isNamed ? "s\(nextName)" : nil, timer: timer(of: sql))
         if let name = prepared.name {
             nextName += 1
             try link.prepare(sql, name: name, within: statementLimit)
         }
-        if isKept { known[sql] = prepared }
+        if isCached { statementCache[sql] = prepared }
         return prepared
     }
 
@@ -296,11 +296,11 @@ package actor PostgresConnection {
 
     private func timer(of sql: String) -> Timer {
         let kind = StatementKind.of(sql)
-        if let known = timers[kind] { return known }
-        let made = Timer(
+        if let cached = timers[kind] { return cached }
+        let created = Timer(
             label: "db.client.operation.duration",
             dimensions: [("db.system.name", "postgresql"), ("db.operation.name", kind)])
-        timers[kind] = made
-        return made
+        timers[kind] = created
+        return created
     }
 }

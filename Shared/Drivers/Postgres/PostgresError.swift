@@ -48,7 +48,7 @@ package struct PostgresError: Error, Sendable, CustomStringConvertible {
 
     /// Whether the statement can be retried at once, after a deadlock or a conflict between transactions.
     /// `transaction` and `query` have done so many times before they throw this.
-    package var isRepeatable: Bool {
+    package var isRetryable: Bool {
         code == .server(sqlState: "40001") || code == .server(sqlState: "40P01")
     }
 

@@ -50,9 +50,9 @@ extension PostgresLink {
             link = try open(settings)
         } catch {
             guard error.message.contains("session is read-only") else { throw error }
-            let doubted = try open(settings + [("target_session_attrs", "any")])
-            guard try doubted.isWritable(within: limit) else { throw error }
-            return doubted
+            let unverified = try open(settings + [("target_session_attrs", "any")])
+            guard try unverified.isWritable(within: limit) else { throw error }
+            return unverified
         }
         guard try link.isWritable(within: limit) else {
             throw PostgresError(.connectionLost, "the server behind \(link.address) is read-only")
@@ -85,7 +85,8 @@ extension PostgresLink {
             // A line for each address that was tried; lines that begin with a tab only guess.
             let lines = unsafe String(cString: PQerrorMessage(opened)).split(separator: "\n")
             let message = lines.filter { !$0.hasPrefix("\t") }.joined(separator: "; ")
-            let code: PostgresError.Code = unsafe isAtLimit(opened, message) ? .connectionLimit : .connectionLost
+            let code: PostgresError.Code =
+                unsafe isAtConnectionLimit(opened, message) ? .connectionLimit : .connectionLost
             unsafe PQfinish(opened)
             throw PostgresError(code, message + hint(on: message))
         }
@@ -98,7 +99,7 @@ extension PostgresLink {
     /// PgBouncer names the setting, such as `(max_client_conn)`. PostgreSQL translates its messages, and libpq shows
     /// the SQLSTATE of a login only if the verbosity was set before. So a login that the server has refused is
     /// repeated.
-    private static func isAtLimit(_ failed: OpaquePointer, _ message: String) -> Bool {
+    private static func isAtConnectionLimit(_ failed: OpaquePointer, _ message: String) -> Bool {
         if message.contains("(max_") { return true }
         // Two spaces follow the severity of a server's message.
         guard message.contains(":  "), unsafe PQconnectionNeedsPassword(failed) == 0 else { return false }
@@ -114,9 +115,9 @@ extension PostgresLink {
                 ": the certificate has expired, or is not signed by a CA in TLS_CA_FILE (or sslrootcert in DATABASE_URL)"
         }
         if message.contains("does not match host name") { return " in DATABASE_URL" }
-        let isAboutOurs = ["client certificate", "private key", "certificate required", "unknown ca"]
+        let isAboutClientCertificate = ["client certificate", "private key", "certificate required", "unknown ca"]
             .contains { message.contains($0) }
-        if isAboutOurs { return " (TLS_CERT_FILE, TLS_KEY_FILE; or sslcert, sslkey in DATABASE_URL)" }
+        if isAboutClientCertificate { return " (TLS_CERT_FILE, TLS_KEY_FILE; or sslcert, sslkey in DATABASE_URL)" }
         if message.contains("does not support SSL") {
             return " (TLS_CA_FILE requires TLS; sslmode=disable in DATABASE_URL turns it off)"
         }

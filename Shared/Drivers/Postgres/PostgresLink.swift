@@ -17,7 +17,7 @@ import Glibc
     deinit { unsafe PQfinish(connection) }
 
     /// The server's process for this connection, as the server or a pooler told at the login.
-    var process: Int32 { unsafe PQbackendPID(connection) }
+    var backendPID: Int32 { unsafe PQbackendPID(connection) }
 
     /// The host and the port, for messages.
     var address: String { unsafe "\(String(cString: PQhost(connection))):\(String(cString: PQport(connection)))" }
@@ -59,15 +59,15 @@ import Glibc
     func execute(pipeline calls: [Call], within limit: Duration) throws(PostgresError) -> [PostgresResult] {
         guard unsafe PQenterPipelineMode(connection) == 1, calls.allSatisfy({ send($0) == 1 }),
             unsafe PQpipelineSync(connection) == 1
-        else { throw broken() }
+        else { throw markBroken() }
         let deadline = ContinuousClock.now + limit
         var results: [PostgresResult] = []
         while results.last?.status != PGRES_PIPELINE_SYNC {
             let next = try readResults(until: deadline)
             results += next
-            if isBroken || next.isEmpty { throw results.firstError ?? broken() }
+            if isBroken || next.isEmpty { throw results.firstError ?? markBroken() }
         }
-        guard unsafe PQexitPipelineMode(connection) == 1 else { throw broken() }
+        guard unsafe PQexitPipelineMode(connection) == 1 else { throw markBroken() }
         if let failure = results.firstError { throw failure }
         return results.dropLast()
     }
@@ -84,10 +84,10 @@ import Glibc
 
     /// Reads the whole response to a request: the last result, or the first error.
     private func result(of isQueued: Int32, within limit: Duration) throws(PostgresError) -> PostgresResult {
-        guard isQueued == 1 else { throw broken() }
+        guard isQueued == 1 else { throw markBroken() }
         let results = try readResults(until: .now + limit)
         if let failure = results.firstError { throw failure }
-        guard let last = results.last else { throw broken() }
+        guard let last = results.last else { throw markBroken() }
         return last
     }
 
@@ -98,7 +98,7 @@ import Glibc
         while !isBroken {
             if !isFlushed {
                 let unsent = unsafe PQflush(connection)
-                if unsent < 0 { throw broken() }
+                if unsent < 0 { throw markBroken() }
                 isFlushed = unsent == 0
             }
             if isFlushed, unsafe PQisBusy(connection) == 0 {
@@ -116,10 +116,11 @@ import Glibc
 
     /// Waits for the socket, then reads what arrived.
     private func wait(forWriting: Bool, until deadline: ContinuousClock.Instant) throws(PostgresError) {
-        let left = ContinuousClock.now.duration(to: deadline)
+        let remaining = ContinuousClock.now.duration(to: deadline)
         // Rounded up, so that the last wait does not end before the deadline.
-        let milliseconds = left.components.seconds * 1000 + left.components.attoseconds / 1_000_000_000_000_000 + 1
-        guard left > .zero else {
+        let milliseconds =
+            remaining.components.seconds * 1000 + remaining.components.attoseconds / 1_000_000_000_000_000 + 1
+        guard remaining > .zero else {
             isBroken = true
             throw PostgresError(.timedOut, "no answer from the server")
         }
@@ -127,10 +128,10 @@ import Glibc
         var descriptor = unsafe pollfd(fd: PQsocket(connection), events: Int16(events), revents: 0)
         _ = unsafe poll(&descriptor, 1, Int32(clamping: milliseconds))
         let isReadable = descriptor.revents & ~Int16(POLLOUT) != 0
-        if isReadable, unsafe PQconsumeInput(connection) == 0 { throw broken() }
+        if isReadable, unsafe PQconsumeInput(connection) == 0 { throw markBroken() }
     }
 
-    private func broken() -> PostgresError {
+    private func markBroken() -> PostgresError {
         isBroken = true
         return unsafe PostgresError(.connectionLost, firstLine(String(cString: PQerrorMessage(connection))))
     }

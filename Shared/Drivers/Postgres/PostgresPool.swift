@@ -30,13 +30,13 @@ package final class PostgresPool: Sendable {
 
         /// An idle connection on the caller's thread, which saves a thread switch. A caller without such a thread gets
         /// a connection that has its own thread.
-        mutating func takeFitting(_ thread: ConnectionThread?) -> PostgresConnection? {
+        mutating func takeMatching(_ thread: ConnectionThread?) -> PostgresConnection? {
             idle.lastIndex { thread == nil ? $0.ownsThread : $0.thread === thread }.map { idle.remove(at: $0) }
         }
 
         /// A connection on another caller's thread would block that caller, so it is the last choice.
         mutating func takeAny(_ thread: ConnectionThread?) -> PostgresConnection? {
-            takeFitting(thread) ?? takeFitting(nil) ?? idle.popLast()
+            takeMatching(thread) ?? takeMatching(nil) ?? idle.popLast()
         }
     }
 
@@ -44,12 +44,12 @@ package final class PostgresPool: Sendable {
     private static let loginWait = Duration.milliseconds(200)
     /// The statements of a transaction follow each other at once. A client that pauses for so long is frozen or cut
     /// off, and other replicas may be waiting for its locks.
-    private static let idleLimit = Duration.seconds(5)
+    private static let idleTimeout = Duration.seconds(5)
 
     private let url: String
     private let applicationName: String
     private let files: TLSFiles
-    private let waitLimit: Duration
+    private let waitTimeout: Duration
     private let telemetry = PoolTelemetry()
     private let state: Locked<State>
 
@@ -68,17 +68,17 @@ package final class PostgresPool: Sendable {
     package convenience init(
         url: String, applicationName: String, files: TLSFiles = TLSFiles(), size: Int
     ) {
-        self.init(url: url, applicationName: applicationName, files: files, size: size, waitLimit: .seconds(30))
+        self.init(url: url, applicationName: applicationName, files: files, size: size, waitTimeout: .seconds(30))
     }
 
     init(
-        url: String, applicationName: String, files: TLSFiles = TLSFiles(), size: Int, waitLimit: Duration
+        url: String, applicationName: String, files: TLSFiles = TLSFiles(), size: Int, waitTimeout: Duration
     ) {
         self.url = url
         self.applicationName = applicationName
         self.files = files
         state = Locked(State(capacity: PoolCapacity(size: size)))
-        self.waitLimit = waitLimit
+        self.waitTimeout = waitTimeout
     }
 
     /// Lends a connection to `body`, which must not keep it. The task that has waited longest gets the next one.
@@ -116,16 +116,16 @@ package final class PostgresPool: Sendable {
             if let failure {
                 state.capacity.recordFailure(failure, open: state.open)
             } else {
-                state.capacity.recordRoom()
+                state.capacity.recordSpareConnection()
             }
         }
     }
 
     private nonisolated(nonsending) func take() async throws -> PostgresConnection {
         let start = ContinuousClock.now
-        defer { telemetry.waited(since: start) }
+        defer { telemetry.recordWait(since: start) }
         let thread = ConnectionThread.current
-        if let connection = update({ $0.takeFitting(thread) }) { return connection }
+        if let connection = update({ $0.takeMatching(thread) }) { return connection }
         if state.withLock({ $0.reserve() }) {
             let login = Task.detached { await self.addConnection(on: thread) }
             if let failure = try? await withTimeout(Self.loginWait, { await login.value }) { throw failure }
@@ -139,29 +139,29 @@ package final class PostgresPool: Sendable {
             state.nextID += 1
             return state.nextID
         }
-        let timer = Task.after(waitLimit) {
-            self.giveUp(id, PostgresError(.timedOut, "timed out waiting for a connection from the pool"))
+        let timer = Task.after(waitTimeout) {
+            self.failWaiter(id, PostgresError(.timedOut, "timed out waiting for a connection from the pool"))
         }
         defer { timer.cancel() }
         return try await withTaskCancellationHandler {
             try await withCheckedThrowingContinuation { continuation in
                 update { $0.waiters.append(Waiter(id: id, continuation: continuation)) }
                 // An earlier cancellation has not found the waiter.
-                if Task.isCancelled { giveUp(id, CancellationError()) }
+                if Task.isCancelled { failWaiter(id, CancellationError()) }
             }
         } onCancel: {
-            giveUp(id, CancellationError())
+            failWaiter(id, CancellationError())
         }
     }
 
-    private func giveUp(_ id: Int, _ error: any Error) {
+    private func failWaiter(_ id: Int, _ error: any Error) {
         let waiter = update { state in state.waiters.firstIndex { $0.id == id }.map { state.waiters.remove(at: $0) } }
         waiter?.continuation.resume(throwing: error)
     }
 
     private func newConnection(on thread: ConnectionThread?) -> PostgresConnection {
         PostgresConnection(
-            url: url, applicationName: applicationName, files: files, idleLimit: Self.idleLimit, thread: thread)
+            url: url, applicationName: applicationName, files: files, idleTimeout: Self.idleTimeout, thread: thread)
     }
 
     /// Opens a connection that has been reserved.

@@ -37,21 +37,21 @@ package struct PostgresRow: Sendable {
     }
 
     package func string(_ position: Int) throws(PostgresError) -> String {
-        try present(try optionalString(position), position)
+        try nonNull(try optionalString(position), position)
     }
     package func optionalString(_ position: Int) throws(PostgresError) -> String? {
-        result.text(row: index, column: try existing(position))
+        result.text(row: index, column: try checked(position))
     }
 
-    package func int(_ position: Int) throws(PostgresError) -> Int { try present(try optionalInt(position), position) }
+    package func int(_ position: Int) throws(PostgresError) -> Int { try nonNull(try optionalInt(position), position) }
     package func optionalInt(_ position: Int) throws(PostgresError) -> Int? {
-        guard let value = result.integer(row: index, column: try existing(position)) else { return nil }
+        guard let value = result.integer(row: index, column: try checked(position)) else { return nil }
         guard let value else { throw mismatch(position, "an integer") }
         return value
     }
 
     package func bool(_ position: Int) throws(PostgresError) -> Bool {
-        try present(try optionalBool(position), position)
+        try nonNull(try optionalBool(position), position)
     }
     package func optionalBool(_ position: Int) throws(PostgresError) -> Bool? {
         switch try optionalString(position) {
@@ -62,7 +62,7 @@ package struct PostgresRow: Sendable {
         }
     }
 
-    private func existing(_ position: Int) throws(PostgresError) -> Int {
+    private func checked(_ position: Int) throws(PostgresError) -> Int {
         guard 0..<result.columnCount ~= position else {
             throw PostgresError(.unexpectedResult, "no column \(position)")
         }
@@ -79,7 +79,7 @@ package struct PostgresRow: Sendable {
         return position
     }
 
-    private func present<Value>(_ value: Value?, _ position: Int) throws(PostgresError) -> Value {
+    private func nonNull<Value>(_ value: Value?, _ position: Int) throws(PostgresError) -> Value {
         guard let value else { throw mismatch(position, "not null") }
         return value
     }

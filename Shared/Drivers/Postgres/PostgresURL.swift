@@ -29,14 +29,14 @@ struct PostgresURL {
             throw ServerURL.Invalid("it must begin with postgres:// or postgresql://")
         }
         // libpq would end the login at the first @, and show the rest of a password as the host.
-        let (login, rest) = try Login.takenOff(url.dropFirst(scheme.count), usualPort: 5432, isPostgres: true)
-        let isHost = rest.prefix { $0 != "/" && $0 != "?" }.utf8.allSatisfy(Self.isOfHosts)
+        let (login, rest) = try Login.extract(url.dropFirst(scheme.count), defaultPort: 5432, isPostgres: true)
+        let isHost = rest.prefix { $0 != "/" && $0 != "?" }.utf8.allSatisfy(Self.isHostCharacter)
         guard isHost else { throw ServerURL.Invalid("the host contains invalid characters") }
-        let marks = "@:/?#[],"
+        let reserved = "@:/?#[],"
         var text = scheme
         if let login {
-            text += Self.escaped(login.user, marks)
-            if let password = login.password { text += ":" + Self.escaped(password, marks) }
+            text += Self.escaped(login.user, reserved)
+            if let password = login.password { text += ":" + Self.escaped(password, reserved) }
             text += "@"
         }
         self.text = text + Self.escaped(rest, "")
@@ -68,7 +68,7 @@ struct PostgresURL {
     }
 
     /// The characters of names, addresses and percent-encoded paths of sockets, with ports and commas.
-    private static func isOfHosts(_ byte: UInt8) -> Bool {
+    private static func isHostCharacter(_ byte: UInt8) -> Bool {
         let character = Character(UnicodeScalar(byte))
         return byte < 0x80 && (character.isLetter || character.isNumber || ".-_%:,[]".contains(character))
     }
@@ -102,10 +102,10 @@ struct PostgresURL {
     private static func problem(option: String, value: String) -> String? {
         switch option {
         case "port":
-            let isRight = value.split(separator: ",", omittingEmptySubsequences: true).allSatisfy {
+            let isValid = value.split(separator: ",", omittingEmptySubsequences: true).allSatisfy {
                 (1...65_535).contains(Int($0) ?? 0)
             }
-            return isRight ? nil : "a port must be a number from 1 to 65535"
+            return isValid ? nil : "a port must be a number from 1 to 65535"
         case "sslmode":
             return allowed(["disable", "allow", "prefer", "require", "verify-ca", "verify-full"])
         case "target_session_attrs":

@@ -34,10 +34,10 @@ package actor RedisConnection {
     private var timers: [String: Timer] = [:]
 
     /// When to check the server's role again. That is how read-only connections notice a failover.
-    private var nextLook = ContinuousClock.now
+    private var nextRoleCheck = ContinuousClock.now
 
     private static let connectSeconds = 5
-    private static let lookInterval = Duration.seconds(5)
+    private static let roleCheckInterval = Duration.seconds(5)
 
     /// Does not connect yet.
     package init(address: RedisAddress) {
@@ -110,12 +110,12 @@ package actor RedisConnection {
     }
 
     private func timer(of command: String) -> Timer {
-        if let known = timers[command] { return known }
-        let made = Timer(
+        if let cached = timers[command] { return cached }
+        let created = Timer(
             label: "db.client.operation.duration",
             dimensions: [("db.system.name", "redis"), ("db.operation.name", command)])
-        timers[command] = made
-        return made
+        timers[command] = created
+        return created
     }
 
     private func usableLink() throws(RedisError) -> RedisLink {
@@ -132,7 +132,7 @@ package actor RedisConnection {
     }
 
     private func isStillPrimary(_ link: RedisLink) -> Bool {
-        if .now < nextLook { return true }
+        if .now < nextRoleCheck { return true }
         do throws(RedisError) { try refuseReplica(link) } catch { return false }
         return true
     }
@@ -143,7 +143,7 @@ package actor RedisConnection {
         let hello = try link.run(["HELLO", "2"])
         // A server at its `maxclients` sends this error instead of the first reply, and closes the connection.
         if case .error(let text) = hello, text.hasPrefix(RedisError.clientLimit) { throw RedisError(reply: text) }
-        nextLook = .now + Self.lookInterval
+        nextRoleCheck = .now + Self.roleCheckInterval
         if hello.elements?.contains(.text("replica")) == true {
             throw RedisError(.connectionLost, "the server is a replica, but the primary is required")
         }

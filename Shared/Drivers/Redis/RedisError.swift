@@ -26,11 +26,11 @@ package struct RedisError: Error, Sendable, CustomStringConvertible {
 
     /// A failed read or write. EAGAIN means that the socket has timed out.
     init(errno number: Int32) {
-        self = number == EAGAIN ? .silence : unsafe RedisError(.connectionLost, String(cString: strerror(number)))
+        self = number == EAGAIN ? .noReply : unsafe RedisError(.connectionLost, String(cString: strerror(number)))
     }
 
-    static let silence = RedisError(.timedOut, "no answer from the server")
-    static let hungUp = RedisError(.connectionLost, "the server closed the connection")
+    static let noReply = RedisError(.timedOut, "no answer from the server")
+    static let closedByServer = RedisError(.connectionLost, "the server closed the connection")
 
     /// The same error with the server's address, unless it is the server's own reply.
     func at(_ address: RedisAddress) -> RedisError {
@@ -57,10 +57,10 @@ package struct RedisError: Error, Sendable, CustomStringConvertible {
     /// The error itself. Up to Redis 6.2, errors inside scripts begin with
     /// `ERR Error running script (call to f_…): @user_script:12: @user_script: 12: -`.
     private static func cause(of reply: String) -> Substring {
-        guard reply.hasPrefix("ERR Error running script"), let place = reply.ranges(of: "@user_script").last else {
+        guard reply.hasPrefix("ERR Error running script"), let marker = reply.ranges(of: "@user_script").last else {
             return reply[...]
         }
-        return reply[place.upperBound...].drop { !$0.isLetter }
+        return reply[marker.upperBound...].drop { !$0.isLetter }
     }
 
     static let clientLimit = "ERR max number of clients"

@@ -11,7 +11,7 @@ import Glibc
     private let tls: RedisTLS?
     /// True after a failure: later replies would not match their commands.
     private(set) var isBroken = false
-    private var hasAnswered = false
+    private var hasReplied = false
     /// A hint for errors: a server that wants TLS or a client certificate usually just closes the connection.
     private let handshakeHint: String
 
@@ -54,7 +54,7 @@ import Glibc
             return try nextReply()
         } catch {
             isBroken = true
-            if hasAnswered || error.code == .timedOut { throw error }
+            if hasReplied || error.code == .timedOut { throw error }
             throw RedisError(error.code, "\(error.message) (\(handshakeHint))")
         }
     }
@@ -97,7 +97,7 @@ import Glibc
             }
             if let next = unsafe next {
                 defer { unsafe freeReplyObject(next) }
-                hasAnswered = true
+                hasReplied = true
                 return unsafe RedisReply(copying: next.assumingMemoryBound(to: redisReply.self))
             }
             try receive()
@@ -117,7 +117,7 @@ import Glibc
         while true {
             let count = unsafe Glibc.read(context.pointee.fd, buffer.baseAddress, buffer.count)
             if count > 0 { return count }
-            if count == 0 { throw .hungUp }
+            if count == 0 { throw .closedByServer }
             if errno != EINTR { throw RedisError(errno: errno) }
         }
     }

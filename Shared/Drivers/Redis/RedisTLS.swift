@@ -20,7 +20,7 @@ import Glibc
             unsafe !isName || caramelo_ssl_name_host(session, address.host) == 1
         else { throw Self.setupFailure("can't create a TLS session") }
         do throws(RedisError) { _ = try call { unsafe SSL_connect(session) } } catch {
-            if let distrust = distrust() { throw distrust }
+            if let certificateError = certificateError() { throw certificateError }
             throw error.code == .timedOut
                 ? RedisError(.timedOut, "no reply to the TLS handshake, which rediss:// requires") : error
         }
@@ -50,7 +50,7 @@ import Glibc
             let isWaiting = [SSL_ERROR_WANT_READ, SSL_ERROR_WANT_WRITE].contains(kind)
             if isWaiting, number == EINTR { continue }
             // The socket's timeout is over.
-            throw isWaiting ? .silence : Self.failure(kind, errno: number)
+            throw isWaiting ? .noReply : Self.failure(kind, errno: number)
         }
     }
 
@@ -86,7 +86,7 @@ import Glibc
     private static func setupFailure(_ text: String) -> RedisError { RedisError(.connectionLost, text) }
 
     /// Why the server's certificate was refused, `nil` if it was not.
-    private func distrust() -> RedisError? {
+    private func certificateError() -> RedisError? {
         let result = unsafe Int32(clamping: SSL_get_verify_result(session))
         switch result {
         case X509_V_OK: return nil
@@ -101,11 +101,11 @@ import Glibc
     }
 
     private static func failure(_ kind: Int32, errno number: Int32) -> RedisError {
-        if kind == SSL_ERROR_ZERO_RETURN { return .hungUp }
-        if kind == SSL_ERROR_SYSCALL { return number == 0 ? .hungUp : RedisError(errno: number) }
+        if kind == SSL_ERROR_ZERO_RETURN { return .closedByServer }
+        if kind == SSL_ERROR_SYSCALL { return number == 0 ? .closedByServer : RedisError(errno: number) }
         let code = ERR_peek_error()
         let text = unsafe ERR_reason_error_string(code).map { unsafe String(cString: $0) } ?? "TLS failed"
-        if text.contains("unexpected eof") { return .hungUp }
+        if text.contains("unexpected eof") { return .closedByServer }
         // A server that misses or distrusts our certificate sends an alert, often after the handshake.
         if text.contains("alert") { return RedisError(.connectionLost, "the server refused the connection: \(text)") }
         return RedisError(.connectionLost, "the server does not support TLS, which rediss:// requires (\(text))")

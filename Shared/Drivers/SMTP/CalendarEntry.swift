@@ -25,7 +25,7 @@ package struct CalendarEntry: Sendable, Equatable {
     package var name = "event"
 
     /// The most bytes of a line, without its end (RFC 5545, section 3.1).
-    private static let lineLimit = 75
+    private static let maxLineLength = 75
 
     package init(id: String, sequence: Int, date: Int, organizer: MailAddress) {
         self.id = id
@@ -94,7 +94,7 @@ package struct CalendarEntry: Sendable, Equatable {
         var column = 0
         for scalar in line.unicodeScalars {
             let width = UTF8.width(scalar)
-            if column + width > lineLimit {
+            if column + width > maxLineLength {
                 folded.append(contentsOf: "\r\n ".unicodeScalars)
                 column = 1
             }

@@ -10,7 +10,7 @@ package enum FailureScope: Sendable, CaseIterable {
     /// The scope of ``SMTPResult/putOff(_:)``.
     package init(deferral reply: String) {
         // RFC 3463: addressing and mailbox; mail system and policy. Without such a code, RFC 5321's local error.
-        switch RefusedSubject.status(reply)?.subject {
+        switch RefusalCause.status(reply)?.subject {
         case 1, 2: self = .mailbox
         case 3, 7: self = .server
         case nil where reply.hasPrefix("451"): self = .server

@@ -80,19 +80,19 @@ package struct Mail: Sendable {
     /// Letters, digits, `_`, `-` and single inner dots are kept. Everything else is percent-encoded, including dots
     /// that RFC 5322 does not allow, so that different ids stay different.
     var messageID: String {
-        var left = ""
-        var mayDot = false
+        var localPart = ""
+        var allowsDot = false
         for (index, byte) in id.utf8.enumerated() {
             let isKept =
                 switch byte {
-                case UInt8(ascii: "."): mayDot && index < id.utf8.count - 1
+                case UInt8(ascii: "."): allowsDot && index < id.utf8.count - 1
                 case UInt8(ascii: "_"), UInt8(ascii: "-"): true
                 default: Self.isAlphanumeric(byte)
                 }
-            left += isKept ? String(UnicodeScalar(byte)) : "%" + QuotedPrintable.hexadecimal(byte)
-            mayDot = isKept && byte != UInt8(ascii: ".")
+            localPart += isKept ? String(UnicodeScalar(byte)) : "%" + QuotedPrintable.hexadecimal(byte)
+            allowsDot = isKept && byte != UInt8(ascii: ".")
         }
-        return "<\(left)@\(from.address.domain)>"
+        return "<\(localPart)@\(from.address.domain)>"
     }
 
     private static func isAlphanumeric(_ byte: UInt8) -> Bool {

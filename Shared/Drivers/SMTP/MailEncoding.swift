@@ -3,19 +3,19 @@ import Glibc
 /// Text for the headers of a mail, which allow only ASCII and short lines.
 enum HeaderText {
     /// The maximum number of characters of a line with encoded words in it (RFC 2047, section 2).
-    private static let lineLimit = 76
+    private static let maxLineLength = 76
     /// The beginning and the end of an encoded word.
     private static let opening = "=?UTF-8?Q?"
     private static let closing = "?="
     /// The maximum length between the delimiters. An encoded word may have 75 characters in all.
-    private static let roomOfWord = 75 - opening.count - closing.count
+    private static let maxWordLength = 75 - opening.count - closing.count
 
     /// A subject: unchanged if it is plain and short, else as encoded words on as many lines as they need.
     /// - Parameter column: the number of characters before it on its line.
     static func unstructured(_ text: String, column: Int) -> String {
         let text = text.onOneLine
         let isPlain = text.utf8.allSatisfy { 0x20...0x7E ~= $0 } && !text.contains("=?")
-        return isPlain && column + text.utf8.count <= lineLimit ? text : encodedWords(text, column: column)
+        return isPlain && column + text.utf8.count <= maxLineLength ? text : encodedWords(text, column: column)
     }
 
     /// A mailbox, its name plain or as encoded words; never quoted, so that nothing needs escaping.
@@ -23,11 +23,11 @@ enum HeaderText {
         let name = mailbox.name
         let address = mailbox.address
         if name.isEmpty { return address.description }
-        let isPlain = name.utf8.count <= 50 && name.unicodeScalars.allSatisfy(isOfPlainName)
+        let isPlain = name.utf8.count <= 50 && name.unicodeScalars.allSatisfy(isPlainNameCharacter)
         return (isPlain ? name : encodedWords(name, column: column)) + "\r\n <\(address)>"
     }
 
-    private static func isOfPlainName(_ scalar: Unicode.Scalar) -> Bool {
+    private static func isPlainNameCharacter(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar {
         case "A"..."Z", "a"..."z", "0"..."9", " ", "-", "'": true
         default: false
@@ -38,13 +38,13 @@ enum HeaderText {
     private static func encodedWords(_ text: String, column: Int) -> String {
         var lines = ""
         var word = ""
-        var room = min(roomOfWord, lineLimit - column - opening.count - closing.count)
+        var room = min(maxWordLength, maxLineLength - column - opening.count - closing.count)
         for scalar in text.unicodeScalars {
             let piece = encoded(scalar)
             if word.utf8.count + piece.utf8.count > room {
                 lines += opening + word + closing + "\r\n "
                 word = ""
-                room = roomOfWord
+                room = maxWordLength
             }
             word += piece
         }
@@ -80,7 +80,7 @@ enum HeaderText {
 /// and the same mail must be the same bytes.
 enum QuotedPrintable {
     /// The maximum number of characters of a line.
-    private static let lineLimit = 76
+    private static let maxLineLength = 76
 
     /// The text with all line ends (LF or CRLF) as CRLF, and one at the end.
     static func encode(_ text: String) -> [UInt8] {
@@ -100,7 +100,7 @@ enum QuotedPrintable {
             let isLast = line.index(after: index) == line.endIndex
             let piece = piece(line[index], isFirst: column == 0, isLast: isLast)
             // The last column is for the = at the end of a line that is continued.
-            if column + piece.count > (isLast ? lineLimit : lineLimit - 1) {
+            if column + piece.count > (isLast ? maxLineLength : maxLineLength - 1) {
                 encoded += Array("=\r\n".utf8)
                 column = 0
             }

@@ -9,10 +9,10 @@ extension SMTPClient {
         /// mail from this address until that succeeds.
         var refusedSender: MailAddress?
         /// How many checks have had a clear result.
-        var verdicts = 0
+        var conclusiveChecks = 0
         var lastCheck: ContinuousClock.Instant?
 
-        mutating func noteSuccess() {
+        mutating func recordSuccess() {
             failure = nil
             refusedSender = nil
             wasReached = true
@@ -28,18 +28,18 @@ extension SMTPClient {
         }
         guard availability.wasReached else { return try await check() }
         // The caller needs some seconds to act. A mail is still given up here before another replica gets it.
-        let limit = timeouts.silence.patience() - timeouts.checkInterval
-        if pool.hasMails, timeouts.silence.length() > limit { throw .silent }
+        let limit = timeouts.silence.timeout() - timeouts.checkInterval
+        if pool.hasMails, timeouts.silence.quietTime() > limit { throw .silent }
     }
 
     /// Asks the server: connects and logs in, unless a connection is idle. Several calls at a time share one attempt.
     /// - Throws: ``SMTPUnavailable`` when that fails.
     package func check() async throws(SMTPUnavailable) {
-        let before = availability.verdicts
-        if pool.checking == 0 { startCheck() }
-        while availability.verdicts == before {
+        let checksBefore = availability.conclusiveChecks
+        if pool.checkingCount == 0 { startCheck() }
+        while availability.conclusiveChecks == checksBefore {
             guard (try? await Task.sleep(for: .milliseconds(10))) != nil else { throw .silent }
-            if availability.verdicts == before { checkIfDue() }
+            if availability.conclusiveChecks == checksBefore { checkIfDue() }
         }
         if let failure = availability.failure { throw failure }
     }
@@ -50,46 +50,46 @@ extension SMTPClient {
     /// each other beside it.
     func checkIfDue() {
         if let last = availability.lastCheck, .now - last < timeouts.checkInterval { return }
-        if pool.checking == 0 { startCheck() } else if !isHedging { startCheck(isShort: true) }
+        if pool.checkingCount == 0 { startCheck() } else if !isShortCheckRunning { startCheck(isShort: true) }
     }
 
     /// Checks an idle connection or a new one, which then belongs to the pool.
     func startCheck(isShort: Bool = false) {
-        if !pool.hasMails, pool.checking == 0 { timeouts.silence.restart() }
+        if !pool.hasMails, pool.checkingCount == 0 { timeouts.silence.restart() }
         let connection = pool.beginCheck() ?? SMTPConnection(server: server, timeouts: timeouts)
         let sender = availability.refusedSender
         availability.lastCheck = .now
-        if isShort { isHedging = true }
+        if isShort { isShortCheckRunning = true }
         Task {
-            let failure = await connection.failure(from: sender, within: isShort ? timeouts.shortCheck : nil)
-            if isShort { isHedging = false }
+            let failure = await connection.checkFailure(from: sender, within: isShort ? timeouts.shortCheck : nil)
+            if isShort { isShortCheckRunning = false }
             // First the state, then the pool: that hands the connection to a mail.
             if failure == nil {
-                availability.noteSuccess()
-                availability.verdicts += 1
+                availability.recordSuccess()
+                availability.conclusiveChecks += 1
             }
             pool.endCheck(connection, isUsable: failure == nil)
-            if let failure, !failure.isAbandoned { judge(failure) }
+            if let failure, !failure.isAbandoned { handleFailedCheck(failure) }
         }
     }
 
     /// Decides what a failed check means.
-    private func judge(_ failure: SMTPUnavailable) {
-        if pool.sending == 0, pool.checking == 0 || availability.failure != nil {
-            fail(failure)
-            availability.verdicts += 1
+    private func handleFailedCheck(_ failure: SMTPUnavailable) {
+        if pool.sendingCount == 0, pool.checkingCount == 0 || availability.failure != nil {
+            markUnavailable(failure)
+            availability.conclusiveChecks += 1
         } else {
             // The server may only limit the number of connections. The other mails and checks will tell.
             pool.stopGrowing()
-            if pool.sending > 0 { availability.verdicts += 1 }
+            if pool.sendingCount > 0 { availability.conclusiveChecks += 1 }
         }
     }
 
     /// Notes that the server is unavailable.
-    func fail(_ failure: SMTPUnavailable) {
+    func markUnavailable(_ failure: SMTPUnavailable) {
         // The waiting mails have not been sent, whatever has become of the one that failed.
-        let general = SMTPUnavailable(failure.description)
-        availability.failure = general
-        pool.reset(because: general)
+        let waitingMailFailure = SMTPUnavailable(failure.description)
+        availability.failure = waitingMailFailure
+        pool.reset(because: waitingMailFailure)
     }
 }

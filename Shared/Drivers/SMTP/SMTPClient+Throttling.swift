@@ -6,36 +6,39 @@ extension SMTPClient {
     private static let cautiousRate = 10.0
 
     /// The server's latest throttling reply; `nil` if the server has not throttled lately.
-    package var throttling: String? { lastThrottle.flatMap { .now - $0.at < SMTPPace.memory ? $0.reply : nil } }
+    package var throttling: String? { lastThrottle.flatMap { .now - $0.at < SMTPPace.activeDuration ? $0.reply : nil } }
 
     /// How long a mail has to wait because it, or the previous mail to its address, was throttled.
     package func pause(for address: MailAddress, priority: MailPriority, wasThrottled: Bool) -> Duration {
-        wasThrottled || throttled.contains(address) ? throttled.pause(for: address, priority) : .zero
+        wasThrottled || throttledRecipients.contains(address)
+            ? throttledRecipients.pause(for: address, priority) : .zero
     }
 
     /// Waits until a mail to a throttled recipient may begin.
     /// - Returns: false if that would take too long.
-    func keepPace(for address: MailAddress, _ priority: MailPriority, allowedWait: Duration) async -> Bool {
+    func waitForPace(for address: MailAddress, _ priority: MailPriority, allowedWait: Duration) async -> Bool {
         let deadline = ContinuousClock.now + allowedWait
-        while case let pause = throttled.pause(for: address, priority), pause > .zero {
+        while case let pause = throttledRecipients.pause(for: address, priority), pause > .zero {
             guard pause <= min(Self.maxPause, deadline - .now), (try? await Task.sleep(for: pause)) != nil else {
                 return false
             }
         }
-        throttled.noteStart(priority)
+        throttledRecipients.recordStart(priority)
         return true
     }
 
     /// Adapts the pace of all mails, and that of throttled recipients, to the result of an attempt.
     func adaptPace(to result: SMTPResult, of address: MailAddress, wasPaced: Bool) {
         if result == .sent {
-            pool.pace.noteAccepted()
-            throttled.noteAccepted(address)
+            pool.pace.recordAccepted()
+            throttledRecipients.recordAccepted(address)
         }
         guard case .throttled(let reply, let affectsAll) = result else { return }
         lastThrottle = (reply, .now)
-        if affectsAll { return pool.pace.noteRefusal() }
-        throttled.noteRefusal(of: address, wasPaced: wasPaced)
-        if !wasPaced, throttled.noteSpread(to: address.domain) { pool.pace.noteRefusal(floor: Self.cautiousRate) }
+        if affectsAll { return pool.pace.recordRefusal() }
+        throttledRecipients.recordRefusal(of: address, wasPaced: wasPaced)
+        if !wasPaced, throttledRecipients.recordDomain(address.domain) {
+            pool.pace.recordRefusal(floor: Self.cautiousRate)
+        }
     }
 }

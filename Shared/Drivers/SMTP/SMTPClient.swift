@@ -4,7 +4,7 @@ import CarameloConnections
 /// mails get their connections by priority, and more slowly while the server throttles: see ``SMTPPace``.
 ///
 /// Each step may take as long as RFC 5321 allows, and a mail 20 minutes at most, as long as the server shows that it is
-/// there: see ``SMTPSilence``.
+/// there: see ``SMTPSilenceDetector``.
 package actor SMTPClient {
     /// The most mails that are sent at a time.
     package nonisolated let connections: Int
@@ -12,10 +12,10 @@ package actor SMTPClient {
     let timeouts: SMTPTimeouts
     var pool: SMTPPool { didSet { scheduleEndOfPause() } }
     var availability = Availability()
-    var throttled = ThrottledRecipients()
+    var throttledRecipients = ThrottledRecipients()
     var lastThrottle: (reply: String, at: ContinuousClock.Instant)?
     /// Whether a short check is in progress.
-    var isHedging = false
+    var isShortCheckRunning = false
     private var isSupervised = false
     private var isEndOfPauseScheduled = false
 
@@ -45,13 +45,13 @@ package actor SMTPClient {
         _ mail: Mail, priority: MailPriority = .normal, wasThrottled: Bool = false, allowedWait: Duration = .zero
     ) async throws(SMTPUnavailable) -> SMTPResult {
         let address = mail.to.address
-        let isPaced = wasThrottled || throttled.contains(address)
-        if isPaced, await !keepPace(for: address, priority, allowedWait: allowedWait) { return .withheld }
+        let isPaced = wasThrottled || throttledRecipients.contains(address)
+        if isPaced, await !waitForPace(for: address, priority, allowedWait: allowedWait) { return .withheld }
         let deadline = ContinuousClock.now + timeouts.queueWait
         while let connection = try await borrow(priority) {
             do throws(SMTPUnavailable) {
-                let result = try await connection.sendOrBlameServer(mail)
-                if result != .interrupted { availability.noteSuccess() }
+                let result = try await connection.sendAndCheckServer(mail)
+                if result != .interrupted { availability.recordSuccess() }
                 adaptPace(to: result, of: address, wasPaced: isPaced)
                 pool.endSending(connection, with: result)
                 return result
@@ -65,11 +65,11 @@ package actor SMTPClient {
                     continue
                 }
                 availability.refusedSender = mail.from.address
-                fail(error)
+                markUnavailable(error)
                 throw error
             }
         }
-        return timeouts.isEnding ? .interrupted : .notSent
+        return timeouts.isShuttingDown ? .interrupted : .notSent
     }
 
     /// Whether the server accepts recipients that should exist; `nil` if that can't be determined. No mail is sent.
@@ -83,16 +83,16 @@ package actor SMTPClient {
     /// Interrupts all mails that are not sent within `time`; their result is ``SMTPResult/interrupted``.
     package nonisolated func endWithin(_ time: Duration) {
         timeouts.endWithin(time)
-        Task { await self.dismiss() }
+        Task { await self.dismissWaitingMails() }
     }
 
-    private func dismiss() { pool.dismiss(with: .success(nil)) }
+    private func dismissWaitingMails() { pool.dismiss(with: .success(nil)) }
 
     /// Waits for a connection.
     /// - Returns: nil if none became free.
     private func borrow(_ priority: MailPriority) async throws(SMTPUnavailable) -> SMTPConnection? {
         // Don't start a mail during shutdown: if it were interrupted, it could be sent twice.
-        if timeouts.isEnding { return nil }
+        if timeouts.isShuttingDown { return nil }
         if timeouts.silence.isSilent {
             checkIfDue()
             throw availability.failure ?? .silent
@@ -104,12 +104,12 @@ package actor SMTPClient {
             Task { await self.supervise() }
         }
         if pool.count == 0 { startCheck() }
-        _ = Task.after(timeouts.turn) { await self.grow() }
+        _ = Task.after(timeouts.growthDelay) { await self.grow() }
         return try await withCheckedContinuation { pool.enqueue($0, priority: priority, since: since) }.get()
     }
 
     private func grow() {
-        for _ in 0..<pool.shortage(after: timeouts.turn) { startCheck() }
+        for _ in 0..<pool.connectionsNeeded(after: timeouts.growthDelay) { startCheck() }
     }
 
     private func scheduleEndOfPause() {
@@ -136,8 +136,8 @@ package actor SMTPClient {
             pool.dismissOvertaken(after: timeouts.overtakenWait)
             grow()
             guard pool.hasMails else { return }
-            if timeouts.silence.length() > timeouts.checkInterval { checkIfDue() }
-            if timeouts.silence.judge() { fail(.silent) }
+            if timeouts.silence.quietTime() > timeouts.checkInterval { checkIfDue() }
+            if timeouts.silence.detectSilence() { markUnavailable(.silent) }
         }
     }
 }

@@ -26,11 +26,11 @@ actor SMTPConnection {
     /// - Parameter sender: if given, the server must also let a mail from this address begin.
     /// - Throws: ``SMTPUnavailable`` when that fails.
     func check(from sender: MailAddress? = nil, within limit: Duration? = nil) throws(SMTPUnavailable) {
-        try again { link throws(SMTPUnavailable) in try link.check(from: sender, within: limit) }
+        try retryingIfClosed { link throws(SMTPUnavailable) in try link.check(from: sender, within: limit) }
     }
 
     /// Why a check fails; `nil` if it passes.
-    func failure(from sender: MailAddress? = nil, within limit: Duration?) -> SMTPUnavailable? {
+    func checkFailure(from sender: MailAddress? = nil, within limit: Duration?) -> SMTPUnavailable? {
         do throws(SMTPUnavailable) {
             try check(from: sender, within: limit)
             return nil
@@ -42,7 +42,7 @@ actor SMTPConnection {
     /// Whether the server accepts the sender or the postmaster of its domain as a recipient. Every domain must have a
     /// postmaster (RFC 5321, section 4.5.1). No mail is sent.
     func acceptsRecipients(from sender: MailAddress) throws(SMTPUnavailable) -> Bool {
-        try again { link throws(SMTPUnavailable) in
+        try retryingIfClosed { link throws(SMTPUnavailable) in
             for case let recipient? in [sender, MailAddress("postmaster@" + sender.domain)] {
                 if try link.accepts(recipient, from: sender, within: timeouts.shortCheck) { return true }
             }
@@ -52,10 +52,10 @@ actor SMTPConnection {
 
     /// Sends a mail. If it gets no answer because the server has gone, that is no failure of the mail.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not about this mail.
-    func sendOrBlameServer(_ mail: Mail) throws(SMTPUnavailable) -> SMTPResult {
+    func sendAndCheckServer(_ mail: Mail) throws(SMTPUnavailable) -> SMTPResult {
         let result = try send(mail)
         guard case .unanswered = result else { return result }
-        guard var failure = failure(within: timeouts.silence.patience() * 2) else { return result }
+        guard var failure = checkFailure(within: timeouts.silence.timeout() * 2) else { return result }
         failure.mayHaveArrived = true
         throw failure
     }
@@ -68,13 +68,13 @@ actor SMTPConnection {
     /// Sends a mail.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not about this mail.
     func send(_ mail: Mail) throws(SMTPUnavailable) -> SMTPResult {
-        if timeouts.isOver { return .interrupted }
+        if timeouts.isPastShutdownDeadline { return .interrupted }
         let recipient = mail.to.address
         if recipient.isBeyondASCII, try !hasUTF8() {
             return .refused(.recipient("the address is not ASCII, and the server does not support SMTPUTF8"))
         }
         let bytes = mail.bytes
-        return try again { link throws(SMTPUnavailable) in
+        return try retryingIfClosed { link throws(SMTPUnavailable) in
             try link.send(bytes, from: mail.from.address, to: recipient)
         }
     }
@@ -87,16 +87,17 @@ actor SMTPConnection {
 
     /// Runs an action, and retries it if the server had closed the connection since its last use. Servers do that when
     /// a connection is idle or has carried their maximum of mails.
-    private func again<Result>(_ action: (SMTPLink) throws(SMTPUnavailable) -> Result) throws(SMTPUnavailable) -> Result
+    private func retryingIfClosed<Result>(_ action: (SMTPLink) throws(SMTPUnavailable) -> Result)
+        throws(SMTPUnavailable) -> Result
     {
         let link = try openLink()
         do throws(SMTPUnavailable) {
             return try action(link)
         } catch {
-            let wasOpen = error.isClosed && link.wasReused
+            let wasStale = error.isClosed && link.wasReused
             // A new one also reads the authorities' file again.
             self.link = nil
-            guard wasOpen else { throw error }
+            guard wasStale else { throw error }
             return try action(try openLink())
         }
     }

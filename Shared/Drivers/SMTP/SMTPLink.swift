@@ -5,7 +5,7 @@ import CarameloCCurl
 /// Not Sendable, so that it stays with its actor and the actor's thread.
 @safe final class SMTPLink {
     private let handle: UnsafeMutableRawPointer
-    private let failureText: UnsafeMutablePointer<CChar>
+    private let errorBuffer: UnsafeMutablePointer<CChar>
     private let transfer: SMTPTransfer
     private let timeouts: SMTPTimeouts
     private let tokenFile: String?
@@ -28,9 +28,9 @@ import CarameloCCurl
             throw SMTPUnavailable("the client library can't be set up")
         }
         unsafe handle = opened
-        unsafe failureText = .allocate(capacity: Int(CURL_ERROR_SIZE))
-        unsafe failureText.initialize(repeating: 0, count: Int(CURL_ERROR_SIZE))
-        try listen()
+        unsafe errorBuffer = .allocate(capacity: Int(CURL_ERROR_SIZE))
+        unsafe errorBuffer.initialize(repeating: 0, count: Int(CURL_ERROR_SIZE))
+        try installCallbacks()
         try set(CURLOPT_URL, server.url)
         // The environment's proxy is meant for the web.
         try set(CURLOPT_PROXY, "")
@@ -40,7 +40,7 @@ import CarameloCCurl
         try set(CURLOPT_MAXCONNECTS, 1)
         // libcurl has one timeout for all replies. It only needs to be longer than ours.
         try set(CURLOPT_SERVER_RESPONSE_TIMEOUT, 3_600)
-        try encrypt(server)
+        try configureTLS(server)
         if let user = server.user { try set(CURLOPT_USERNAME, user) }
         if tokenFile != nil { try set(CURLOPT_LOGIN_OPTIONS, "AUTH=XOAUTH2") }
         if let password = server.password {
@@ -55,7 +55,7 @@ import CarameloCCurl
         // object while it is freed.
         _ = unsafe caramelo_curl_set_number(handle, CURLOPT_NOPROGRESS, 1)
         unsafe curl_easy_cleanup(handle)
-        unsafe failureText.deallocate()
+        unsafe errorBuffer.deallocate()
     }
 
     /// Whether the last transfer went over a connection that was open before it.
@@ -94,9 +94,9 @@ import CarameloCCurl
         let code = perform([], within: limit)
         guard code == CURLE_OK else {
             // This throws for most failures, with a better text.
-            _ = try verdict(code)
+            _ = try classify(code)
             if mayBeRefused { return false }
-            throw SMTPUnavailable(failure(code))
+            throw SMTPUnavailable(describe(code))
         }
         // libcurl treats 553 as a success of a custom command.
         return transfer.dialogue.code.map { $0 < 400 } ?? false
@@ -122,7 +122,7 @@ import CarameloCCurl
         }
         defer { _ = unsafe caramelo_curl_set_list(handle, CURLOPT_MAIL_RCPT, nil) }
         let code = perform(mail)
-        return code == CURLE_OK ? .sent : try verdict(code)
+        return code == CURLE_OK ? .sent : try classify(code)
     }
 
     /// Reads the token before each transfer, because libcurl may log in again at any of them.
@@ -133,9 +133,9 @@ import CarameloCCurl
 
     private func perform(_ mail: [UInt8], within limit: Duration? = nil) -> CURLcode {
         transfer.start(mail, within: limit)
-        unsafe failureText[0] = 0
+        unsafe errorBuffer[0] = 0
         hasConnected = false
-        guard setConnectLimit(timeouts.connection), setReuse(true) else { return CURLE_BAD_FUNCTION_ARGUMENT }
+        guard setConnectTimeout(timeouts.connection), setReuse(true) else { return CURLE_BAD_FUNCTION_ARGUMENT }
         return unsafe curl_easy_perform(handle)
     }
 
@@ -145,7 +145,7 @@ import CarameloCCurl
     /// soon tries a host's next address when one is dead.
     fileprivate func mayContinue() -> Bool {
         if !hasConnected, unsafe caramelo_curl_is_connected(handle) != 0 {
-            hasConnected = setConnectLimit(timeouts.preparation * 2)
+            hasConnected = setConnectTimeout(timeouts.preparation * 2)
         }
         if transfer.mayContinue() { return true }
         // Otherwise libcurl would use the connection for the next mail, though the server is not done with this one.
@@ -157,32 +157,32 @@ import CarameloCCurl
         unsafe caramelo_curl_set_number(handle, CURLOPT_FORBID_REUSE, isOn ? 0 : 1) == CURLE_OK
     }
 
-    private func setConnectLimit(_ limit: Duration) -> Bool {
+    private func setConnectTimeout(_ limit: Duration) -> Bool {
         let milliseconds = limit / .milliseconds(1)
         return unsafe caramelo_curl_set_number(handle, CURLOPT_CONNECTTIMEOUT_MS, Int(milliseconds)) == CURLE_OK
     }
 
-    private func verdict(_ code: CURLcode) throws(SMTPUnavailable) -> SMTPResult {
-        switch transfer.ending {
+    private func classify(_ code: CURLcode) throws(SMTPUnavailable) -> SMTPResult {
+        switch transfer.abortReason {
         case .interrupted: return .interrupted
         case .abandoned:
             var failure = SMTPUnavailable.silent
             failure.isAbandoned = true
             failure.mayHaveArrived = transfer.dialogue.isMailSent
             throw failure
-        case .late: return try transfer.dialogue.verdict(failure: "no answer in time", isTimeout: true)
+        case .timedOut: return try transfer.dialogue.classify(failure: "no answer in time", isTimeout: true)
         case nil:
-            return try transfer.dialogue.verdict(
-                failure: failure(code), isTimeout: code == CURLE_OPERATION_TIMEDOUT)
+            return try transfer.dialogue.classify(
+                failure: describe(code), isTimeout: code == CURLE_OPERATION_TIMEDOUT)
         }
     }
 
-    private func failure(_ code: CURLcode) -> String {
-        let text = unsafe String(cString: failureText)
+    private func describe(_ code: CURLcode) -> String {
+        let text = unsafe String(cString: errorBuffer)
         return text.isEmpty ? unsafe String(cString: curl_easy_strerror(code)) : text
     }
 
-    private func encrypt(_ server: SMTPServer) throws(SMTPUnavailable) {
+    private func configureTLS(_ server: SMTPServer) throws(SMTPUnavailable) {
         let level =
             switch server.encryption {
             case .implicit, .required: caramelo_curl_tls_always
@@ -200,10 +200,10 @@ import CarameloCCurl
         }
     }
 
-    private func listen() throws(SMTPUnavailable) {
+    private func installCallbacks() throws(SMTPUnavailable) {
         let context = unsafe Unmanaged.passUnretained(transfer).toOpaque()
         let codes = unsafe [
-            caramelo_curl_set_error_buffer(handle, failureText),
+            caramelo_curl_set_error_buffer(handle, errorBuffer),
             caramelo_curl_drop_output(handle),
             caramelo_curl_set_reader(
                 handle,
@@ -216,8 +216,8 @@ import CarameloCCurl
                 handle,
                 { _, kind, bytes, count, context in
                     guard let bytes = unsafe bytes, let context = unsafe context else { return 0 }
-                    let said = unsafe UnsafeRawBufferPointer(start: bytes, count: count)
-                    unsafe Unmanaged<SMTPTransfer>.fromOpaque(context).takeUnretainedValue().note(said, kind)
+                    let data = unsafe UnsafeRawBufferPointer(start: bytes, count: count)
+                    unsafe Unmanaged<SMTPTransfer>.fromOpaque(context).takeUnretainedValue().record(data, kind)
                     return 0
                 }, context),
             caramelo_curl_set_clock(

@@ -15,17 +15,17 @@ struct SMTPPace {
 
     /// High, because the rate falls much faster than it rises.
     private static let initialRate = 100.0
-    /// Its interval is shorter than a silence that counts as an outage: see ``SMTPSilence``.
+    /// Its interval is shorter than a silence that counts as an outage: see ``SMTPSilenceDetector``.
     static let minimumRate = 0.5
     private static let decreaseFactor = 0.9
     private static let increase = 0.5
     /// How long mails are paced after a throttling reply.
-    static let memory = Duration.seconds(60)
+    static let activeDuration = Duration.seconds(60)
     /// Refusals that last longer are not caused by a limit per second.
     private static let blockedAfter = Duration.milliseconds(1_500)
 
     /// Whether mails are paced.
-    func isActive(now: Instant = .now) -> Bool { lastRefusal.map { now - $0 < Self.memory } ?? false }
+    func isActive(now: Instant = .now) -> Bool { lastRefusal.map { now - $0 < Self.activeDuration } ?? false }
 
     /// Whether the server keeps refusing, as at a limit per minute. Each refusal then halves the rate.
     var isBlocked: Bool {
@@ -41,15 +41,15 @@ struct SMTPPace {
         return end > now ? end : nil
     }
 
-    mutating func noteStart(now: Instant = .now) { lastStart = now }
+    mutating func recordStart(now: Instant = .now) { lastStart = now }
 
-    mutating func noteAccepted() {
+    mutating func recordAccepted() {
         rate += Self.increase
         refusedSince = nil
     }
 
     /// - Parameter floor: this refusal does not lower the rate below so many mails a second.
-    mutating func noteRefusal(floor: Double = minimumRate, now: Instant = .now) {
+    mutating func recordRefusal(floor: Double = minimumRate, now: Instant = .now) {
         if !isActive(now: now) { self = Self() }
         lastStart = lastStart ?? now
         lastRefusal = now

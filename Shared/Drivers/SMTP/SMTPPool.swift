@@ -2,12 +2,12 @@
 ///
 /// A new connection is checked before it gets a mail. So no mail depends on whether the server takes one more.
 struct SMTPPool {
-    typealias Turn = CheckedContinuation<Result<SMTPConnection?, SMTPUnavailable>, Never>
+    typealias Continuation = CheckedContinuation<Result<SMTPConnection?, SMTPUnavailable>, Never>
 
     struct WaitingMail {
         let priority: MailPriority
         let since: ContinuousClock.Instant
-        let turn: Turn
+        let continuation: Continuation
     }
 
     /// The most mails that are sent at a time.
@@ -16,9 +16,9 @@ struct SMTPPool {
     /// By priority, and then oldest first.
     private(set) var waiting: [WaitingMail] = []
     /// How many connections carry a mail.
-    private(set) var sending = 0
+    private(set) var sendingCount = 0
     /// How many are being opened or checked.
-    private(set) var checking = 0
+    private(set) var checkingCount = 0
     /// A lower number of connections, after the server has refused one.
     private var limit: (count: Int, until: ContinuousClock.Instant)?
     /// The pace of all mails.
@@ -27,19 +27,19 @@ struct SMTPPool {
     private(set) var pauseEnd: ContinuousClock.Instant?
 
     /// How long the number stays lower.
-    private static let rest = Duration.seconds(60)
+    private static let limitDuration = Duration.seconds(60)
 
     init(size: Int) { self.size = size }
 
     /// Whether mails are being sent, or wait for a connection.
-    var hasMails: Bool { sending > 0 || !waiting.isEmpty }
+    var hasMails: Bool { sendingCount > 0 || !waiting.isEmpty }
     /// The number of connections.
-    var count: Int { idle.count + sending + checking }
+    var count: Int { idle.count + sendingCount + checkingCount }
 
     /// Queues a mail behind those of the same or a higher priority.
-    mutating func enqueue(_ turn: Turn, priority: MailPriority, since: ContinuousClock.Instant) {
+    mutating func enqueue(_ continuation: Continuation, priority: MailPriority, since: ContinuousClock.Instant) {
         let index = waiting.firstIndex { $0.priority < priority } ?? waiting.endIndex
-        waiting.insert(WaitingMail(priority: priority, since: since, turn: turn), at: index)
+        waiting.insert(WaitingMail(priority: priority, since: since, continuation: continuation), at: index)
         dispatch()
     }
 
@@ -59,35 +59,35 @@ struct SMTPPool {
     private mutating func dismiss(
         with result: Result<SMTPConnection?, SMTPUnavailable>, if isDue: (WaitingMail) -> Bool
     ) {
-        for mail in waiting where isDue(mail) { mail.turn.resume(returning: result) }
+        for mail in waiting where isDue(mail) { mail.continuation.resume(returning: result) }
         waiting.removeAll(where: isDue)
     }
 
     /// How many connections to open for the mails that have waited for at least so long.
-    func shortage(after time: Duration) -> Int {
+    func connectionsNeeded(after time: Duration) -> Int {
         let now = ContinuousClock.now
-        let most = limit.flatMap { now < $0.until ? $0.count : nil } ?? size
+        let maxCount = limit.flatMap { now < $0.until ? $0.count : nil } ?? size
         var wanted = waiting.count { now - $0.since >= time }
         // Paced mails begin one by one.
         if pace.isActive(now: now) { wanted = min(wanted, pauseEnd == nil ? 1 : 0) }
-        return max(0, min(wanted - checking, most - count))
+        return max(0, min(wanted - checkingCount, maxCount - count))
     }
 
     /// Counts a check.
     /// - Returns: an idle connection for it, if there is one.
     mutating func beginCheck() -> SMTPConnection? {
-        checking += 1
+        checkingCount += 1
         return idle.popLast()
     }
 
     mutating func endCheck(_ connection: SMTPConnection, isUsable: Bool) {
-        checking -= 1
-        takeBack(connection, isUsable: isUsable)
+        checkingCount -= 1
+        release(connection, isUsable: isUsable)
     }
 
     mutating func endSending(_ connection: SMTPConnection, isUsable: Bool) {
-        sending -= 1
-        takeBack(connection, isUsable: isUsable)
+        sendingCount -= 1
+        release(connection, isUsable: isUsable)
     }
 
     /// Ends a mail that has a result. A server that throttles may count open connections, so a spare one is closed.
@@ -97,7 +97,7 @@ struct SMTPPool {
     }
 
     /// Opens no further connection for a while.
-    mutating func stopGrowing() { limit = (max(1, count), .now + Self.rest) }
+    mutating func stopGrowing() { limit = (max(1, count), .now + Self.limitDuration) }
 
     /// Starts anew, when the server is unavailable: the waiting mails fail, and the idle connections are closed.
     mutating func reset(because failure: SMTPUnavailable) {
@@ -107,9 +107,9 @@ struct SMTPPool {
         limit = nil
     }
 
-    private mutating func takeBack(_ connection: SMTPConnection, isUsable: Bool) {
+    private mutating func release(_ connection: SMTPConnection, isUsable: Bool) {
         // One more than `size` may stay: it is checked while all others wait for slow answers.
-        if isUsable, idle.count + sending <= size {
+        if isUsable, idle.count + sendingCount <= size {
             idle.append(connection)
         } else {
             connection.closeLater()
@@ -121,10 +121,12 @@ struct SMTPPool {
     mutating func dispatch() {
         while true {
             pauseEnd = waiting.isEmpty ? nil : pace.pauseEnd()
-            guard !waiting.isEmpty, pauseEnd == nil, sending < size, let connection = idle.popLast() else { return }
-            pace.noteStart()
-            sending += 1
-            waiting.removeFirst().turn.resume(returning: .success(connection))
+            guard !waiting.isEmpty, pauseEnd == nil, sendingCount < size, let connection = idle.popLast() else {
+                return
+            }
+            pace.recordStart()
+            sendingCount += 1
+            waiting.removeFirst().continuation.resume(returning: .success(connection))
         }
     }
 }

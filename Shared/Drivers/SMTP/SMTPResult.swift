@@ -35,7 +35,7 @@ package struct SMTPUnavailable: Error, Sendable, CustomStringConvertible {
     package let description: String
     /// Whether the server closed the connection; false if it was silent or refused something.
     let isClosed: Bool
-    /// Whether we gave up because of an ``SMTPSilence``.
+    /// Whether we gave up because of an ``SMTPSilenceDetector``.
     var isAbandoned = false
     /// Whether the whole mail had been sent, so that the server may have taken it.
     package internal(set) var mayHaveArrived = false
@@ -51,40 +51,40 @@ package struct SMTPUnavailable: Error, Sendable, CustomStringConvertible {
 extension SMTPDialogue {
     /// Codes that ask for a login or refuse it, as a reply to any command (RFC 4954, section 6).
     private static let loginCodes = [530, 534, 535, 538]
-    private static let closing = 421
+    private static let closingCode = 421
 
     /// Classifies a mail's failure by the server's replies.
     /// - Parameters:
     ///   - failure: libcurl's text for it.
     ///   - isTimeout: whether it is a timeout.
     /// - Throws: ``SMTPUnavailable`` for a failure that is not about the mail.
-    func verdict(failure: String, isTimeout: Bool) throws(SMTPUnavailable) -> SMTPResult {
+    func classify(failure: String, isTimeout: Bool) throws(SMTPUnavailable) -> SMTPResult {
         guard let code else {
             if isMailSent { return .unanswered(failure) }
-            throw SMTPUnavailable("\(failure) (\(doing))", isClosed: !isTimeout)
+            throw SMTPUnavailable("\(failure) (\(stageDescription))", isClosed: !isTimeout)
         }
-        let isOfMail = stage == .recipient || stage == .content
+        let isMailSpecific = stage == .recipient || stage == .content
         switch code / 100 {
-        case 4 where (isOfMail || stage == .sender) && Throttling.isRequested(code: code, text: text):
-            return .throttled(text, affectsAll: !isOfMail)
+        case 4 where (isMailSpecific || stage == .sender) && Throttling.isRequested(code: code, text: text):
+            return .throttled(text, affectsAll: !isMailSpecific)
         // Some servers close the connection because of one address, mailbox or policy (RFC 3463).
-        case 4 where isOfMail && [1, 2, 7].contains(RefusedSubject.status(text)?.subject): return .putOff(text)
+        case 4 where isMailSpecific && [1, 2, 7].contains(RefusalCause.status(text)?.subject): return .putOff(text)
         // Every other mail would get these replies, too.
-        case 4...5 where code == Self.closing || Self.loginCodes.contains(code) || !isOfMail:
-            throw SMTPUnavailable("\(text) (\(doing))", isClosed: code == Self.closing)
+        case 4...5 where code == Self.closingCode || Self.loginCodes.contains(code) || !isMailSpecific:
+            throw SMTPUnavailable("\(text) (\(stageDescription))", isClosed: code == Self.closingCode)
         case 4: return .putOff(text)
         case 5:
-            return switch RefusedSubject(code: code, text: text, atRecipient: stage == .recipient) {
+            return switch RefusalCause(code: code, text: text, atRecipient: stage == .recipient) {
             case .recipient: .refused(.recipient(text))
             case .content: .refused(.content(text))
-            case .passing: .putOff(text)
+            case .transient: .putOff(text)
             }
         case 2 where stage == .content: return .sent
-        default: throw SMTPUnavailable("\(failure) (\(doing))", isClosed: !isTimeout)
+        default: throw SMTPUnavailable("\(failure) (\(stageDescription))", isClosed: !isTimeout)
         }
     }
 
-    private var doing: String {
+    private var stageDescription: String {
         switch stage {
         case .greeting: "connecting"
         case .login: "at STARTTLS or login"

@@ -93,9 +93,9 @@ package struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
     package static func isClientName(_ text: String) -> Bool {
         let isAddress = text.hasPrefix("[") && text.hasSuffix("]")
         let name = isAddress ? text.dropFirst().dropLast() : text[...]
-        let marks = isAddress ? ".:" : ".-"
+        let punctuation = isAddress ? ".:" : ".-"
         return !name.isEmpty && name.utf8.count <= 253
-            && name.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || marks.contains($0)) }
+            && name.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || punctuation.contains($0)) }
     }
 
     /// Reads `?starttls=…`.

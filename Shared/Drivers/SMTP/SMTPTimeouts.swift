@@ -8,15 +8,15 @@ final class SMTPTimeouts: Sendable {
     /// For the greeting, and the replies to EHLO, STARTTLS, a login, MAIL and RCPT.
     let reply: Duration
     /// For the reply to DATA.
-    let start: Duration
+    let dataInitiation: Duration
     /// For each part of the mail.
-    let part: Duration
+    let dataBlock: Duration
     /// For the reply to the whole mail.
-    let end: Duration
+    let dataTermination: Duration
     /// For all steps before that reply together. RabbitMQ requeues a message that is held for 30 minutes.
     let preparation: Duration
     /// How long a mail waits for a busy connection before it gets a new one.
-    let turn: Duration
+    let growthDelay: Duration
     /// How long a mail waits for a connection at most.
     let queueWait: Duration
     /// The same while all mails are paced. A longer wait would look like a stalled consumer.
@@ -28,9 +28,9 @@ final class SMTPTimeouts: Sendable {
     /// For a check that must not wait for a dead connection.
     let shortCheck: Duration
     /// Ends the waits sooner where the server says nothing at all.
-    let silence: SMTPSilence
+    let silence: SMTPSilenceDetector
 
-    private let deadline = Locked<ContinuousClock.Instant?>(nil)
+    private let shutdownDeadline = Locked<ContinuousClock.Instant?>(nil)
 
     /// - Parameters:
     ///   - second: the length of a second; shorter in tests.
@@ -38,29 +38,29 @@ final class SMTPTimeouts: Sendable {
     ///   - patience: how long a server that has been quick may say nothing at all.
     ///   - queueWait: see the property of that name.
     init(
-        second: Duration = .seconds(1), end: Duration? = nil, patience: Duration = .seconds(5),
+        second: Duration = .seconds(1), dataTermination: Duration? = nil, silenceTimeout: Duration = .seconds(5),
         queueWait: Duration = .seconds(60)
     ) {
         connection = second * 30
         reply = second * 300
-        start = second * 120
-        part = second * 180
-        self.end = end ?? second * 600
+        dataInitiation = second * 120
+        dataBlock = second * 180
+        self.dataTermination = dataTermination ?? second * 600
         preparation = second * 600
-        turn = second / 100
+        growthDelay = second / 100
         self.queueWait = queueWait
         pacedWait = queueWait / 6
         overtakenWait = second * 4
-        checkInterval = patience * 0.3
-        shortCheck = patience * 2
-        silence = SMTPSilence(least: patience)
+        checkInterval = silenceTimeout * 0.3
+        shortCheck = silenceTimeout * 2
+        silence = SMTPSilenceDetector(minTimeout: silenceTimeout)
     }
 
     /// Sets the time after which everything is interrupted.
-    func endWithin(_ time: Duration) { deadline.withLock { $0 = min($0 ?? .now + time, .now + time) } }
+    func endWithin(_ time: Duration) { shutdownDeadline.withLock { $0 = min($0 ?? .now + time, .now + time) } }
 
     /// Whether that time is over.
-    var isOver: Bool { deadline.withLock { $0.map { $0 <= .now } ?? false } }
+    var isPastShutdownDeadline: Bool { shutdownDeadline.withLock { $0.map { $0 <= .now } ?? false } }
     /// Whether such a time is set.
-    var isEnding: Bool { deadline.withLock { $0 != nil } }
+    var isShuttingDown: Bool { shutdownDeadline.withLock { $0 != nil } }
 }

@@ -3,9 +3,9 @@ import CarameloCCurl
 /// The state of a mail in transit, for libcurl's callbacks: the unsent rest, the dialogue and the timeouts.
 final class SMTPTransfer {
     /// Why we ended it, and not libcurl.
-    enum Ending {
+    enum AbortReason {
         /// The server was too slow.
-        case late
+        case timedOut
         /// The service ends.
         case interrupted
         /// The server has been silent on all connections.
@@ -13,11 +13,11 @@ final class SMTPTransfer {
     }
 
     private(set) var dialogue = SMTPDialogue()
-    private(set) var ending: Ending?
-    private var rest: ArraySlice<UInt8> = []
-    private var begin = ContinuousClock.now
+    private(set) var abortReason: AbortReason?
+    private var unsent: ArraySlice<UInt8> = []
+    private var startedAt = ContinuousClock.now
     /// When something was last sent or received.
-    private var latest = ContinuousClock.now
+    private var lastActivity = ContinuousClock.now
     private var isMail = false
     private var deadline: ContinuousClock.Instant?
     private let timeouts: SMTPTimeouts
@@ -28,61 +28,61 @@ final class SMTPTransfer {
     ///   - mail: empty for a check.
     ///   - limit: the time for all of it, if that is less than its steps have.
     func start(_ mail: [UInt8], within limit: Duration? = nil) {
-        rest = mail[...]
+        unsent = mail[...]
         isMail = !mail.isEmpty
         deadline = limit.map { .now + $0 }
         dialogue.start()
-        ending = nil
-        begin = .now
-        latest = begin
+        abortReason = nil
+        startedAt = .now
+        lastActivity = startedAt
     }
 
     /// Copies the next part of the mail.
     func read(into space: UnsafeMutableRawBufferPointer) -> Int {
-        let part = rest.prefix(space.count)
+        let part = unsent.prefix(space.count)
         unsafe space.copyBytes(from: part)
-        rest = rest.dropFirst(part.count)
+        unsent = unsent.dropFirst(part.count)
         return part.count
     }
 
     /// Notes what was sent or received.
-    func note(_ said: UnsafeRawBufferPointer, _ kind: curl_infotype) {
+    func record(_ data: UnsafeRawBufferPointer, _ kind: curl_infotype) {
         switch kind {
-        case CURLINFO_HEADER_OUT: dialogue.sent(unsafe String(decoding: said, as: UTF8.self))
+        case CURLINFO_HEADER_OUT: dialogue.sent(unsafe String(decoding: data, as: UTF8.self))
         case CURLINFO_HEADER_IN:
-            dialogue.received(unsafe String(decoding: said, as: UTF8.self))
-            timeouts.silence.hear()
-        case CURLINFO_DATA_OUT: dialogue.sentContent(isAll: rest.isEmpty)
+            dialogue.received(unsafe String(decoding: data, as: UTF8.self))
+            timeouts.silence.recordReply()
+        case CURLINFO_DATA_OUT: dialogue.sentContent(isAll: unsent.isEmpty)
         default: return
         }
-        latest = .now
+        lastActivity = .now
     }
 
     /// Whether there is time left; libcurl asks about once a second.
     func mayContinue() -> Bool {
         let now = ContinuousClock.now
-        if timeouts.isOver {
-            ending = .interrupted
+        if timeouts.isPastShutdownDeadline {
+            abortReason = .interrupted
         } else if isAbandoned {
-            ending = .abandoned
+            abortReason = .abandoned
         } else if let deadline, now > deadline {
-            ending = .late
-        } else if now - latest > limit || !dialogue.isMailSent && now - begin > timeouts.preparation {
-            ending = .late
+            abortReason = .timedOut
+        } else if now - lastActivity > stepTimeout || !dialogue.isMailSent && now - startedAt > timeouts.preparation {
+            abortReason = .timedOut
         }
-        return ending == nil
+        return abortReason == nil
     }
 
     /// A mail that the server may have waits through a silence, because its answer would spare a second copy.
     private var isAbandoned: Bool {
-        if isMail, !dialogue.isMailSent { return timeouts.silence.hasFallen(since: begin) }
-        return timeouts.silence.isDead(since: latest)
+        if isMail, !dialogue.isMailSent { return timeouts.silence.wasSilent(since: startedAt) }
+        return timeouts.silence.isDead(since: lastActivity)
     }
 
-    private var limit: Duration {
+    private var stepTimeout: Duration {
         if dialogue.stage != .content { return timeouts.reply }
-        if dialogue.isMailSent { return timeouts.end }
-        return dialogue.hasContentBegun ? timeouts.part : timeouts.start
+        if dialogue.isMailSent { return timeouts.dataTermination }
+        return dialogue.hasContentBegun ? timeouts.dataBlock : timeouts.dataInitiation
     }
 }
 
@@ -108,14 +108,14 @@ struct SMTPDialogue {
     private(set) var hasUTF8: Bool?
     private var isReplyComplete = true
     /// Whether QUIT was sent: the reply to that must not hide the failure before it.
-    private var isOver = false
+    private var isQuitSent = false
 
-    private static let textLimit = 400
+    private static let maxTextLength = 400
 
     /// Begins with the next mail, maybe on the same connection.
     mutating func start() {
         stage = .greeting
-        isOver = false
+        isQuitSent = false
         hasContentBegun = false
         isMailSent = false
         resetReply()
@@ -132,7 +132,7 @@ struct SMTPDialogue {
         case "RCPT": stage = .recipient
         case "DATA": stage = .content
         case "QUIT":
-            isOver = true
+            isQuitSent = true
             return
         default: break
         }
@@ -149,12 +149,12 @@ struct SMTPDialogue {
 
     /// Notes a line of a reply.
     mutating func received(_ line: String) {
-        guard !isOver else { return }
+        guard !isQuitSent else { return }
         let line = line.onOneLine
         if isReplyComplete { text = "" }
         isReplyComplete = line.dropFirst(3).first != "-"
         code = Int(line.prefix(3))
-        if text.count < Self.textLimit { text += (text.isEmpty ? "" : " ") + line.prefix(Self.textLimit) }
+        if text.count < Self.maxTextLength { text += (text.isEmpty ? "" : " ") + line.prefix(Self.maxTextLength) }
         if stage == .greeting, hasUTF8 == false, line.dropFirst(4).uppercased() == "SMTPUTF8" { hasUTF8 = true }
     }
 

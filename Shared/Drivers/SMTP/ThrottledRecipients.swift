@@ -24,14 +24,14 @@ struct ThrottledRecipients {
     private var domains: [String] = []
 
     private static let maxPause = Duration.seconds(60)
-    private static let memory = Duration.seconds(300)
+    private static let refusalLifetime = Duration.seconds(300)
     private static let capacity = 10_000
     /// So many domains may have their own limits at the same time.
     private static let maxLimitedDomains = 3
 
     /// Whether the latest mail to this address was throttled.
     func contains(_ address: MailAddress, now: Instant = .now) -> Bool {
-        refusals[Self.key(address)].map { now - $0.last < Self.memory } ?? false
+        refusals[Self.key(address)].map { now - $0.last < Self.refusalLifetime } ?? false
     }
 
     /// How long a mail to a throttled recipient has to wait.
@@ -43,19 +43,19 @@ struct ThrottledRecipients {
         return ends.compactMap(\.self).reduce(now, max) - now
     }
 
-    mutating func noteStart(_ priority: MailPriority, now: Instant = .now) {
-        pace.noteStart(now: now)
+    mutating func recordStart(_ priority: MailPriority, now: Instant = .now) {
+        pace.recordStart(now: now)
         lastPriority = priority
     }
 
-    mutating func noteAccepted(_ address: MailAddress) {
-        pace.noteAccepted()
+    mutating func recordAccepted(_ address: MailAddress) {
+        pace.recordAccepted()
         refusals[Self.key(address)] = nil
     }
 
     /// - Parameter wasPaced: whether the attempt had to keep the pace. Other attempts say nothing about the rate.
-    mutating func noteRefusal(of address: MailAddress, wasPaced: Bool, now: Instant = .now) {
-        if wasPaced { pace.noteRefusal(now: now) }
+    mutating func recordRefusal(of address: MailAddress, wasPaced: Bool, now: Instant = .now) {
+        if wasPaced { pace.recordRefusal(now: now) }
         if refusals.count >= Self.capacity { refusals.removeAll() }
         let key = Self.key(address)
         if !contains(address, now: now) { refusals[key] = Refusals(first: now, last: now) }
@@ -65,7 +65,7 @@ struct ThrottledRecipients {
 
     /// Records the domain of a recipient that is refused for the first time.
     /// - Returns: whether the refusals have spread to yet another domain, which suggests a limit for the account.
-    mutating func noteSpread(to domain: String) -> Bool {
+    mutating func recordDomain(_ domain: String) -> Bool {
         let domain = domain.lowercased()
         if domains.contains(domain) { return false }
         defer { domains = (domains + [domain]).suffix(Self.maxLimitedDomains) }

@@ -2,7 +2,7 @@ import CarameloContract
 
 /// Converts cells into texts.
 struct CellValues {
-    let texts: SharedTextsPart
+    let texts: SharedStringsPart
     /// By the number of the cell style.
     let formats: [Workbook.Format]
     let countsFrom1904: Bool

@@ -2,7 +2,7 @@ import CarameloCWorkbook
 
 /// The merged cells of a worksheet. They are listed after its rows, so they take a pass of their own.
 final class MergesPart: XMLPart {
-    private static let limit = 1 << 20
+    private static let maxRanges = 1 << 20
 
     /// The last row of each range of several rows, by its first cell.
     private(set) var lastRows: [CellReference: Int] = [:]
@@ -25,7 +25,7 @@ final class MergesPart: XMLPart {
         guard name == "mergeCell", let range = attributes["ref"] else { return }
         let corners = range.split(separator: ":").compactMap(CellReference.init)
         guard corners.count == 2, corners[1].row > corners[0].row else { return }
-        if lastRows.count >= Self.limit { throw WorkbookError("it has too many merged cells") }
+        if lastRows.count >= Self.maxRanges { throw WorkbookError("it has too many merged cells") }
         lastRows[corners[0]] = corners[1].row
     }
 }

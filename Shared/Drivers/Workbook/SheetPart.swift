@@ -8,7 +8,7 @@ final class SheetPart: XMLPart {
     /// The last row of each merged range, by its first cell.
     private let merges: [CellReference: Int]
     /// The merged ranges that have begun, by column.
-    private var open: [Int: (text: String, format: Workbook.Format, lastRow: Int)] = [:]
+    private var openMerges: [Int: (text: String, format: Workbook.Format, lastRow: Int)] = [:]
     private var rows: [Workbook.Row] = []
     private var row = 0
     private var cells: [String] = []
@@ -78,14 +78,16 @@ final class SheetPart: XMLPart {
         var format = values.format(stored, type: type, style: style)
         if hasStruckRun { format.isStruck = true }
         set(column, text, format)
-        if let lastRow = merges[CellReference(column: column, row: row)] { open[column] = (text, format, lastRow) }
+        if let lastRow = merges[CellReference(column: column, row: row)] {
+            openMerges[column] = (text, format, lastRow)
+        }
     }
 
     private func endRow() {
         guard cells.contains(where: { !$0.isEmpty }) else { return }
-        for (column, range) in open {
+        for (column, range) in openMerges {
             guard row <= range.lastRow else {
-                open[column] = nil
+                openMerges[column] = nil
                 continue
             }
             var format = range.format

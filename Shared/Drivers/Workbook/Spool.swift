@@ -14,8 +14,8 @@ final class Spool {
     private var file: Int32 = -1
     private var written = 0
     /// The part of the file that was read last, and its offset.
-    private var part: [UInt8] = []
-    private var partStart = 0
+    private var cache: [UInt8] = []
+    private var cacheStart = 0
 
     var count: Int { head.count + written + tail.count }
 
@@ -38,20 +38,20 @@ final class Spool {
         }
         if !tail.isEmpty { try flush() }
         let start = range.lowerBound - head.count
-        if start < partStart || start + range.count > partStart + part.count {
+        if start < cacheStart || start + range.count > cacheStart + cache.count {
             try load(at: start, count: max(range.count, Self.pieceSize))
         }
-        let offset = start - partStart
-        return part[offset..<min(part.count, offset + range.count)]
+        let offset = start - cacheStart
+        return cache[offset..<min(cache.count, offset + range.count)]
     }
 
     private func load(at start: Int, count: Int) throws(WorkbookError) {
         var found = 0
-        part = unsafe [UInt8](unsafeUninitializedCapacity: count) { buffer, initialized in
+        cache = unsafe [UInt8](unsafeUninitializedCapacity: count) { buffer, initialized in
             found = unsafe pread(file, buffer.baseAddress, buffer.count, start)
             initialized = max(0, found)
         }
-        partStart = start
+        cacheStart = start
         if found < 0 { throw Self.failure() }
     }
 

@@ -1,7 +1,7 @@
 /// `styles.xml`: what each cell style says about its cells.
 final class StylesPart: XMLPart {
     private(set) var formats: [Workbook.Format] = []
-    private var own: [Int: Workbook.Format] = [:]
+    private var customFormats: [Int: Workbook.Format] = [:]
     private var struckFonts: [Bool] = []
     private var isInFonts = false
     private var isInStyles = false
@@ -10,7 +10,7 @@ final class StylesPart: XMLPart {
         switch name {
         case "numFmt":
             guard let id = attributes["numFmtId"].flatMap({ Int($0) }) else { return }
-            own[id] = Workbook.Format(code: attributes["formatCode"] ?? "")
+            customFormats[id] = Workbook.Format(code: attributes["formatCode"] ?? "")
         case "fonts": isInFonts = true
         case "font" where isInFonts: struckFonts.append(false)
         case "strike" where isInFonts && !struckFonts.isEmpty: struckFonts[struckFonts.count - 1] = attributes.isOn
@@ -18,7 +18,7 @@ final class StylesPart: XMLPart {
         case "xf" where isInStyles:
             let id = attributes["numFmtId"].flatMap { Int($0) } ?? 0
             let font = attributes["fontId"].flatMap { Int($0) } ?? 0
-            var format = own[id] ?? Workbook.Format(builtIn: id)
+            var format = customFormats[id] ?? Workbook.Format(builtIn: id)
             format.isStruck = struckFonts.indices.contains(font) && struckFonts[font]
             formats.append(format)
         default: break

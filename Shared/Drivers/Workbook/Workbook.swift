@@ -49,7 +49,7 @@ package final class Workbook {
 
         let styles = try StylesPart(links.first(ofType: "/styles") ?? "xl/styles.xml")
         try styles.read(from: archive)
-        let texts = try SharedTextsPart(links.first(ofType: "/sharedStrings") ?? "xl/sharedStrings.xml")
+        let texts = try SharedStringsPart(links.first(ofType: "/sharedStrings") ?? "xl/sharedStrings.xml")
         try texts.read(from: archive, upTo: .max)
         values = CellValues(texts: texts, formats: styles.formats, countsFrom1904: contents.countsFrom1904)
 

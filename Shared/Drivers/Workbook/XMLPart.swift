@@ -7,7 +7,7 @@ import Glibc
 /// Expat's memory is limited (`shim.h`).
 @safe class XMLPart {
     /// Longer texts are truncated. No field of a booking is that long.
-    private static let textLimit = 64 * 1024
+    private static let maxTextSize = 64 * 1024
 
     private let parser: XML_Parser
     private let name: String
@@ -97,7 +97,7 @@ import Glibc
     }
 
     private func add(_ bytes: UnsafeRawBufferPointer) {
-        if isInText, text.count + bytes.count <= Self.textLimit { unsafe text.append(contentsOf: bytes) }
+        if isInText, text.count + bytes.count <= Self.maxTextSize { unsafe text.append(contentsOf: bytes) }
     }
 
     /// Makes ``read(_:)`` throw: an error can't pass through Expat.

@@ -4,8 +4,8 @@ import CarameloCWorkbook
 @safe final class ZipArchive {
     /// Guards against ZIP bombs: files above this size may have a compression ratio of at most 100. A spreadsheet's XML
     /// has about 10, a bomb about 1,000.
-    private static let suspicious = 16 << 20
-    private static let largest = 4 << 30
+    private static let ratioCheckThreshold = 16 << 20
+    private static let maxUnpackedSize = 4 << 30
     private static let pieceSize = 64 * 1024
 
     private let archive: unzFile
@@ -54,7 +54,7 @@ import CarameloCWorkbook
         let isDamaged = unsafe count < 0 || count == 0 && unzCloseCurrentFile(archive) == UNZ_CRCERROR
         if isDamaged { throw .damaged(name) }
         unpacked += piece.count
-        if unpacked > Self.suspicious && unpacked / 100 > packed || unpacked > Self.largest {
+        if unpacked > Self.ratioCheckThreshold && unpacked / 100 > packed || unpacked > Self.maxUnpackedSize {
             throw WorkbookError(
                 "its part \(name) expands to more than 100 times its compressed size, or to more than 4 GiB")
         }

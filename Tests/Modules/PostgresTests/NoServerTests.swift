@@ -40,12 +40,12 @@ struct NoServerTests {
             "08006", "28P01", "3D000", "42501", "53300", "55P03", "57P01", "57P03", "57P05", "58030", "25006", "25P03",
             "25P04",
         ])
-    func away(_ state: String) {
+    func unavailable(_ state: String) {
         #expect(PostgresError(.server(sqlState: state), "").isUnavailable)
     }
 
     @Test("SQLSTATEs of a wrong statement", arguments: ["22P02", "23505", "42601", "40001", "25P02", "55000", "P0001"])
-    func notAway(_ state: String) {
+    func notUnavailable(_ state: String) {
         #expect(!PostgresError(.server(sqlState: state), "").isUnavailable)
     }
 }

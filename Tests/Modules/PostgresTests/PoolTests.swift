@@ -9,11 +9,11 @@ import Testing
 struct PoolTests {
     /// What the borrowers saw.
     private final class Record: Sendable {
-        let state = Mutex((now: 0, most: 0, seen: Set<ObjectIdentifier>(), order: [Int]()))
+        let state = Mutex((now: 0, peak: 0, seen: Set<ObjectIdentifier>(), order: [Int]()))
     }
 
-    private func pool(size: Int, waitLimit: Duration = .hang) -> PostgresPool {
-        PostgresPool(url: serverURL ?? "postgres://", applicationName: "tests", size: size, waitLimit: waitLimit)
+    private func pool(size: Int, waitTimeout: Duration = .hang) -> PostgresPool {
+        PostgresPool(url: serverURL ?? "postgres://", applicationName: "tests", size: size, waitTimeout: waitTimeout)
     }
 
     @Test("No more connections than its size, and the same ones again")
@@ -26,10 +26,10 @@ struct PoolTests {
                     try await pool.with { connection in
                         lent.state.withLock {
                             $0.now += 1
-                            $0.most = max($0.most, $0.now)
+                            $0.peak = max($0.peak, $0.now)
                             $0.seen.insert(ObjectIdentifier(connection))
                         }
-                        try await eventually("three borrowers") { lent.state.withLock(\.most) >= 3 }
+                        try await eventually("three borrowers") { lent.state.withLock(\.peak) >= 3 }
                         try await Task.sleep(for: .milliseconds(2))
                         lent.state.withLock { $0.now -= 1 }
                     }
@@ -37,7 +37,7 @@ struct PoolTests {
             }
             try await group.waitForAll()
         }
-        #expect(lent.state.withLock(\.most) == 3)
+        #expect(lent.state.withLock(\.peak) == 3)
         #expect(lent.state.withLock(\.seen.count) == 3)
     }
 
@@ -108,8 +108,8 @@ struct PoolTests {
     }
 
     @Test("The wait for a connection ends")
-    func waitLimit() async throws {
-        let pool = pool(size: 1, waitLimit: .milliseconds(100))
+    func waitTimeout() async throws {
+        let pool = pool(size: 1, waitTimeout: .milliseconds(100))
         try await pool.with { _ in
             let error = await #expect(throws: PostgresError.self) { try await pool.with { _ in } }
             #expect(error?.code == .timedOut)
@@ -123,7 +123,7 @@ struct PoolTests {
         let (admin, role) = (connect(), "limited_\(UInt32.random(in: 0...UInt32.max))")
         try await admin.execute(script: "CREATE ROLE \(role) LOGIN CONNECTION LIMIT 2")
         let url = try #require(serverURL).replacing("postgres@", with: role + "@")
-        let pool = PostgresPool(url: url, applicationName: "tests", size: 6, waitLimit: .hang)
+        let pool = PostgresPool(url: url, applicationName: "tests", size: 6, waitTimeout: .hang)
         try await pool.with { _ in }
         try await withThrowingTaskGroup { group in
             for _ in 0..<30 {

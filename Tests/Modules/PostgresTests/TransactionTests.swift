@@ -162,7 +162,7 @@ struct TransactionTests {
                 try db.execute(script: "DO $$ BEGIN RAISE SQLSTATE '40001'; END $$")
             }
         }
-        #expect(error?.isRepeatable == true)
+        #expect(error?.isRetryable == true)
         #expect(attempts.value == 20)
     }
 

@@ -10,7 +10,7 @@ struct URLTests {
             "postgres://a@one:5432,two:5433/b?target_session_attrs=read-write", "postgres://a@one,two/b",
             "postgres:///b?host=/run/postgresql", "postgres://[::1]:5432/b", "postgres://",
         ])
-    func right(_ url: String) {
+    func valid(_ url: String) {
         #expect(PostgresConnection.problem(inURL: url) == nil)
     }
 
@@ -28,7 +28,7 @@ struct URLTests {
             ("postgres://a:hidden@db:x/b", "a port must be a number from 1 to 65535"),
             ("postgres://a:hidden@db/b?sslmode=on", "sslmode must be one of"),
         ])
-    func wrong(_ url: String, _ problem: String) throws {
+    func invalid(_ url: String, _ problem: String) throws {
         let text = try #require(PostgresConnection.problem(inURL: url))
         #expect(text.hasPrefix(problem))
         #expect(!text.contains("hid"))

@@ -87,7 +87,7 @@ struct ValueTests {
         for read in wrong {
             let error = try #require(throws: PostgresError.self) { try read() }
             #expect(error.code == .unexpectedResult)
-            #expect(!error.isUnavailable && !error.isRepeatable)
+            #expect(!error.isUnavailable && !error.isRetryable)
         }
     }
 

@@ -21,7 +21,7 @@ struct AddressTests {
             ("redis://[fe80::1%eth0]", "[fe80::1%25eth0]:6379/0", nil, nil),
             ("rediss://:secret@db:6380", "db:6380/0", nil, "secret"),
         ] as [(String, String, String?, String?)])
-    func right(_ url: String, _ text: String, _ user: String?, _ password: String?) throws {
+    func valid(_ url: String, _ text: String, _ user: String?, _ password: String?) throws {
         let address = try RedisAddress(url: url)
         #expect(address.description == text)
         #expect(address.user == user)
@@ -59,7 +59,7 @@ struct AddressTests {
             ("redis://:hidden@[::1", "the ] after the IPv6 address is missing"),
             ("redis://:hidden@[::1]6379", "after the IPv6 address"),
         ])
-    func wrong(_ url: String, _ problem: String) {
+    func invalid(_ url: String, _ problem: String) {
         let error = #expect(throws: RedisAddress.Invalid.self) { try RedisAddress(url: url) }
         #expect(error?.description.hasPrefix(problem) == true)
         #expect(error?.description.contains("hid") == false)

@@ -67,7 +67,7 @@ struct NoServerTests {
     @Test(
         "Replies to a wrong command",
         arguments: ["ERR unknown command", "WRONGTYPE Operation", "BUSYKEY Target", "NOSCRIPT"])
-    func notAway(_ reply: String) {
+    func notUnavailable(_ reply: String) {
         #expect(!RedisError(reply: reply).isUnavailable)
     }
 }

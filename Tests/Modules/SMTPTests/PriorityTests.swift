@@ -27,7 +27,7 @@ struct PriorityTests {
     @Test("get it by priority")
     func order() async throws {
         // No wait ends by itself.
-        let timeouts = SMTPTimeouts(second: .seconds(100), patience: .seconds(100), queueWait: .hang)
+        let timeouts = SMTPTimeouts(second: .seconds(100), silenceTimeout: .seconds(100), queueWait: .hang)
         let sendings = try await queue([.low, .normal, .high], in: client(server, connections: 1, timeouts: timeouts))
         try server.allow(4)
         for sending in sendings { #expect(try await sending.value == .sent) }
@@ -36,7 +36,7 @@ struct PriorityTests {
 
     @Test("are given back while more urgent mails wait")
     func overtaken() async throws {
-        let timeouts = SMTPTimeouts(patience: .seconds(100), queueWait: .hang)
+        let timeouts = SMTPTimeouts(silenceTimeout: .seconds(100), queueWait: .hang)
         let sendings = try await queue([.normal, .high], in: client(server, connections: 1, timeouts: timeouts))
         #expect(try await sendings[0].value == .notSent)
         try server.allow(2)

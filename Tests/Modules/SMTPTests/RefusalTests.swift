@@ -6,14 +6,14 @@ import Testing
 /// Replies as Postfix, Exim, Sendmail, Exchange and Gmail word them.
 @Suite("Refusals")
 struct RefusalTests {
-    private func verdict(_ reply: String, after command: String) throws -> SMTPResult {
+    private func classify(_ reply: String, after command: String) throws -> SMTPResult {
         var dialogue = SMTPDialogue()
         dialogue.start()
         dialogue.sent("EHLO host")
         dialogue.received("250 mail.example.com")
         dialogue.sent(command)
         dialogue.received(reply)
-        return try dialogue.verdict(failure: "refused", isTimeout: false)
+        return try dialogue.classify(failure: "refused", isTimeout: false)
     }
 
     @Test(
@@ -30,7 +30,7 @@ struct RefusalTests {
             "553 sorry, that domain isn't allowed", "556 5.1.10 Recipient address has null MX",
         ])
     func recipient(_ reply: String) throws {
-        #expect(try verdict(reply, after: "RCPT TO:<a@b>") == .refused(.recipient(reply)))
+        #expect(try classify(reply, after: "RCPT TO:<a@b>") == .refused(.recipient(reply)))
     }
 
     @Test(
@@ -52,7 +52,7 @@ struct RefusalTests {
             "550 5.4.5 Daily user sending limit exceeded", "503 bad sequence of commands", "521 no mail here",
         ])
     func later(_ reply: String) throws {
-        #expect(try verdict(reply, after: "RCPT TO:<a@b>") == .putOff(reply))
+        #expect(try classify(reply, after: "RCPT TO:<a@b>") == .putOff(reply))
     }
 
     @Test(
@@ -64,7 +64,7 @@ struct RefusalTests {
             "452 4.3.2 Connection rate limit exceeded",
         ], ["MAIL FROM:<x@y>", "RCPT TO:<a@b>", "DATA"])
     func throttling(_ reply: String, command: String) throws {
-        #expect(try verdict(reply, after: command) == .throttled(reply, affectsAll: command.hasPrefix("MAIL")))
+        #expect(try classify(reply, after: command) == .throttled(reply, affectsAll: command.hasPrefix("MAIL")))
     }
 
     @Test(
@@ -78,13 +78,13 @@ struct RefusalTests {
             "421 4.7.0 Try again later", "421 4.2.1 Mailbox busy",
         ])
     func notThrottling(_ reply: String) throws {
-        #expect(try verdict(reply, after: "RCPT TO:<a@b>") == .putOff(reply))
+        #expect(try classify(reply, after: "RCPT TO:<a@b>") == .putOff(reply))
     }
 
     @Test("after the mail")
     func content() throws {
         for reply in ["554 5.7.1 Spam message rejected", "552 5.3.4 Message too big", "550 5.6.0 bad", "554 no"] {
-            #expect(try verdict(reply, after: "DATA") == .refused(.content(reply)))
+            #expect(try classify(reply, after: "DATA") == .refused(.content(reply)))
         }
         for reply in [
             "550 5.4.5 Daily SMTP relay limit exceeded", "452 4.3.1 Insufficient system storage", "552 full",
@@ -98,7 +98,7 @@ struct RefusalTests {
             "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException",
             "550 The from address does not match a verified Sender Identity",
         ] {
-            #expect(try verdict(reply, after: "DATA") == .putOff(reply), "\(reply)")
+            #expect(try classify(reply, after: "DATA") == .putOff(reply), "\(reply)")
         }
     }
 
@@ -108,9 +108,9 @@ struct RefusalTests {
     func clientName() async throws {
         let server = try MailServer(#"{"needs_domain": true}"#)
         defer { server.stop() }
-        for (name, isTaken) in [("notifier", false), ("mail.example.com", true), ("[192.0.2.1]", true)] {
+        for (name, isAccepted) in [("notifier", false), ("mail.example.com", true), ("[192.0.2.1]", true)] {
             let result = try await connect(server, clientName: name).send(try mail())
-            if isTaken {
+            if isAccepted {
                 #expect(result == .sent)
                 #expect(try server.report().mails.last?.clientName == name)
             } else {

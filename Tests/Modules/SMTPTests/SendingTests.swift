@@ -12,19 +12,19 @@ struct SendingTests {
         let text = "¡Hola, Juan! Su reserva está confirmada.\n\n.\n..dos\nTotal: $ 395.600 \n"
         let sent = try mail(subject: "Reserva 1042 a San Andrés: confirmada", text: text)
         #expect(try await connect(server).send(sent) == .sent)
-        let got = try #require(try server.report().mails.first)
-        #expect(got.mailFrom == "bookings@example.com" && got.recipient == "juan@example.com")
-        #expect(got.fromName == "Caramelo" && got.from == "bookings@example.com")
-        #expect(got.toName == "Juan Pérez" && got.to == "juan@example.com" && got.recipientCount == 1)
-        #expect(got.subject == "Reserva 1042 a San Andrés: confirmada")
-        #expect(got.messageID == "<request-1.confirmed@example.com>")
-        #expect(got.date == "2026-11-21T10:00:00+00:00")
-        #expect(got.autoSubmitted == "auto-generated")
-        #expect(got.type == "multipart/alternative")
-        #expect(got.parts.map(\.type) == ["text/plain", "text/html"])
-        #expect(got.parts.map(\.text) == [text, "<p>\(text)</p>\n"])
-        #expect(got.parts.allSatisfy { $0.charset == "utf-8" && $0.language == "es" })
-        #expect(got.defects == [] && got.bareLineEnds == 0 && got.longestLine <= 78)
+        let received = try #require(try server.report().mails.first)
+        #expect(received.mailFrom == "bookings@example.com" && received.recipient == "juan@example.com")
+        #expect(received.fromName == "Caramelo" && received.from == "bookings@example.com")
+        #expect(received.toName == "Juan Pérez" && received.to == "juan@example.com" && received.recipientCount == 1)
+        #expect(received.subject == "Reserva 1042 a San Andrés: confirmada")
+        #expect(received.messageID == "<request-1.confirmed@example.com>")
+        #expect(received.date == "2026-11-21T10:00:00+00:00")
+        #expect(received.autoSubmitted == "auto-generated")
+        #expect(received.type == "multipart/alternative")
+        #expect(received.parts.map(\.type) == ["text/plain", "text/html"])
+        #expect(received.parts.map(\.text) == [text, "<p>\(text)</p>\n"])
+        #expect(received.parts.allSatisfy { $0.charset == "utf-8" && $0.language == "es" })
+        #expect(received.defects == [] && received.bareLineEnds == 0 && received.longestLine <= 78)
     }
 
     @Test(
@@ -38,15 +38,15 @@ struct SendingTests {
         let server = try MailServer()
         defer { server.stop() }
         #expect(try await connect(server).send(try mail(name: name, subject: name)) == .sent)
-        let got = try #require(try server.report().mails.first)
-        #expect(got.recipientCount == 1 && got.to == "juan@example.com")
-        #expect(got.toName == name.onOneLine)
-        #expect(got.subject == name.onOneLine)
+        let received = try #require(try server.report().mails.first)
+        #expect(received.recipientCount == 1 && received.to == "juan@example.com")
+        #expect(received.toName == name.onOneLine)
+        #expect(received.subject == name.onOneLine)
         #expect(
-            got.headers == [
+            received.headers == [
                 "Date", "From", "To", "Subject", "Message-ID", "Auto-Submitted", "MIME-Version", "Content-Type",
             ])
-        #expect(got.defects == [] && got.longestLine <= 78)
+        #expect(received.defects == [] && received.longestLine <= 78)
     }
 
     @Test("Many mails go over one connection, also by STARTTLS", arguments: [false, true])

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Telling a silent server from a slow one")
 struct SilenceRuleTests {
-    private let silence = SMTPSilence(least: .seconds(5))
+    private let silence = SMTPSilenceDetector(minTimeout: .seconds(5))
     private let start = ContinuousClock.now
 
     private func time(_ seconds: Int) -> ContinuousClock.Instant { start + .seconds(seconds) }
@@ -15,26 +15,26 @@ struct SilenceRuleTests {
 
     @Test("A quick server is silent after the least patience, until it speaks")
     func quick() {
-        silence.hear(now: time(1))
-        #expect(!silence.judge(now: time(6)))
-        #expect(silence.judge(now: time(7)) && !silence.judge(now: time(8)))
-        silence.hear(now: time(9))
-        #expect(!silence.isSilent && silence.hasFallen(since: time(6)) && !silence.hasFallen(since: time(9)))
+        silence.recordReply(now: time(1))
+        #expect(!silence.detectSilence(now: time(6)))
+        #expect(silence.detectSilence(now: time(7)) && !silence.detectSilence(now: time(8)))
+        silence.recordReply(now: time(9))
+        #expect(!silence.isSilent && silence.wasSilent(since: time(6)) && !silence.wasSilent(since: time(9)))
     }
 
     @Test("A slow answer raises the patience for a while, and an outage only doubles it")
     func slow() {
-        silence.hear(now: time(4))
-        #expect(silence.patience(now: time(4)) == .seconds(8))
-        silence.hear(now: time(300))
-        #expect(silence.patience(now: time(300)) == .seconds(16))
-        #expect(silence.patience(now: time(901)) == .seconds(5))
+        silence.recordReply(now: time(4))
+        #expect(silence.timeout(now: time(4)) == .seconds(8))
+        silence.recordReply(now: time(300))
+        #expect(silence.timeout(now: time(300)) == .seconds(16))
+        #expect(silence.timeout(now: time(901)) == .seconds(5))
     }
 
     @Test("A connection is dead only if it stays quiet after the server has come back")
     func dead() {
-        #expect(silence.judge(now: time(6)) && !silence.isDead(since: start, now: time(100)))
-        silence.hear(now: time(100))
+        #expect(silence.detectSilence(now: time(6)) && !silence.isDead(since: start, now: time(100)))
+        silence.recordReply(now: time(100))
         #expect(!silence.isDead(since: start, now: time(104)) && silence.isDead(since: start, now: time(106)))
         #expect(!silence.isDead(since: time(101), now: time(200)))
     }
@@ -48,7 +48,7 @@ struct ReachTests {
     func silent() async throws {
         let server = try MailServer()
         defer { server.stop() }
-        let client = try client(server, timeouts: SMTPTimeouts(patience: .seconds(2)))
+        let client = try client(server, timeouts: SMTPTimeouts(silenceTimeout: .seconds(2)))
         try await client.probe()
         server.setSilent(true)
         let error = await #expect(throws: SMTPUnavailable.self) { try await client.send(try mail(id: "lost")) }
@@ -61,9 +61,9 @@ struct ReachTests {
     }
 
     @Test("A mail that takes longer than the patience is sent once", arguments: [1, 2])
-    func slow(mostConnections: Int) async throws {
+    func slow(maxConnections: Int) async throws {
         // The 8 s begin with the check, which comes late on a busy machine.
-        let server = try MailServer(#"{"slow": 8, "slow_from_connection": 2, "most_connections": \#(mostConnections)}"#)
+        let server = try MailServer(#"{"slow": 8, "slow_from_connection": 2, "most_connections": \#(maxConnections)}"#)
         defer { server.stop() }
         let client = try client(server, connections: 1, timeouts: SMTPTimeouts())
         #expect(try await client.send(try mail(to: "slow@example.com")) == .sent)

@@ -26,7 +26,7 @@ func connect(
 
 /// As many connections to a server of the tests as it takes.
 func client(
-    _ server: MailServer, connections: Int = 8, timeouts: SMTPTimeouts = SMTPTimeouts(patience: .seconds(100))
+    _ server: MailServer, connections: Int = 8, timeouts: SMTPTimeouts = SMTPTimeouts(silenceTimeout: .seconds(100))
 ) throws -> SMTPClient {
     let address = try SMTPServer(url: "smtp://127.0.0.1:\(server.port)")
     return SMTPClient(server: address, connections: connections, timeouts: timeouts)

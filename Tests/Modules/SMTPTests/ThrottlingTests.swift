@@ -6,7 +6,7 @@ import Testing
 
 @Suite("A server that throttles", .enabled(if: canUseServer, serverIsMissing))
 struct ThrottlingTests {
-    private let patient = SMTPTimeouts(patience: .seconds(100), queueWait: .seconds(300))
+    private let longTimeouts = SMTPTimeouts(silenceTimeout: .seconds(100), queueWait: .seconds(300))
 
     @Test(
         "gets every mail once from two clients",
@@ -14,7 +14,7 @@ struct ThrottlingTests {
     func limits(_ options: String) async throws {
         let server = try MailServer(options.replacing("{", with: #"{"throttles_first": 3, "#))
         defer { server.stop() }
-        let clients = [try client(server, timeouts: patient), try client(server, timeouts: patient)]
+        let clients = [try client(server, timeouts: longTimeouts), try client(server, timeouts: longTimeouts)]
         let results = try await withThrowingTaskGroup { group in
             for number in 0..<24 {
                 let mail = try mail(to: "slow\(number)@example.com", id: "\(number)")
@@ -41,7 +41,7 @@ struct ThrottlingTests {
     func spread(domains: Int) async throws {
         let server = try MailServer()
         defer { server.stop() }
-        let client = try client(server, timeouts: patient)
+        let client = try client(server, timeouts: longTimeouts)
         for number in 0..<10 {
             let result = try await client.send(try mail(to: "throttled\(number)@\(number % domains).example.com"))
             #expect(result == .throttled("454 Throttling failure: Maximum sending rate exceeded", affectsAll: false))
@@ -66,7 +66,7 @@ struct PaceTests {
 
     private func interval(_ pace: SMTPPace, at time: ContinuousClock.Instant) -> Duration {
         var pace = pace
-        pace.noteStart(now: time)
+        pace.recordStart(now: time)
         return pace.pauseEnd(now: time).map { $0 - time } ?? .zero
     }
 
@@ -74,20 +74,20 @@ struct PaceTests {
     func adapts() {
         var pace = SMTPPace()
         #expect(interval(pace, at: start) == .zero)
-        for _ in 0..<100 { pace.noteRefusal(now: start) }
+        for _ in 0..<100 { pace.recordRefusal(now: start) }
         #expect(pace.pauseEnd(now: start) == start + .seconds(2))
-        for _ in 0..<15 { pace.noteAccepted() }
+        for _ in 0..<15 { pace.recordAccepted() }
         #expect(interval(pace, at: start + .seconds(5)) == .milliseconds(125))
         #expect(interval(pace, at: start + .seconds(60)) == .zero)
-        pace.noteRefusal(now: start + .seconds(60))
+        pace.recordRefusal(now: start + .seconds(60))
         #expect(interval(pace, at: start + .seconds(60)) < .milliseconds(20))
     }
 
     @Test("reaches its minimum after a few refusals if the server accepts nothing")
     func blocked() {
         var pace = SMTPPace()
-        pace.noteRefusal(now: start)
-        for _ in 0..<8 { pace.noteRefusal(now: start + .seconds(2)) }
+        pace.recordRefusal(now: start)
+        for _ in 0..<8 { pace.recordRefusal(now: start + .seconds(2)) }
         #expect(interval(pace, at: start + .seconds(2)) == .seconds(2))
     }
 
@@ -95,10 +95,10 @@ struct PaceTests {
     func address() throws {
         let (ana, eva) = (try #require(MailAddress("ana@example.com")), try #require(MailAddress("eva@example.com")))
         var recipients = ThrottledRecipients()
-        for second in 0...40 { recipients.noteRefusal(of: ana, wasPaced: true, now: start + .seconds(second)) }
+        for second in 0...40 { recipients.recordRefusal(of: ana, wasPaced: true, now: start + .seconds(second)) }
         let now = start + .seconds(40)
         #expect([ana, eva].map { recipients.pause(for: $0, .normal, now: now) } == [.seconds(10), .zero])
-        recipients.noteAccepted(ana)
+        recipients.recordAccepted(ana)
         #expect(recipients.pause(for: ana, .normal, now: now) == .zero)
     }
 
@@ -106,7 +106,7 @@ struct PaceTests {
     func priority() throws {
         let address = try #require(MailAddress("ana@example.com"))
         var recipients = ThrottledRecipients()
-        recipients.noteRefusal(of: address, wasPaced: true, now: start)
+        recipients.recordRefusal(of: address, wasPaced: true, now: start)
         let pauses = [MailPriority.high, .normal, .low].map { recipients.pause(for: address, $0, now: start) }
         #expect(pauses[0] < pauses[1] && pauses[1] < pauses[2])
     }

@@ -37,7 +37,7 @@ struct TimeoutTests {
     func unanswered(address: String) async throws {
         let server = try MailServer()
         defer { server.stop() }
-        let connection = try connect(server, timeouts: SMTPTimeouts(end: .seconds(5)))
+        let connection = try connect(server, timeouts: SMTPTimeouts(dataTermination: .seconds(5)))
         #expect(try await connection.send(try mail()) == .sent)
         guard case .unanswered = try await connection.send(try mail(to: address)) else {
             Issue.record("something else came of it")
@@ -77,7 +77,7 @@ struct ClientTests {
         let server = try MailServer()
         defer { server.stop() }
         // A mail waits 50 s for its turn here.
-        let client = try client(server, timeouts: SMTPTimeouts(second: .seconds(5_000), patience: .seconds(100)))
+        let client = try client(server, timeouts: SMTPTimeouts(second: .seconds(5_000), silenceTimeout: .seconds(100)))
         #expect(try await send(to: quick, client) == Array(repeating: .sent, count: 20))
         #expect(try server.report().connections == 1)
     }

@@ -96,8 +96,8 @@ struct EncryptionTests {
         await #expect(throws: SMTPUnavailable.self) { try await connection.send(try mail()) }
         await #expect(throws: SMTPUnavailable.self) { try await connection.check() }
         #expect(try server.report().mails.isEmpty)
-        let careless = try connect(server, login: "user:word@", option: "?starttls=never")
-        #expect(try await careless.send(try mail()) == .sent)
+        let unencrypted = try connect(server, login: "user:word@", option: "?starttls=never")
+        #expect(try await unencrypted.send(try mail()) == .sent)
     }
 
     @Test("A certificate of an unknown authority is refused where STARTTLS is required", arguments: ["smtp", "smtps"])

@@ -1,5 +1,5 @@
 /// `sharedStrings.xml`: the texts that cells refer to by number. A list of a million passengers has millions.
-final class SharedTextsPart: XMLPart {
+final class SharedStringsPart: XMLPart {
     private let texts = Spool()
     /// The end of each text in ``texts``, as eight bytes.
     private let ends = Spool()
@@ -9,9 +9,9 @@ final class SharedTextsPart: XMLPart {
     /// The text with a number, from 0 on; empty where there is none.
     func text(_ index: Int) throws(WorkbookError) -> String {
         guard (0..<ends.count / 8).contains(index) else { return "" }
-        let places = try ends.read(max(0, index * 8 - 8)..<index * 8 + 8)
-        let end = Self.number(places.suffix(8))
-        let start = index == 0 ? 0 : Self.number(places.prefix(8))
+        let offsets = try ends.read(max(0, index * 8 - 8)..<index * 8 + 8)
+        let end = Self.number(offsets.suffix(8))
+        let start = index == 0 ? 0 : Self.number(offsets.prefix(8))
         return String(decoding: try texts.read(start..<end), as: UTF8.self)
     }
 

@@ -2,20 +2,20 @@
 ///
 /// That is not always the last command. Servers such as Postfix wait for the recipient's address before they refuse the
 /// client, its name or the sender. Some send a permanent code for a temporary problem.
-enum RefusedSubject {
+enum RefusalCause {
     /// This recipient.
     case recipient
     /// This mail.
     case content
     /// The client, the sender, the server, or a limit: the same mail may be taken some days later.
-    case passing
+    case transient
 
     /// Subject and detail of an enhanced status code (RFC 3463, and IANA's registry of them).
     typealias Status = (subject: Int, detail: Int)
 
     /// Texts that refuse the client, its name, the sender or our account. They come from Postfix (`reply_class` in its
     /// smtpd_check.c), Exim, Amazon SES, Exchange, Gmail, SendGrid, Mailgun and others.
-    private static let refusalsOfUs = [
+    private static let clientRefusalPhrases = [
         "client host rejected", "helo command rejected", "sender address rejected", "relay access denied",
         "sender verify failed", "not verified", "sender identity", "sandbox", "daily limit", "sending limit",
         "daily user sending", "sending quota", "submissionquota", "quota for message", "rate limit",
@@ -28,7 +28,7 @@ enum RefusedSubject {
         "not activated", "outbound spam",
     ]
     /// The same for words that are so short that names contain them.
-    private static let checksOfUs: Set<Substring> = ["spf", "dkim", "dmarc"]
+    private static let senderCheckWords: Set<Substring> = ["spf", "dkim", "dmarc"]
 
     /// A precise status code decides. The reply's words count only where its code is vague or missing.
     /// - Parameters:
@@ -36,63 +36,63 @@ enum RefusedSubject {
     ///   - text: the reply.
     ///   - atRecipient: whether it is the reply to RCPT, and not to the mail.
     init(code: Int, text: String, atRecipient: Bool) {
-        let standard = atRecipient ? Self.recipient : .content
+        let fallback = atRecipient ? Self.recipient : .content
         let status = Self.status(text)
         let words = Self.words(text)
-        if let status, let subject = Self.subject(precise: status, standard) {
-            self = subject
-        } else if let subject = Self.subject(words: words) {
-            self = subject
+        if let status, let cause = Self.cause(precise: status, fallback) {
+            self = cause
+        } else if let cause = Self.cause(words: words) {
+            self = cause
         } else if let status {
-            self = Self.subject(vague: status, standard)
+            self = Self.cause(vague: status, fallback)
         } else {
-            self = Self.subject(code: code, words, standard)
+            self = Self.cause(code: code, words, fallback)
         }
     }
 
-    private static func subject(precise status: Status, _ standard: Self) -> Self? {
+    private static func cause(precise status: Status, _ fallback: Self) -> Self? {
         switch status {
         // No such mailbox or domain; a mailbox that has moved, or is disabled or closed.
         case (1, 1...3), (1, 6), (1, 10), (2, 1), (6, 7), (7, 13): .recipient
         // The sender's address; Exchange's daily limit; a full mailbox.
-        case (1, 7), (1, 8), (1, 90), (2, 2): .passing
+        case (1, 7), (1, 8), (1, 90), (2, 2): .transient
         // Too large.
         case (2, 3), (3, 4): .content
         // The sender fails SPF, DKIM or the like (RFC 7372, RFC 7505). Exchange's higher numbers are about the
         // sender's rights and reputation.
-        case (7, 20...): .passing
+        case (7, 20...): .transient
         // A policy that refuses before it has seen the mail, as when we may not relay.
-        case (7, _) where standard == .recipient: .passing
+        case (7, _) where fallback == .recipient: .transient
         default: nil
         }
     }
 
-    private static func subject(words: String) -> Self? {
+    private static func cause(words: String) -> Self? {
         if words.contains("recipient address rejected") { return .recipient }
-        if refusalsOfUs.contains(where: { words.contains($0) }) { return .passing }
-        return words.split { !$0.isLetter }.contains(where: checksOfUs.contains) ? .passing : nil
+        if clientRefusalPhrases.contains(where: { words.contains($0) }) { return .transient }
+        return words.split { !$0.isLetter }.contains(where: senderCheckWords.contains) ? .transient : nil
     }
 
-    private static func subject(vague status: Status, _ standard: Self) -> Self {
+    private static func cause(vague status: Status, _ fallback: Self) -> Self {
         switch status {
         // The server itself; networks and limits; the protocol, to which the client's name belongs.
-        case (3, _), (4, 1...3), (4, 5), (4, 7), (5, _): .passing
+        case (3, _), (4, 1...3), (4, 5), (4, 7), (5, _): .transient
         // An address, no route, or a loop.
         case (1, _), (4, _): .recipient
         case (6, _): .content
-        default: standard
+        default: fallback
         }
     }
 
     /// By the code alone (RFC 5321, section 4.2.3; RFC 7504).
-    private static func subject(code: Int, _ words: String, _ standard: Self) -> Self {
+    private static func cause(code: Int, _ words: String, _ fallback: Self) -> Self {
         switch code {
         // A full mailbox.
-        case 552: .passing
-        case _ where standard == .content: .content
-        case 550 where words.contains("relay"): .passing
+        case 552: .transient
+        case _ where fallback == .content: .content
+        case 550 where words.contains("relay"): .transient
         case 550, 551, 553, 556: .recipient
-        default: .passing
+        default: .transient
         }
     }
 
