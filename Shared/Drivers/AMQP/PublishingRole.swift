@@ -138,8 +138,9 @@ package struct PublishingRole: RoundPublisher {
     ) {
         let position = entries[head...].firstIndex { entry in
             let sent = entry.round.messages[entry.index]
-            return !entry.isResolved && entry.returned == nil && sent.exchange == exchange
-                && sent.routingKey == routingKey && sent.message.messageID == message.messageID
+            guard !entry.isResolved, entry.returned == nil else { return false }
+            guard sent.exchange == exchange, sent.routingKey == routingKey else { return false }
+            return sent.message.messageID == message.messageID
                 && sent.message.correlationID == message.correlationID && sent.message.body == message.body
         }
         if let position { entries[position].returned = .returned(reason) }

@@ -17,18 +17,18 @@ package struct Login: Sendable {
         _ text: Substring, defaultPort: Int?, isPostgres: Bool = false
     ) throws(ServerURL.Invalid) -> (login: Login?, rest: Substring) {
         let terminators = isPostgres ? "/" : "/?#"
-        let start = text.prefix { !terminators.contains($0) }.firstIndex(of: "@") ?? text.startIndex
-        let end = text[start...].firstIndex { "/?#".contains($0) } ?? text.endIndex
-        let at = text[..<end].lastIndex(of: "@")
-        let rest = at.map { text[text.index(after: $0)...] } ?? text
-        let afterHost = isPostgres ? text[end...].prefix { $0 != "?" } : text[end...]
+        let searchStart = text.prefix { !terminators.contains($0) }.firstIndex(of: "@") ?? text.startIndex
+        let hostEnd = text[searchStart...].firstIndex { "/?#".contains($0) } ?? text.endIndex
+        let loginEnd = text[..<hostEnd].lastIndex(of: "@")
+        let rest = loginEnd.map { text[text.index(after: $0)...] } ?? text
+        let afterHost = isPostgres ? text[hostEnd...].prefix { $0 != "?" } : text[hostEnd...]
         if let last = afterHost.lastIndex(of: "@"), text[..<last].contains(":"),
-            !isCertainlyHost(rest[..<end], defaultPort: at == nil ? nil : defaultPort)
+            !isCertainlyHost(rest[..<hostEnd], defaultPort: loginEnd == nil ? nil : defaultPort)
         {
             throw ServerURL.Invalid(
                 advice(for: text[..<last]) + (defaultPort == nil ? "" : ", and an @ after the host as %40"))
         }
-        return (at.map { Login(text[..<$0]) }, rest)
+        return (loginEnd.map { Login(text[..<$0]) }, rest)
     }
 
     private init(_ text: Substring) {
@@ -41,8 +41,10 @@ package struct Login: Sendable {
     private static func isCertainlyHost(_ text: Substring, defaultPort: Int?) -> Bool {
         guard let (host, port) = try? ServerURL.hostAndPort(text.prefix { $0 != "," }) else { return false }
         let numbers = host.split(separator: ".", omittingEmptySubsequences: false)
-        let isAddress = host.contains(":") || (numbers.count == 4 && numbers.allSatisfy { UInt8($0) != nil })
-        return isAddress || host == "localhost" || (port != nil && port == defaultPort)
+        let isIPv6 = host.contains(":")
+        let isIPv4 = numbers.count == 4 && numbers.allSatisfy { UInt8($0) != nil }
+        let hasDefaultPort = port != nil && port == defaultPort
+        return isIPv6 || isIPv4 || host == "localhost" || hasDefaultPort
     }
 
     /// Advice on how to escape the characters in `text` that could end a host.

@@ -102,9 +102,13 @@ public struct ServerURL: Sendable {
             port = text[text.index(after: colon)...]
         }
         let punctuation = isAddress ? ".:%-_" : ".-_"
-        guard !host.isEmpty,
-            host.allSatisfy({ ($0.isASCII && ($0.isLetter || $0.isNumber)) || punctuation.contains($0) })
-        else { throw Invalid("the host is missing, or contains invalid characters") }
+        func isAllowed(_ character: Character) -> Bool {
+            let isAlphanumeric = character.isASCII && (character.isLetter || character.isNumber)
+            return isAlphanumeric || punctuation.contains(character)
+        }
+        guard !host.isEmpty, host.allSatisfy(isAllowed) else {
+            throw Invalid("the host is missing, or contains invalid characters")
+        }
         guard let port else { return (String(host), nil) }
         // Digits only: Swift would also take a sign.
         guard port.allSatisfy({ $0.isASCII && $0.isNumber }), let number = Int(port), 1...65_535 ~= number else {

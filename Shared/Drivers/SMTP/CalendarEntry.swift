@@ -48,7 +48,7 @@ package struct CalendarEntry: Sendable, Equatable {
     }
 
     private var lines: [String] {
-        let validEnd = end.flatMap { $0 > start ?? .max ? $0 : nil }
+        let validEnd = end.flatMap { $0 > (start ?? .max) ? $0 : nil }
         let lines: [String?] = [
             "BEGIN:VEVENT",
             "UID:\(Self.escaped(id))",

@@ -75,7 +75,9 @@ extension SMTPClient {
 
     /// Decides what a failed check means.
     private func handleFailedCheck(_ failure: SMTPUnavailable) {
-        if pool.sendingCount == 0, pool.checkingCount == 0 || availability.failure != nil {
+        let isLastCheck = pool.checkingCount == 0
+        let isAlreadyUnavailable = availability.failure != nil
+        if pool.sendingCount == 0, isLastCheck || isAlreadyUnavailable {
             markUnavailable(failure)
             availability.conclusiveChecks += 1
         } else {

@@ -64,8 +64,9 @@ extension SMTPDialogue {
             throw SMTPUnavailable("\(failure) (\(stageDescription))", isClosed: !isTimeout)
         }
         let isMailSpecific = stage == .recipient || stage == .content
+        let mayBeThrottling = isMailSpecific || stage == .sender
         switch code / 100 {
-        case 4 where (isMailSpecific || stage == .sender) && Throttling.isRequested(code: code, text: text):
+        case 4 where mayBeThrottling && Throttling.isRequested(code: code, text: text):
             return .throttled(text, affectsAll: !isMailSpecific)
         // Some servers close the connection because of one address, mailbox or policy (RFC 3463).
         case 4 where isMailSpecific && [1, 2, 7].contains(RefusalCause.status(text)?.subject): return .putOff(text)

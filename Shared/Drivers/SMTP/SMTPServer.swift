@@ -71,7 +71,8 @@ package struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
                 "with starttls=opportunistic the password may be sent unencrypted: omit the option to require STARTTLS, "
                     + "or set starttls=never to allow plain text")
         }
-        encryption = isImplicit ? .implicit : option ?? (user == nil ? .opportunistic : .required)
+        let defaultEncryption: Encryption = user == nil ? .opportunistic : .required
+        encryption = isImplicit ? .implicit : option ?? defaultEncryption
         self.authorities = authorities
         self.clientName = clientName
         self.tokenFile = tokenFile
@@ -84,7 +85,8 @@ package struct SMTPServer: Sendable, Equatable, CustomStringConvertible {
             throw Invalid(
                 "with a token file, the URL must have a user and no password: smtp://me%40example.com@host:587")
         }
-        guard url.user == nil || (hasUser && url.password?.isEmpty == false) else {
+        let hasUserAndPassword = hasUser && url.password?.isEmpty == false
+        guard url.user == nil || hasUserAndPassword else {
             throw Invalid("before the @ there must be user:password (an @ in the user is written as %40)")
         }
     }

@@ -48,9 +48,8 @@ final class SMTPSilenceDetector: Sendable {
         state.withLock { state in
             // An outage looks like a very slow answer. So each one at most doubles the patience.
             let wait = min(now - state.quietSince, timeout(state, now))
-            if state.slowestReply.map({ wait >= $0.wait || now - $0.at >= Self.slowReplyLifetime }) ?? true {
-                state.slowestReply = (wait, now)
-            }
+            let isSlowest = state.slowestReply.map { wait >= $0.wait || now - $0.at >= Self.slowReplyLifetime } ?? true
+            if isSlowest { state.slowestReply = (wait, now) }
             if state.isSilent { state.recoveredAt = now }
             state.isSilent = false
             state.quietSince = now
@@ -71,12 +70,19 @@ final class SMTPSilenceDetector: Sendable {
     /// Whether a mail that the server can't have yet is to be given up. Another replica may send it, so this one must
     /// not.
     func wasSilent(since start: ContinuousClock.Instant) -> Bool {
-        state.withLock { $0.isSilent || $0.silentAt.map { $0 >= start } ?? false }
+        state.withLock { state in
+            if state.isSilent { return true }
+            guard let silentAt = state.silentAt else { return false }
+            return silentAt >= start
+        }
     }
 
     /// Whether a connection is dead: the server speaks again after a silence, but not on this one.
     /// - Parameter latest: when the connection last sent or received something.
     func isDead(since lastActivity: ContinuousClock.Instant, now: ContinuousClock.Instant = .now) -> Bool {
-        state.withLock { state in state.recoveredAt.map { lastActivity < $0 && now - $0 > minTimeout } ?? false }
+        state.withLock { state in
+            guard let recoveredAt = state.recoveredAt else { return false }
+            return lastActivity < recoveredAt && now - recoveredAt > minTimeout
+        }
     }
 }

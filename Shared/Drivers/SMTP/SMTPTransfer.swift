@@ -67,10 +67,16 @@ final class SMTPTransfer {
             abortReason = .abandoned
         } else if let deadline, now > deadline {
             abortReason = .timedOut
-        } else if now - lastActivity > stepTimeout || !dialogue.isMailSent && now - startedAt > timeouts.preparation {
+        } else if isStepOverdue(at: now) || isPreparationOverdue(at: now) {
             abortReason = .timedOut
         }
         return abortReason == nil
+    }
+
+    private func isStepOverdue(at now: ContinuousClock.Instant) -> Bool { now - lastActivity > stepTimeout }
+
+    private func isPreparationOverdue(at now: ContinuousClock.Instant) -> Bool {
+        !dialogue.isMailSent && now - startedAt > timeouts.preparation
     }
 
     /// A mail that the server may have waits through a silence, because its answer would spare a second copy.

@@ -35,7 +35,8 @@ struct CellValues {
         let styled = formats.indices.contains(style) ? formats[style] : Workbook.Format()
         if type == nil || type == "n" { return styled }
         var format = Workbook.Format()
-        format.isStruck = styled.isStruck || type == "s" && Int(text).map(texts.struck.contains) == true
+        let isStruckSharedString = type == "s" && Int(text).map(texts.struck.contains) == true
+        format.isStruck = styled.isStruck || isStruckSharedString
         format.isDate = type == "d"
         return format
     }

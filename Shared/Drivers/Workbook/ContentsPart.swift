@@ -16,7 +16,8 @@ final class ContentsPart: XMLPart {
         case "workbookPr": if let value = attributes["date1904"] { countsFrom1904 = ["1", "true"].contains(value) }
         case "sheet":
             guard let name = attributes["name"], let id = attributes["id"] else { return }
-            sheets.append(Sheet(name: name, relationship: id, isVisible: attributes["state"] ?? "visible" == "visible"))
+            sheets.append(
+                Sheet(name: name, relationship: id, isVisible: (attributes["state"] ?? "visible") == "visible"))
         default: break
         }
     }

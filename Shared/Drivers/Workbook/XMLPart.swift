@@ -86,7 +86,8 @@ import Glibc
     private func begin(_ name: String, _ attributes: XMLAttributes) {
         if name == "rPh" { isPhonetic = true }
         if name == "c" || name == "is" { hasInlineText = name == "is" }
-        if name == "t" || name == "v" && !hasInlineText { isInText = !isPhonetic }
+        let isValue = name == "v" && !hasInlineText
+        if name == "t" || isValue { isInText = !isPhonetic }
         do throws(WorkbookError) { try start(name, attributes) } catch { stop(error) }
     }
 

@@ -51,10 +51,11 @@ import CarameloCWorkbook
             initialized = max(0, Int(count))
         }
         // Closing a file at its end compares the checksum.
-        let isDamaged = unsafe count < 0 || count == 0 && unzCloseCurrentFile(archive) == UNZ_CRCERROR
-        if isDamaged { throw .damaged(name) }
+        let hasWrongChecksum = unsafe count == 0 && unzCloseCurrentFile(archive) == UNZ_CRCERROR
+        if count < 0 || hasWrongChecksum { throw .damaged(name) }
         unpacked += piece.count
-        if unpacked > Self.ratioCheckThreshold && unpacked / 100 > packed || unpacked > Self.maxUnpackedSize {
+        let exceedsRatio = unpacked > Self.ratioCheckThreshold && unpacked / 100 > packed
+        if exceedsRatio || unpacked > Self.maxUnpackedSize {
             throw WorkbookError(
                 "its part \(name) expands to more than 100 times its compressed size, or to more than 4 GiB")
         }
