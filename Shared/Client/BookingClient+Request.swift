@@ -16,17 +16,17 @@ extension BookingClient {
     ) async throws(ClientError) -> [UInt8] {
         let message = ClientMessage(
             RoutingKey.bookingRequest, body, messageID: requestID, correlationID: UUID().uuidString.lowercased())
-        let pending = PendingQuery(message, takes: Self.isFinal)
-        let lookingUp = Task {
+        let pending = PendingQuery(message, isAwaited: Self.isFinal)
+        let polling = Task {
             while (try? await Task.sleep(for: .seconds(1))) != nil {
                 let query = JSON.encode(BookingQuery(requestID: requestID))
-                let answer = try? await ask(RoutingKey.queryBooking, query, timeout: .seconds(5))
-                guard let answer, Self.isFinalOutcome(answer, of: body) else { continue }
-                return pending.take(answer)
+                let reply = try? await ask(RoutingKey.queryBooking, query, timeout: .seconds(5))
+                guard let reply, Self.isFinalOutcome(reply, of: body) else { continue }
+                return pending.receive(reply)
             }
         }
-        defer { lookingUp.cancel() }
-        return try await answer(to: pending, timeout: timeout)
+        defer { polling.cancel() }
+        return try await reply(to: pending, timeout: timeout)
     }
 
     /// Publishes a `booking.group` and waits until all of its bookings are decided.
@@ -45,18 +45,18 @@ extension BookingClient {
     }
 
     /// Whether a reply to `query.booking` is the final outcome of this request, and not of another with the same id.
-    private static func isFinalOutcome(_ answer: [UInt8], of request: [UInt8]) -> Bool {
-        guard isFinal(answer), let outcome = try? JSON.object(answer) else { return false }
+    private static func isFinalOutcome(_ reply: [UInt8], of request: [UInt8]) -> Bool {
+        guard isFinal(reply), let outcome = try? JSON.object(reply) else { return false }
         // A request with an invalid id has become a dead letter and will have no outcome.
         if outcome["code"]?.string == CommandReply.Code.invalidRequest.rawValue { return true }
         guard outcome["event"] != nil, let request = try? JSON.object(request) else { return false }
         // Outcomes have normalised fields, and leave out invalid ones.
-        let texts = ["passenger_name", "email", "destination"].allSatisfy { field in
-            guard let known = outcome[field]?.string, let sent = request[field]?.string else { return true }
+        let textsMatch = ["passenger_name", "email", "destination"].allSatisfy { field in
+            guard let stored = outcome[field]?.string, let sent = request[field]?.string else { return true }
             // Only e-mail addresses are trimmed. Swift compares strings regardless of their Unicode normal form.
-            return known == sent || known == Text.trimmed(sent)
+            return stored == sent || stored == Text.trimmed(sent)
         }
         let age = outcome["passenger_age"]?.integer
-        return texts && (age == nil || age == request["passenger_age"]?.integer)
+        return textsMatch && (age == nil || age == request["passenger_age"]?.integer)
     }
 }

@@ -3,17 +3,17 @@ import CarameloContract
 import CarameloLocking
 
 extension BookingClient {
-    /// Publishes messages until they are confirmed or `ticket` has its result.
+    /// Publishes messages until they are confirmed or `promise` has its result.
     func send<Value>(
-        _ messages: [ClientMessage], replyTo: String? = nil, for ticket: Ticket<Value>
+        _ messages: [ClientMessage], replyTo: String? = nil, for promise: Promise<Value>
     ) async -> Result<Void, ClientError> {
         await connection.start()
         let refusedKeys = Locked<Set<String>>([])
         do {
-            if messages.contains(where: Sender.needsQueue) { try await lookForOwnQueue() }
+            if messages.contains(where: Sender.needsOwnQueueCheck) { try await detectOwnQueue() }
             let publications = messages.map { sender.publication(of: $0, replyTo: replyTo) }
             try await connection.publishUntilConfirmed(publications) { [sender] unconfirmed, _ in
-                let again = try unconfirmed.map { message, reason in
+                let retries = try unconfirmed.map { message, reason in
                     if reason.isWrongLogin { return sender.withoutLogin(message) }
                     guard let error = reason.error(for: message.routingKey) else { return message }
                     guard case .refused = error, let other = sender.withOtherKey(message),
@@ -22,8 +22,8 @@ extension BookingClient {
                     refusedKeys.withLock { _ = $0.insert(message.routingKey) }
                     return other
                 }
-                if ticket.isFinished { throw ClientError.closed }
-                return again
+                if promise.isFinished { throw ClientError.closed }
+                return retries
             }
             return .success(())
         } catch let error as ClientError {

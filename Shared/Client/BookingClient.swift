@@ -53,12 +53,12 @@ public final class BookingClient: Sendable {
             // Consume first: the broker refuses a query whose sender does not consume replies yet.
             try connection.consume(Self.replyTo, prefetch: 0, channel: PublishingRole.channel, noAck: true)
         } deliver: { [pendingQueries] message in
-            pendingQueries.take(message)
+            pendingQueries.receive(message)
         }
         connection = makeConnection(role) { [pendingQueries, connectionProblem] event in
-            connectionProblem.note(event)
+            connectionProblem.record(event)
             // Answers to a lost connection never arrive.
-            if case .lost = event { pendingQueries.repeatAll() }
+            if case .lost = event { pendingQueries.resendAll() }
         }
     }
 
@@ -68,21 +68,21 @@ public final class BookingClient: Sendable {
     /// - Throws: ``ClientError/refused(_:)`` at once when the last node refuses; after `timeout`
     ///   ``ClientError/unreachable(_:)``.
     public func connect(timeout: Duration = .seconds(10)) async throws(ClientError) {
-        let ticket = Ticket<Void>()
+        let promise = Promise<Void>()
         Task { [connection] in
             repeat {
                 do throws(AMQPError) {
                     try await connection.connect()
-                    ticket.finish(.success(()))
+                    promise.finish(.success(()))
                 } catch {
                     let error = ClientError(error)
                     // The broker may be starting, or the network may need a moment to let a new program through.
                     if case .unreachable = error, await !connection.isStopping { continue }
-                    ticket.finish(.failure(error))
+                    promise.finish(.failure(error))
                 }
-            } while !ticket.isFinished
+            } while !promise.isFinished
         }
-        try await ticket.value(within: timeout) { [addresses, connectionProblem] in
+        try await promise.value(within: timeout) { [addresses, connectionProblem] in
             if let error = connectionProblem.error { return error }
             let nodes = addresses.map(\.authority).joined(separator: ", ")
             return .unreachable("no answer from \(nodes) within \(timeout.seconds) s")
@@ -102,10 +102,10 @@ public final class BookingClient: Sendable {
     /// - Throws: ``ClientError/nobodyServes(_:)`` at once if no queue takes one of them. After `timeout`, the reason.
     public func publish(_ messages: [ClientMessage], timeout: Duration) async throws(ClientError) {
         for message in messages { if let problem = message.problem { throw .unsendable(problem) } }
-        let ticket = Ticket<Void>()
-        let sending = Task { ticket.finish(await send(messages, for: ticket)) }
+        let promise = Promise<Void>()
+        let sending = Task { promise.finish(await send(messages, for: promise)) }
         defer { sending.cancel() }
-        try await ticket.value(within: timeout) { [connectionProblem] in
+        try await promise.value(within: timeout) { [connectionProblem] in
             connectionProblem.error ?? .noAnswer("confirmation by the broker", within: timeout)
         }
     }
@@ -128,9 +128,9 @@ public final class BookingClient: Sendable {
         _ routingKey: String, _ body: [UInt8], id: String? = nil, timeout: Duration,
         takes: @escaping @Sendable ([UInt8]) -> Bool = { _ in true }
     ) async throws(ClientError) -> [UInt8] {
-        let asked = UUID().uuidString.lowercased()
-        let message = ClientMessage(routingKey, body, messageID: id ?? asked, correlationID: asked)
-        return try await answer(to: PendingQuery(message, takes: takes), timeout: timeout)
+        let correlationID = UUID().uuidString.lowercased()
+        let message = ClientMessage(routingKey, body, messageID: id ?? correlationID, correlationID: correlationID)
+        return try await reply(to: PendingQuery(message, isAwaited: takes), timeout: timeout)
     }
 
     /// Sends a query or a command, and decodes the reply; see ``ask(_:_:id:timeout:takes:)``.
@@ -146,32 +146,32 @@ public final class BookingClient: Sendable {
         }
     }
 
-    func answer(to pending: PendingQuery, timeout: Duration) async throws(ClientError) -> [UInt8] {
+    func reply(to pending: PendingQuery, timeout: Duration) async throws(ClientError) -> [UInt8] {
         if let problem = pending.message.problem { throw .unsendable(problem) }
         pendingQueries.add(pending)
-        let asking = Task {
-            for await _ in pending.turns {
+        let sending = Task {
+            for await _ in pending.sendSignals {
                 if case .failure(let error) = await send(
-                    [pending.message], replyTo: Self.replyTo, for: pending.ticket)
+                    [pending.message], replyTo: Self.replyTo, for: pending.promise)
                 {
-                    pending.ticket.finish(.failure(error))
+                    pending.promise.finish(.failure(error))
                 }
             }
         }
-        let repeating = Task {
+        let resendTimer = Task {
             // A language model may take 20 s to reply, and each resent copy of the query costs that much again.
             var delay = Duration.seconds(pending.message.routingKey == RoutingKey.queryAsk ? 25 : 2)
             while (try? await Task.sleep(for: delay)) != nil {
-                pending.repeatNow()
+                pending.resend()
                 delay *= 2
             }
         }
         defer {
-            asking.cancel()
-            repeating.cancel()
+            sending.cancel()
+            resendTimer.cancel()
             pendingQueries.remove(pending)
         }
-        return try await pending.ticket.value(within: timeout) { [connectionProblem] in
+        return try await pending.promise.value(within: timeout) { [connectionProblem] in
             connectionProblem.error ?? .noAnswer("answer to \(pending.message.routingKey)", within: timeout)
         }
     }

@@ -27,15 +27,15 @@ public enum ClientError: Error, Sendable, Equatable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .wrongAddress(let source, let problem): "\(source): \(problem)"
-        case .unreachable(let why): "the broker can't be reached: \(why)"
-        case .refused(let why) where RefusalReason(of: why) == .permission:
-            "the broker refuses: \(why). The user `operator` of this version's definitions has that right"
-        case .refused(let why): "the broker refuses: \(why)"
-        case .blocked(let why): "the broker is not accepting messages: \(why)"
+        case .unreachable(let reason): "the broker can't be reached: \(reason)"
+        case .refused(let reason) where RefusalReason(of: reason) == .permission:
+            "the broker refuses: \(reason). The user `operator` of this version's definitions has that right"
+        case .refused(let reason): "the broker refuses: \(reason)"
+        case .blocked(let reason): "the broker is not accepting messages: \(reason)"
         case .nobodyServes(let what): "no service handles \(what): start the services"
         case .noAnswer(let what, let time): "no \(what) within \(time.seconds) s"
-        case .unsendable(let why): "the message can't be sent: \(why)"
-        case .unreadable(let why): "the answer can't be read: \(why)"
+        case .unsendable(let reason): "the message can't be sent: \(reason)"
+        case .unreadable(let reason): "the answer can't be read: \(reason)"
         case .overflow(let count): "more than \(count) messages were waiting to be read"
         case .closed: "the connection was closed"
         }

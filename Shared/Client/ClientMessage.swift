@@ -17,7 +17,7 @@ public struct ClientMessage: Sendable {
     /// Headers.
     public var headers: AMQPTable = [:]
     /// A complete message, to be published unchanged.
-    private var whole: AMQPMessage?
+    private var forwarded: AMQPMessage?
 
     /// A message for the exchange `bookings`, with a new id unless one is given.
     public init(
@@ -37,11 +37,11 @@ public struct ClientMessage: Sendable {
         self.init(
             routingKey, message.body, to: exchange, messageID: message.messageID, correlationID: message.correlationID,
             headers: message.headers)
-        whole = message
+        forwarded = message
     }
 
     /// Whether it is this client's own command or query, as opposed to a forwarded message.
-    var isOwnCommand: Bool { whole == nil && exchange == Exchange.bookings }
+    var isOwnCommand: Bool { forwarded == nil && exchange == Exchange.bookings }
 
     /// Why AMQP can't transport it, if so.
     var problem: String? {
@@ -54,8 +54,9 @@ public struct ClientMessage: Sendable {
 
     /// The message as it is published: persistent and mandatory.
     func publication(by appID: String, replyTo: String?) -> Publication {
-        var message = whole ?? AMQPMessage(json: body, type: routingKey, id: messageID, time: Timestamp.now.unixSeconds)
-        if whole == nil {
+        var message =
+            forwarded ?? AMQPMessage(json: body, type: routingKey, id: messageID, time: Timestamp.now.unixSeconds)
+        if forwarded == nil {
             message.headers = headers
             message.correlationID = correlationID
             message.replyTo = replyTo

@@ -7,7 +7,7 @@ final class ConnectionProblem: Sendable {
 
     var error: ClientError? { latest.withLock { $0 } }
 
-    func note(_ event: ConnectionEvent) {
+    func record(_ event: ConnectionEvent) {
         latest.withLock { latest in
             switch event {
             case .connected, .unblocked: latest = nil

@@ -41,18 +41,18 @@ extension BookingClient {
     public func outcomes(of publisher: String? = nil) async throws(ClientError) -> AsyncThrowingStream<
         Announcement, any Error
     > {
-        try await feed(Selection(publisher: publisher, hasUnknownEvents: false))
+        try await feed(Selection(publisher: publisher, includesUnknownEvents: false))
     }
 
     /// Which events a stream delivers.
     struct Selection: Sendable {
         var publisher: String?
-        let hasUnknownEvents: Bool
+        let includesUnknownEvents: Bool
     }
 
     func feed(_ selection: Selection) async throws(ClientError) -> AsyncThrowingStream<Announcement, any Error> {
         let (stream, continuation) = AsyncThrowingStream<Announcement, any Error>.makeStream(
-            bufferingPolicy: .bufferingOldest(OutcomeFeed.limit))
+            bufferingPolicy: .bufferingOldest(OutcomeFeed.maxBuffered))
         let connection = BrokerConnection(name, to: addresses, role: OutcomeFeed(continuation, selection)) { _ in }
         continuation.onTermination = { _ in Task { await connection.stop() } }
         do throws(AMQPError) {
@@ -64,7 +64,7 @@ extension BookingClient {
             guard selection.publisher == nil, error.description.contains("'\(Exchange.bookingNotifications)'"),
                 let own = try await publisher()
             else { throw ClientError(error) }
-            return try await feed(Selection(publisher: own, hasUnknownEvents: selection.hasUnknownEvents))
+            return try await feed(Selection(publisher: own, includesUnknownEvents: selection.includesUnknownEvents))
         }
         return stream
     }
@@ -74,7 +74,7 @@ extension BookingClient {
 /// broker deletes with the connection.
 private struct OutcomeFeed: ConnectionRole {
     /// The most messages that wait to be read.
-    static let limit = 100_000
+    static let maxBuffered = 100_000
     private static let channel: UInt16 = 1
 
     let stream: AsyncThrowingStream<Announcement, any Error>.Continuation
@@ -100,9 +100,9 @@ private struct OutcomeFeed: ConnectionRole {
     mutating func receive(_ incoming: AMQPIncoming, on _: inout AMQPConnection) {
         guard case .delivery(let delivery) = incoming else { return }
         let announcement = Announcement(message: delivery.message)
-        guard selection.hasUnknownEvents || announcement.isKnown else { return }
+        guard selection.includesUnknownEvents || announcement.isKnown else { return }
         if case .dropped = stream.yield(announcement) {
-            stream.finish(throwing: ClientError.overflow(Self.limit))
+            stream.finish(throwing: ClientError.overflow(Self.maxBuffered))
         }
     }
 

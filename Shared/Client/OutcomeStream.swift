@@ -49,7 +49,7 @@ extension BookingClient {
     public func outcomes(
         of publisher: String? = nil, onInterruption: @escaping @Sendable (ClientError?) -> Void
     ) async throws(ClientError) -> OutcomeStream {
-        try await stream(Selection(publisher: publisher, hasUnknownEvents: false), onInterruption)
+        try await stream(Selection(publisher: publisher, includesUnknownEvents: false), onInterruption)
     }
 
     /// Like ``outcomes(of:onInterruption:)``, but includes events that this version doesn't know; see
@@ -57,7 +57,7 @@ extension BookingClient {
     public func events(
         of publisher: String? = nil, onInterruption: @escaping @Sendable (ClientError?) -> Void
     ) async throws(ClientError) -> OutcomeStream {
-        try await stream(Selection(publisher: publisher, hasUnknownEvents: true), onInterruption)
+        try await stream(Selection(publisher: publisher, includesUnknownEvents: true), onInterruption)
     }
 
     private func stream(

@@ -30,7 +30,7 @@ package struct PublisherScope: Sendable {
 
     /// What a message with this key is about. A key that is not listed here counts as everybody's.
     package func reach(of key: String) -> Reach {
-        if RoutingKey.hasOwnForm(key) { return .own(key: RoutingKey.own(key, of: name)) }
+        if RoutingKey.hasPublisherForm(key) { return .own(key: RoutingKey.own(key, of: name)) }
         return Self.catalog.contains(key) ? .catalog : .everybody
     }
 }

@@ -5,7 +5,7 @@ struct QueueRole: ConnectionRole {
     struct Delivery: Sendable {
         let message: AMQPMessage
         fileprivate let tag: UInt64
-        fileprivate let epoch: Int
+        fileprivate let generation: Int
     }
 
     /// The maximum number of unacknowledged messages.
@@ -15,7 +15,7 @@ struct QueueRole: ConnectionRole {
     private let queue: String
     private let deliveries: AsyncStream<Delivery>.Continuation
     /// Counts the lost connections. A delivery tag is valid only on the connection that delivered the message.
-    private var epoch = 0
+    private var generation = 0
 
     init(queue: String, deliveries: AsyncStream<Delivery>.Continuation) {
         self.queue = queue
@@ -30,7 +30,7 @@ struct QueueRole: ConnectionRole {
     func receive(_ incoming: AMQPIncoming, on _: inout AMQPConnection) throws(AMQPError) {
         switch incoming {
         case .delivery(let delivery):
-            deliveries.yield(Delivery(message: delivery.message, tag: delivery.tag, epoch: epoch))
+            deliveries.yield(Delivery(message: delivery.message, tag: delivery.tag, generation: generation))
         case .consumerCancelled:
             // Reconnecting subscribes again, or reports that the queue was deleted.
             throw AMQPError(.connectionLost, "the broker has cancelled the consumer of '\(queue)'")
@@ -38,10 +38,10 @@ struct QueueRole: ConnectionRole {
         }
     }
 
-    mutating func lose(_: AMQPError?) { epoch += 1 }
+    mutating func lose(_: AMQPError?) { generation += 1 }
 
     /// Whether the message was delivered on the open connection. Otherwise the broker delivers the message again.
-    func isCurrent(_ delivery: Delivery) -> Bool { delivery.epoch == epoch }
+    func isCurrent(_ delivery: Delivery) -> Bool { delivery.generation == generation }
 
     func acknowledge(_ delivery: Delivery, on connection: inout AMQPConnection) throws(AMQPError) {
         guard isCurrent(delivery) else { return }

@@ -23,7 +23,7 @@ final class Sender: Sendable {
     /// Logins that never belong to a publisher. Checking them would only put an error into the broker's log.
     private static let sharedLogins = ["guest", "upstream", "operator"]
     /// The commands that store their publisher with a booking or a hold. A request finds only its publisher's holds.
-    private static let requests = [
+    private static let keysThatStorePublisher = [
         RoutingKey.bookingRequest, RoutingKey.bookingGroup, RoutingKey.bookingRecord, RoutingKey.seatsHold,
         RoutingKey.seatsRelease,
     ]
@@ -47,14 +47,16 @@ final class Sender: Sendable {
     var isPublisher: Bool { hasOwnQueue == true || name == login }
 
     /// Whether ``hasOwnQueue`` must be known before a message is published.
-    static func needsQueue(for message: ClientMessage) -> Bool {
-        requests.contains(message.routingKey) || RoutingKey.hasOwnForm(message.routingKey)
+    static func needsOwnQueueCheck(for message: ClientMessage) -> Bool {
+        keysThatStorePublisher.contains(message.routingKey) || RoutingKey.hasPublisherForm(message.routingKey)
     }
 
     /// Whether a shared login must leave out `user_id`, so that the client's name is the message's publisher. An
     /// exchange needs that name only to find its hold.
     private static func usesPublisherName(_ message: ClientMessage) -> Bool {
-        guard message.routingKey == RoutingKey.tripExchange else { return requests.contains(message.routingKey) }
+        guard message.routingKey == RoutingKey.tripExchange else {
+            return keysThatStorePublisher.contains(message.routingKey)
+        }
         let replacements = (try? TripExchange.read(message.body))?.requests ?? []
         return replacements.contains { $0.request.valid?.holdID != nil }
     }
@@ -66,9 +68,9 @@ final class Sender: Sendable {
         let key = message.routingKey
         var sent = publication.message
         if !state.withLock(\.isLoginRefused), isPublisher || !Self.usesPublisherName(message) { sent.login = login }
-        let usual = hasOwnQueue == true && RoutingKey.hasOwnForm(key) ? RoutingKey.own(key, of: login) : key
+        let defaultKey = hasOwnQueue == true && RoutingKey.hasPublisherForm(key) ? RoutingKey.own(key, of: login) : key
         return Publication(
-            sent, to: publication.exchange, routingKey: state.withLock { $0.preferredKeys[key] } ?? usual)
+            sent, to: publication.exchange, routingKey: state.withLock { $0.preferredKeys[key] } ?? defaultKey)
     }
 
     /// The same message with the other form of its key, which is tried first from now on. Users created before 0.3 may
@@ -76,7 +78,7 @@ final class Sender: Sendable {
     /// - Returns: nil if there is no other form.
     func withOtherKey(_ refused: Publication) -> Publication? {
         // The type is the key that the caller has given.
-        guard isPublisher, let plain = refused.message.type, RoutingKey.hasOwnForm(plain) else { return nil }
+        guard isPublisher, let plain = refused.message.type, RoutingKey.hasPublisherForm(plain) else { return nil }
         let other = refused.routingKey == plain ? RoutingKey.own(plain, of: login) : plain
         state.withLock { $0.preferredKeys[plain] = other }
         return Publication(refused.message, to: refused.exchange, routingKey: other)

@@ -55,10 +55,10 @@ package struct LocalClock: Sendable {
     /// The times at which the clocks show a reading, in order. There are none if the clocks skip the reading, and two
     /// if they go back.
     /// - Parameter reading: the date and the time of day, as if they were in UTC.
-    package func times(showing reading: Timestamp) -> [Timestamp] {
-        let offsets = Set([-86_400, 0, 86_400].map { offset(at: reading.advanced(bySeconds: $0)) })
-        return offsets.filter { offset(at: reading.advanced(bySeconds: -$0)) == $0 }
-            .map { reading.advanced(bySeconds: -$0) }.sorted()
+    package func times(showing localTime: Timestamp) -> [Timestamp] {
+        let offsets = Set([-86_400, 0, 86_400].map { offset(at: localTime.advanced(bySeconds: $0)) })
+        return offsets.filter { offset(at: localTime.advanced(bySeconds: -$0)) == $0 }
+            .map { localTime.advanced(bySeconds: -$0) }.sorted()
     }
 
     /// When a local day begins.

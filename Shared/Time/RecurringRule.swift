@@ -21,8 +21,8 @@ struct RecurringRule: Sendable {
     init?(_ text: String) {
         let parts = text.split(separator: ",")
         var zones = parts.first ?? ""
-        guard let behind = Self.seconds(Self.offsetText(&zones)) else { return nil }
-        standard = -behind
+        guard let secondsBehindUTC = Self.seconds(Self.offsetText(&zones)) else { return nil }
+        standard = -secondsBehindUTC
         if parts.count == 1, zones.isEmpty { return }
         guard parts.count == 3, let start = Self.change(parts[1]), let end = Self.change(parts[2]) else { return nil }
         daylight = (Self.seconds(Self.offsetText(&zones)).map(-) ?? standard + 3_600, start, end)
@@ -82,7 +82,7 @@ struct RecurringRule: Sendable {
         let numbers = date.drop(while: \.isLetter).split(separator: ".").compactMap { UInt16($0).map(Int.init) }
         switch (date.first, numbers.count) {
         case ("M", 3): return Change(date: .weekday(numbers[2], week: numbers[1], month: numbers[0]), seconds: seconds)
-        case (let mark, 1): return Change(date: .ordinal(numbers[0], skipsLeapDay: mark == "J"), seconds: seconds)
+        case (let prefix, 1): return Change(date: .ordinal(numbers[0], skipsLeapDay: prefix == "J"), seconds: seconds)
         default: return nil
         }
     }

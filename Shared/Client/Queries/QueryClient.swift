@@ -89,7 +89,7 @@ package struct QueryClient: Sendable {
 
     /// Throws if the login is a publisher's and the query is not for publishers. Sending would close the connection.
     private func checkPermission(for key: String) async throws(ClientError) {
-        guard try await connection.publisher() != nil, !RoutingKey.hasOwnForm(key),
+        guard try await connection.publisher() != nil, !RoutingKey.hasPublisherForm(key),
             RouteTable.find(key)?.route.senders.contains(.publisher) == false
         else { return }
         throw .refused("a publisher may not send \(key)")

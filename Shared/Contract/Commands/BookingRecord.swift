@@ -30,7 +30,7 @@ public struct BookingRecord: Encodable, Sendable, Equatable {
         var fields = try Fields.of(body, named: fieldNames)
         var literalFields = Fields(fields.object)
         let literal = try? read(&literalFields, now: now)
-        if let literal, literalFields.isExhausted { return literal }
+        if let literal, literalFields.isFullyRead { return literal }
         do throws(CommandError) {
             var record = try read(&fields, now: now)
             if literal?.contentHash != record.contentHash { record.literalHash = literal?.contentHash }

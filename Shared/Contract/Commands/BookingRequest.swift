@@ -95,10 +95,10 @@ public struct BookingRequest: FieldTable {
 
     /// The stable hash of the fields. Those in `invalid` are hashed with their raw value from `source`.
     /// - Parameter others: further fields.
-    func hash(invalid: [String] = [], in source: Fields? = nil, and others: [String] = []) -> Int {
+    func hash(invalid: [String] = [], in source: Fields? = nil, and extraValues: [String] = []) -> Int {
         var hash = ContentHash()
         for index in Self.hashedFields.indices.dropFirst() {
-            let (name, text) = (Self.hashedFields[index].name, Self.hashedFields[index].compared(self))
+            let (name, text) = (Self.hashedFields[index].name, Self.hashedFields[index].comparisonText(self))
             let isInvalid = invalid.contains(name)
             if index >= Self.fieldsOfFirstRelease {
                 // Stored hashes must not change, so a field that was added later counts only if the request uses it.
@@ -107,11 +107,11 @@ public struct BookingRequest: FieldTable {
             }
             if isInvalid { hash.add(invalid: source?[name]?.canonical) } else { hash.add(text) }
         }
-        for other in others { hash.add(other) }
+        for other in extraValues { hash.add(other) }
         return hash.value
     }
 
     private static let fieldsOfFirstRelease = 9
     /// The compared text of each hashed field in a request that does not use the field.
-    private static let unusedValues = hashedFields.map { $0.compared(BookingRequest()) }
+    private static let unusedValues = hashedFields.map { $0.comparisonText(BookingRequest()) }
 }

@@ -68,7 +68,7 @@ public struct CommentsQuery: TableMessage {
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField(from: \Self.from, to: \.to),
         MessageField("sentiment", \Self.sentiment, .oneOf()),
-        MessageField("after", \Self.after, Rules.page),
+        MessageField("after", \Self.after, Rules.numericCursor),
     ]
 }
 

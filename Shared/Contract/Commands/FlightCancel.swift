@@ -72,7 +72,7 @@ public struct PassengersQuery: TableMessage {
     /// Its fields.
     public static let fields = [
         MessageField("flight_id", required: \Self.flightID, Rules.flightID),
-        MessageField("after", \Self.after, Rules.page),
+        MessageField("after", \Self.after, Rules.numericCursor),
         MessageField("lost_seat", \Self.lostSeat, Rules.flag),
         MessageField("out_of_order", \Self.outOfOrder, Rules.flag),
     ]

@@ -24,7 +24,7 @@ public struct ReceivedRequest: Sendable, Equatable {
         var fields = Fields(object)
         var request = BookingRequest(&fields)
         literalHash = request.hash(invalid: fields.problems.map(\.field), in: fields)
-        if fields.isExhausted {
+        if fields.isFullyRead {
             contentHash = literalHash
             formerHash = nil
         } else {
@@ -78,7 +78,7 @@ public struct ReceivedRequest: Sendable, Equatable {
 
     /// The hash of a request whose blank name counts as valid; nil if its name is not blank.
     private static func hashWithBlankName(of request: BookingRequest, _ fields: Fields) -> Int? {
-        guard request.passengerName.isEmpty, let name = fields["passenger_name"].flatMap(Rules.anyName.read) else {
+        guard request.passengerName.isEmpty, let name = fields["passenger_name"].flatMap(Rules.nameOrBlank.read) else {
             return nil
         }
         var request = request

@@ -7,11 +7,11 @@ package enum AMQPValueSection {
     private static let descriptor: [UInt8] = [0x00, 0x53, 0x77]
 
     /// Whether a body is such a section, with any value.
-    static func isOne(_ body: [UInt8]) -> Bool { body.starts(with: descriptor) }
+    static func matches(_ body: [UInt8]) -> Bool { body.starts(with: descriptor) }
 
     /// The bytes of the section's text or binary value; nil for other values and other bodies.
     package static func contents(of body: [UInt8]) -> [UInt8]? {
-        guard isOne(body) else { return nil }
+        guard matches(body) else { return nil }
         var rest = body.dropFirst(descriptor.count)
         let width: Int
         switch rest.popFirst() {

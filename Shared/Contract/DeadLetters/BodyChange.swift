@@ -28,25 +28,25 @@ public struct BodyChange: Sendable, Equatable {
         guard changesFields else { return body }
         let set = set ?? [:]
         var draft = try JSON.Draft(body)
-        for (name, other) in (rename ?? [:]).sorted(by: { $0.key < $1.key }) { draft.rename(name, to: other) }
+        for (name, newName) in (rename ?? [:]).sorted(by: { $0.key < $1.key }) { draft.rename(name, to: newName) }
         for name in remove ?? [] { draft.remove(name) }
-        var doubtful: Set<String> = []
+        var ambiguous: Set<String> = []
         for (name, text) in set.sorted(by: { $0.key < $1.key }) {
             let value = JSON.value(text)
             draft.set(name, to: value == nil ? JSON.text(text) : Array(text.utf8))
-            if value?.number != nil || value?.bool != nil { doubtful.insert(name) }
+            if value?.number != nil || value?.bool != nil { ambiguous.insert(name) }
         }
         // An event reports only its first wrong field, so check again after each fix.
-        while !doubtful.isEmpty,
+        while !ambiguous.isEmpty,
             let problem = BodyCheck.problems(of: draft.body, routingKey: routingKey).first(where: {
-                doubtful.contains($0.field)
+                ambiguous.contains($0.field)
             })
         {
-            doubtful.remove(problem.field)
-            var other = draft
-            other.set(problem.field, to: JSON.text(set[problem.field] ?? ""))
-            let problems = BodyCheck.problems(of: other.body, routingKey: routingKey)
-            if !problems.contains(where: { $0.field == problem.field }) { draft = other }
+            ambiguous.remove(problem.field)
+            var asText = draft
+            asText.set(problem.field, to: JSON.text(set[problem.field] ?? ""))
+            let problems = BodyCheck.problems(of: asText.body, routingKey: routingKey)
+            if !problems.contains(where: { $0.field == problem.field }) { draft = asText }
         }
         return draft.body
     }

@@ -74,8 +74,8 @@ public struct LetterQuestion: TableMessage {
         MessageField("contains", \.selection.contains, Rules.name),
         MessageField("status", \.selection.status, .oneOf()),
         MessageField("id", \.id, Rules.letterID),
-        MessageField("after", \.after, Rules.place),
-        MessageField("skip", \.skip, Rules.place),
+        MessageField("after", \.after, Rules.position),
+        MessageField("skip", \.skip, Rules.position),
         MessageField("limit", \.limit, .integer(1...1_000)),
         MessageField("bodies", \.bodies, Rules.flag),
         MessageField("by", \.by, .text(1...100)),
@@ -109,5 +109,5 @@ extension Rules {
     }
     static let name = Rule.text(1...255)
     static let anyText = Rule<String>(expectation: "text") { $0.string }
-    static let place = Rule.integer(0...Contract.maxPosition)
+    static let position = Rule.integer(0...Contract.maxPosition)
 }

@@ -30,24 +30,24 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
     public static func of(_ body: [UInt8]) -> Packaging? { layer(of: body)?.kind }
 
     /// The end of a sentence about the outermost packaging of a body; `nil` if none is found.
-    static func describe(_ body: [UInt8], except harmless: Packaging? = nil) -> String? {
-        if AMQPValueSection.isOne(body) { return AMQPValueSection.description }
-        return of(body).flatMap { $0 == harmless ? nil : $0.description }
+    static func describe(_ body: [UInt8], except ignoredKind: Packaging? = nil) -> String? {
+        if AMQPValueSection.matches(body) { return AMQPValueSection.description }
+        return of(body).flatMap { $0 == ignoredKind ? nil : $0.description }
     }
 
     /// Adds the packaging of a body, if one is found, to an error about that body.
     /// - Parameter harmless: packaging that is not the error's cause.
-    static func explain(_ error: Unreadable, of body: [UInt8], except harmless: Packaging? = nil) -> Unreadable {
-        guard let kind = describe(body, except: harmless) else { return error }
-        let link = error.reason == .notUTF8 ? ": it" : "; the body"
-        return Unreadable(error.reason, "\(error.detail)\(link) \(kind)", code: error.code)
+    static func explain(_ error: Unreadable, of body: [UInt8], except ignoredKind: Packaging? = nil) -> Unreadable {
+        guard let kind = describe(body, except: ignoredKind) else { return error }
+        let connective = error.reason == .notUTF8 ? ": it" : "; the body"
+        return Unreadable(error.reason, "\(error.detail)\(connective) \(kind)", code: error.code)
     }
 
     /// The outermost packaging of a body, and the body without it; `nil` if none is found.
     public static func layer(of body: [UInt8]) -> Layer? {
         if body.starts(with: [0x1F, 0x8B]) { return Layer(kind: .gzip, contents: nil) }
         // Its first byte is zero, as in UTF-16.
-        if AMQPValueSection.isOne(body) { return nil }
+        if AMQPValueSection.matches(body) { return nil }
         if let object = try? JSON.parse(body) { return envelope(object) ?? names(object, body) }
         guard let text = String(validating: body[JSON.lengthOfMark(body)...], as: UTF8.self) else {
             if isZlib(body) { return Layer(kind: .deflate, contents: nil) }
@@ -107,17 +107,19 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
     /// Finds names such as `requestId`, `RequestID` and `request-id` instead of `request_id`.
     private static func names(_ object: JSON.Object, _ body: [UInt8]) -> Layer? {
         let names = Set(object.names)
-        let others = names.filter { !names.contains(snakeCase($0)) }
+        let misspelled = names.filter { !names.contains(snakeCase($0)) }
         // The names in another system's message may be right.
-        guard !others.isEmpty, others.contains(where: { known.contains(snakeCase($0)) }),
+        guard !misspelled.isEmpty, misspelled.contains(where: { identifyingFields.contains(snakeCase($0)) }),
             var draft = try? JSON.Draft(body)
         else { return nil }
-        for name in others.sorted() { draft.rename(name, to: snakeCase(name)) }
+        for name in misspelled.sorted() { draft.rename(name, to: snakeCase(name)) }
         return Layer(kind: .names, contents: draft.body)
     }
 
     /// Fields by which our messages are recognised.
-    private static let known: Set<String> = ["request_id", "passenger_name", "flight_id", "base_fare", "group_id"]
+    private static let identifyingFields: Set<String> = [
+        "request_id", "passenger_name", "flight_id", "base_fare", "group_id",
+    ]
 
     private static func snakeCase(_ name: String) -> String {
         var result = ""
@@ -154,26 +156,28 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
 
     private static func utf16(_ body: [UInt8]) -> Layer? {
         guard body.count >= 4, body.count.isMultiple(of: 2) else { return nil }
-        let hasMark = body.starts(with: [0xFF, 0xFE]) || body.starts(with: [0xFE, 0xFF])
-        let isBigEndian = hasMark ? body[0] == 0xFE : body[0] == 0
-        guard hasMark || (body[0] == 0) != (body[1] == 0) else { return nil }
-        let units = stride(from: hasMark ? 2 : 0, to: body.count, by: 2).map { place -> UInt16 in
-            let first = UInt16(body[place])
-            let second = UInt16(body[place + 1])
+        let hasByteOrderMark = body.starts(with: [0xFF, 0xFE]) || body.starts(with: [0xFE, 0xFF])
+        let isBigEndian = hasByteOrderMark ? body[0] == 0xFE : body[0] == 0
+        guard hasByteOrderMark || (body[0] == 0) != (body[1] == 0) else { return nil }
+        let units = stride(from: hasByteOrderMark ? 2 : 0, to: body.count, by: 2).map { index -> UInt16 in
+            let first = UInt16(body[index])
+            let second = UInt16(body[index + 1])
             return isBigEndian ? first << 8 | second : second << 8 | first
         }
         return String(validating: units, as: UTF16.self).map { Layer(kind: .utf16, contents: Array($0.utf8)) }
     }
 
     /// The characters from 0x80 to 0x9F in Windows-1252. ISO 8859-1 has only control characters there.
-    private static let windows = Array(
+    private static let windows1252Characters = Array(
         "\u{20AC}\u{81}\u{201A}\u{192}\u{201E}\u{2026}\u{2020}\u{2021}\u{2C6}\u{2030}\u{160}\u{2039}\u{152}\u{8D}\u{17D}\u{8F}\u{90}\u{2018}\u{2019}\u{201C}\u{201D}\u{2022}\u{2013}\u{2014}\u{2DC}\u{2122}\u{161}\u{203A}\u{153}\u{9D}\u{17E}\u{178}"
             .unicodeScalars)
 
     private static func windows1252(_ body: [UInt8]) -> Layer? {
         guard body.first(where: { $0 > 0x20 }) == UInt8(ascii: "{") else { return nil }
         var text = String.UnicodeScalarView()
-        for byte in body { text.append(0x80...0x9F ~= byte ? windows[Int(byte) - 0x80] : Unicode.Scalar(byte)) }
+        for byte in body {
+            text.append(0x80...0x9F ~= byte ? windows1252Characters[Int(byte) - 0x80] : Unicode.Scalar(byte))
+        }
         let contents = Array(String(text).utf8)
         return (try? JSON.parse(contents)) == nil ? nil : Layer(kind: .windows1252, contents: contents)
     }

@@ -1,5 +1,5 @@
 /// From booking-intake to notifier: `booking.resend` has asked for a mail.
-package struct MailRequest: Codable, Sendable, Equatable, Bounded {
+package struct MailRequest: Codable, Sendable, Equatable, RangeChecked {
     /// Tells this mail from the booking's others. It is the same if the command is redelivered.
     package let id: String
     /// The booking as `query.booking` has it.
@@ -24,7 +24,7 @@ extension BookingChanged.Reason {
 }
 
 /// From notifier to booking-intake: what has become of mails, for the history of their bookings.
-package struct MailReports: Codable, Sendable, Equatable, Bounded {
+package struct MailReports: Codable, Sendable, Equatable, RangeChecked {
     /// The most reports in a message.
     package static let maxCount = 64
 

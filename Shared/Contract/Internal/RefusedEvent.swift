@@ -1,5 +1,5 @@
 /// From any service to booking-intake: an event that a listener's queue has refused, to be published again later.
-package struct RefusedEvent: Codable, Sendable, Equatable, Bounded {
+package struct RefusedEvent: Codable, Sendable, Equatable, RangeChecked {
     /// The exchange to which listeners bind for the event.
     package let exchange: String
     package let routingKey: String

@@ -2,7 +2,7 @@
 struct JSONBuffer: ~Copyable {
     private var bytes = ByteBuffer(capacity: 1_000)
     /// The closing bytes that are still due, the innermost last.
-    private var due: [UInt8] = []
+    private var pendingClosers: [UInt8] = []
 
     /// The text so far.
     var json: [UInt8] { bytes.array }
@@ -10,21 +10,21 @@ struct JSONBuffer: ~Copyable {
     var count: Int { bytes.count }
 
     /// The number of open objects and arrays.
-    var depth: Int { due.count }
+    var depth: Int { pendingClosers.count }
 
     mutating func openObject() {
         bytes.append(UInt8(ascii: "{"))
-        due.append(UInt8(ascii: "}"))
+        pendingClosers.append(UInt8(ascii: "}"))
     }
 
     mutating func openArray() {
         bytes.append(UInt8(ascii: "["))
-        due.append(UInt8(ascii: "]"))
+        pendingClosers.append(UInt8(ascii: "]"))
     }
 
     /// Closes objects and arrays until only `depth` are open.
     mutating func close(to depth: Int) {
-        while due.count > depth, let closing = due.popLast() { bytes.append(closing) }
+        while pendingClosers.count > depth, let closing = pendingClosers.popLast() { bytes.append(closing) }
     }
 
     /// Prepares the next element or member of the array or object that is `depth` levels deep: closes deeper ones, adds

@@ -38,9 +38,9 @@ extension JSON {
         /// Gives a member another value, or adds it at the end.
         /// - Parameter json: the value, which must be JSON.
         public mutating func set(_ name: String, to json: [UInt8]) {
-            let place = members.firstIndex { $0.name == name } ?? members.endIndex
+            let index = members.firstIndex { $0.name == name } ?? members.endIndex
             remove(name)
-            members.insert(Member(name: name, spelling: JSON.text(name)[...], value: json[...]), at: place)
+            members.insert(Member(name: name, spelling: JSON.text(name)[...], value: json[...]), at: index)
         }
 
         /// Removes a member, if it is there.

@@ -13,7 +13,7 @@ struct JSONScanner {
     private let bytes: [UInt8]
     private var position: Int
     /// Whether nested objects are skipped unchecked. Their reader checks them later.
-    private var isBundle = false
+    private var skipsNestedObjects = false
 
     /// Begins at `position` of `bytes`, which must be valid UTF-8.
     init(_ bytes: [UInt8], at position: Int = 0) {
@@ -51,7 +51,7 @@ struct JSONScanner {
     /// The objects in the array `name`, which must be the only member of the outermost object. Objects nested in them
     /// are not checked.
     mutating func objects(in name: String) throws(Malformed) -> [JSON.Object] {
-        isBundle = true
+        skipsNestedObjects = true
         skipSpace()
         guard take(UInt8(ascii: "{")) else { throw failure("a JSON object") }
         let key = try key()
@@ -112,7 +112,7 @@ struct JSONScanner {
     /// The value that begins at the current byte.
     private mutating func value() throws(Malformed) -> JSON.Token {
         switch current {
-        case UInt8(ascii: "{"): try isBundle ? skippedObject() : container(.object)
+        case UInt8(ascii: "{"): try skipsNestedObjects ? skippedObject() : container(.object)
         case UInt8(ascii: "["): try container(.array)
         default: try scalar()
         }

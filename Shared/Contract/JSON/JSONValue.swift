@@ -217,8 +217,8 @@ struct JSONNumber: Equatable {
     init(_ text: ArraySlice<UInt8>) {
         var digits: [UInt8] = []
         var point: Int?
-        var written = 0
-        var isWrittenNegative = false
+        var writtenExponent = 0
+        var isExponentNegative = false
         var rest = text
         let isNegative = rest.first == UInt8(ascii: "-")
         if isNegative { rest.removeFirst() }
@@ -227,10 +227,10 @@ struct JSONNumber: Equatable {
             case UInt8(ascii: "."):
                 point = digits.count
             case UInt8(ascii: "e"), UInt8(ascii: "E"):
-                isWrittenNegative = rest.first == UInt8(ascii: "-")
+                isExponentNegative = rest.first == UInt8(ascii: "-")
                 for digit in rest where digit >= UInt8(ascii: "0") {
                     // The limit is far beyond any exponent that fits, and far from overflow.
-                    written = min(written * 10 + Int(digit - UInt8(ascii: "0")), 1_000_000_000)
+                    writtenExponent = min(writtenExponent * 10 + Int(digit - UInt8(ascii: "0")), 1_000_000_000)
                 }
                 break loop
             default:
@@ -238,7 +238,7 @@ struct JSONNumber: Equatable {
             }
         }
         let leading = digits.prefix { $0 == 0 }.count
-        let exponent = (point ?? digits.count) - leading + (isWrittenNegative ? -written : written)
+        let exponent = (point ?? digits.count) - leading + (isExponentNegative ? -writtenExponent : writtenExponent)
         digits.removeFirst(leading)
         while digits.last == 0 { digits.removeLast() }
         self.isNegative = isNegative && !digits.isEmpty

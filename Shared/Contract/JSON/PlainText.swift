@@ -12,10 +12,10 @@ extension JSON {
         var end = start
         while end + 8 <= bytes.count {
             let word = UInt64(littleEndian: bytes.loadUnaligned(fromByteOffset: end, as: UInt64.self))
-            let marks =
+            let matches =
                 word.bytes(below: 0x20) | word.bytes(equalTo: UInt8(ascii: "\""))
                 | word.bytes(equalTo: UInt8(ascii: "\\"))
-            if marks != 0 { return end + marks.trailingZeroBitCount / 8 }
+            if matches != 0 { return end + matches.trailingZeroBitCount / 8 }
             end += 8
         }
         while end < bytes.count, isPlain(bytes[end]) { end += 1 }

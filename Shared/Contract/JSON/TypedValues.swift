@@ -19,7 +19,7 @@ extension JSON.Value {
     private static func uuid(hex: String) -> JSON.Value? {
         var digits = Array(hex.utf8)
         guard digits.count == 32, digits.allSatisfy({ JSON.hexadecimal($0) != nil }) else { return nil }
-        for place in [20, 16, 12, 8] { digits.insert(UInt8(ascii: "-"), at: place) }
+        for index in [20, 16, 12, 8] { digits.insert(UInt8(ascii: "-"), at: index) }
         return JSON.Value(bytes: digits, token: JSON.Token(kind: .string, start: 0, end: digits.count))
     }
 }

@@ -10,7 +10,7 @@ public struct AdviceQuery: TableMessage {
     public init(after: String? = nil) { self.after = after }
 
     /// Its fields.
-    public static let fields = [MessageField("after", \Self.after, Rules.page)]
+    public static let fields = [MessageField("after", \Self.after, Rules.numericCursor)]
 }
 
 /// The reply to `query.advice`. No advice is carried out automatically.

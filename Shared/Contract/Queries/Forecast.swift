@@ -21,7 +21,7 @@ public struct ForecastQuery: TableMessage {
     public static let fields = [
         MessageField("days", withDefault: \Self.days, Rules.forecastDays),
         MessageField("destination", \Self.destination, Rules.destination),
-        MessageField("after", \Self.after, Rules.page),
+        MessageField("after", \Self.after, Rules.numericCursor),
     ]
 }
 

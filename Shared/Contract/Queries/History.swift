@@ -17,7 +17,7 @@ public struct HistoryQuery: TableMessage {
     /// Its fields.
     public static let fields = [
         MessageField("request_id", required: \Self.requestID, Rules.requestID),
-        MessageField("after", \Self.after, Rules.page),
+        MessageField("after", \Self.after, Rules.numericCursor),
     ]
 }
 

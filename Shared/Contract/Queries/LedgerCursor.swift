@@ -24,8 +24,8 @@ package struct LedgerCursor: Sendable, Equatable {
     package var text: String { "\(at.milliseconds) \(bookingNumber) \(kind.rawValue)" }
 
     /// The rule for `after`: a cursor, or "" for the first page.
-    static let rule = Rule<String>(expectation: Rules.placeInList.expectation) {
-        guard let text = Rules.placeInList.read($0), text.isEmpty || LedgerCursor(text) != nil else { return nil }
+    static let rule = Rule<String>(expectation: Rules.textCursor.expectation) {
+        guard let text = Rules.textCursor.read($0), text.isEmpty || LedgerCursor(text) != nil else { return nil }
         return text
     }
 }

@@ -33,7 +33,7 @@ public struct BookingsQuery: TableMessage {
         MessageField("publisher", \Self.publisher, Rules.publisher),
         MessageField(from: \Self.from, to: \.to),
         MessageField("status", \Self.status, .oneOf()),
-        MessageField("after", \Self.after, Rules.page),
+        MessageField("after", \Self.after, Rules.numericCursor),
     ]
 }
 
@@ -149,7 +149,7 @@ public struct DestinationsQuery: TableMessage {
     public init(after: String? = nil) { self.after = after }
 
     /// Its fields.
-    public static let fields = [MessageField("after", \Self.after, Rules.placeInList)]
+    public static let fields = [MessageField("after", \Self.after, Rules.textCursor)]
 }
 
 /// The reply to `query.destinations`.

@@ -17,7 +17,7 @@ public struct ChangesQuery: TableMessage {
     public static let fields = [
         MessageField("destination", \Self.destination, Rules.destination),
         MessageField("flight_id", \Self.flightID, Rules.flightID),
-        MessageField("after", \Self.after, Rules.page),
+        MessageField("after", \Self.after, Rules.numericCursor),
     ]
 
     /// Reads a body, which names one of both.

@@ -28,7 +28,7 @@ public struct TripQuery: TableMessage {
         MessageField("group_id", \Self.groupID, Rules.requestID),
         MessageField("request_id", \Self.requestID, Rules.requestID),
         MessageField("booking_number", \Self.bookingNumber, .integer(1...Contract.maxPosition)),
-        MessageField("after", \Self.after, Rules.page),
+        MessageField("after", \Self.after, Rules.numericCursor),
         MessageField("with_numeric_ids", \Self.withNumericIDs, Rules.flag),
     ]
 

@@ -140,7 +140,7 @@ extension RoutingKey {
     }
 
     /// Whether publishers' users send a command or query by ``own(_:of:)``.
-    package static func hasOwnForm(_ key: String) -> Bool {
+    package static func hasPublisherForm(_ key: String) -> Bool {
         RouteTable.find(key).map { $0.route.named != nil && $0.publisher == nil } ?? false
     }
 

@@ -10,7 +10,7 @@ package enum AddressSyntax {
     package static func isUsable(_ address: String) -> Bool {
         let parts = address.split(separator: "@", omittingEmptySubsequences: false)
         guard parts.count == 2, address.utf8.count <= 1000 else { return false }
-        return !parts[0].isEmpty && parts[0].unicodeScalars.allSatisfy(isOfLocalPart) && isDomain(parts[1])
+        return !parts[0].isEmpty && parts[0].unicodeScalars.allSatisfy(isAllowedInLocalPart) && isDomain(parts[1])
     }
 
     /// Whether the address is usable and its domain is fully qualified. A private mail server may deliver to a domain
@@ -32,7 +32,7 @@ package enum AddressSyntax {
     }
 
     /// RFC 5322's atext, the dot, and RFC 6532's additions.
-    private static func isOfLocalPart(_ scalar: Unicode.Scalar) -> Bool {
+    private static func isAllowedInLocalPart(_ scalar: Unicode.Scalar) -> Bool {
         scalar.isASCII ? isAlphanumeric(Character(scalar), or: ".!#$%&'*+-/=?^_`{|}~") : isVisible(scalar)
     }
 

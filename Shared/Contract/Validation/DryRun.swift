@@ -23,8 +23,8 @@ enum DryRun {
     /// - Parameter ignored: the command's ``UnknownFields``.
     static func problems(in body: [UInt8], ignored: [String]) -> [Problem] {
         // This check saves parsing most bodies again.
-        let mayAsk = ignored.contains { isName($0.split(separator: "]").last.map(String.init) ?? "") }
-        guard mayAsk, let object = try? JSON.parse(body) else { return [] }
+        let mayRequestDryRun = ignored.contains { isName($0.split(separator: "]").last.map(String.init) ?? "") }
+        guard mayRequestDryRun, let object = try? JSON.parse(body) else { return [] }
         var found = members(of: object)
         let requests = Fields(object, named: BookingGroup.fieldNames)["requests"]?.array ?? []
         for (index, request) in requests.enumerated() {

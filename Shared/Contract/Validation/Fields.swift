@@ -7,7 +7,7 @@ public enum Contract {
     /// Bookings whose destination begins with this are tests. Only reports for that destination count them.
     public static let testPrefix = "caramelo-test-"
     /// Whether a request_id may have this character.
-    public static func isOfID(_ byte: UInt8) -> Bool { Rules.isOfRequestID(byte) }
+    public static func isOfID(_ byte: UInt8) -> Bool { Rules.isRequestIDByte(byte) }
     /// The range of amounts in a message, in minor units. It is enough for any fare, and prices can't overflow.
     public static let amounts = 0...1_000_000_000_000_000
     /// The highest booking number, and the highest position in any list. Sums of a few can't overflow, and Lua counts
@@ -24,7 +24,7 @@ struct Fields {
     /// Nil while fields are read as up to 0.3: by their exact names, and without typed values.
     private let spellings: Spellings?
     /// How many fields were found.
-    private var found = 0
+    private var foundCount = 0
     /// The lenient fields whose values can't be used.
     private var unusable: [String] = []
 
@@ -44,7 +44,7 @@ struct Fields {
 
     /// Whether every member was read and is valid. Then no other spelling can change the result. It holds only if no
     /// field was read twice.
-    var isExhausted: Bool { found == object.members.count && problems.isEmpty && unusable.isEmpty }
+    var isFullyRead: Bool { foundCount == object.members.count && problems.isEmpty && unusable.isEmpty }
 
     /// The names that are no field, and the lenient fields that were ignored.
     var unknown: [String] { (spellings?.unknown ?? []) + unusable }
@@ -55,13 +55,13 @@ struct Fields {
     /// A required field. If it is missing, null or invalid, records a problem and returns nil.
     mutating func required<Value>(_ field: String, _ rule: Rule<Value>) -> Value? {
         guard let value = self[field] else { return missing(field, "is missing") }
-        guard take(field) else { return nil }
+        guard markFound(field) else { return nil }
         return value.isNull ? missing(field, "must not be null") : checked(value, field, rule)
     }
 
     /// An optional field; nil if it is absent or null. If it is invalid, records a problem and returns nil.
     mutating func optional<Value>(_ field: String, _ rule: Rule<Value>) -> Value? {
-        guard let value = self[field], take(field), !value.isNull else { return nil }
+        guard let value = self[field], markFound(field), !value.isNull else { return nil }
         return checked(value, field, rule)
     }
 
@@ -114,8 +114,8 @@ struct Fields {
     }
 
     /// Counts a field as found. Returns false, and records a problem, if its spellings disagree.
-    private mutating func take(_ field: String) -> Bool {
-        found += 1
+    private mutating func markFound(_ field: String) -> Bool {
+        foundCount += 1
         guard spellings?.conflicts.contains(field) == true else { return true }
         report(field, "appears in several spellings, with different values", .notAllowed)
         return false
@@ -124,7 +124,7 @@ struct Fields {
     private mutating func checked<Value>(_ value: JSON.Value, _ field: String, _ rule: Rule<Value>) -> Value? {
         if let result = rule.read(value) { return result }
         if spellings != nil, let untyped = value.untyped { return checked(untyped, field, rule) }
-        report(field, "must be \(rule.expectation)", rule.flaw(value))
+        report(field, "must be \(rule.expectation)", rule.problemCode(value))
         return nil
     }
 
@@ -140,6 +140,6 @@ struct Fields {
         let problem = fields.problems.first
         throw Unreadable(
             .noRequestID, "request_id \(problem?.problem ?? "must be \(Rules.requestID.expectation)")",
-            code: problem?.code ?? Rules.requestID.flaw(value))
+            code: problem?.code ?? Rules.requestID.problemCode(value))
     }
 }

@@ -3,26 +3,26 @@ struct Rule<Value: Sendable>: Sendable {
     /// Ends the sentence "must be …".
     let expectation: String
     /// What is wrong with a value that breaks the rule.
-    let flaw: @Sendable (JSON.Value) -> Problem.Code
+    let problemCode: @Sendable (JSON.Value) -> Problem.Code
     /// Nil for a value that breaks the rule.
     let read: @Sendable (JSON.Value) -> Value?
     /// The text by which values are compared in stored hashes.
-    private(set) var compared: @Sendable (Value) -> String = { $0 as? String ?? "\($0)" }
+    private(set) var comparisonText: @Sendable (Value) -> String = { $0 as? String ?? "\($0)" }
 
     /// - Parameters:
     ///   - flaw: unless said otherwise, text is malformed and everything else is of the wrong type.
     init(
         expectation: String,
-        flaw: @escaping @Sendable (JSON.Value) -> Problem.Code = { $0.isText ? .malformed : .wrongType },
+        problemCode: @escaping @Sendable (JSON.Value) -> Problem.Code = { $0.isText ? .malformed : .wrongType },
         read: @escaping @Sendable (JSON.Value) -> Value?
     ) {
-        (self.expectation, self.flaw, self.read) = (expectation, flaw, read)
+        (self.expectation, self.problemCode, self.read) = (expectation, problemCode, read)
     }
 
     /// The same rule for values that are compared by another text.
     func comparing(_ text: @escaping @Sendable (Value) -> String) -> Rule {
         var rule = self
-        rule.compared = text
+        rule.comparisonText = text
         return rule
     }
 }
@@ -32,7 +32,7 @@ extension Rule<String> {
     static func text(_ limits: ClosedRange<Int>) -> Rule {
         Rule(
             expectation: "text of \(limits.lowerBound) to \(limits.upperBound) characters, none of them U+0000",
-            flaw: { $0.flaw(ofText: limits) }
+            problemCode: { $0.problemCode(ofText: limits) }
         ) {
             guard let text = $0.string, Text.fits(text, limits) else { return nil }
             return text
@@ -44,7 +44,7 @@ extension Rule<Int> {
     static func integer(_ limits: ClosedRange<Int>) -> Rule {
         Rule(
             expectation: "an integer from \(limits.lowerBound) to \(limits.upperBound)",
-            flaw: { $0.number?.isInteger == true ? .outOfRange : .wrongType }
+            problemCode: { $0.number?.isInteger == true ? .outOfRange : .wrongType }
         ) {
             guard let integer = $0.integer.map(Int.init), limits.contains(integer) else { return nil }
             return integer
@@ -57,7 +57,7 @@ extension Rule<[JSON.Object]> {
     static func objects(_ sizes: ClosedRange<Int>, each description: String) -> Rule {
         Rule(
             expectation: "a list of \(sizes.lowerBound) to \(sizes.upperBound) objects, each \(description)",
-            flaw: { value in
+            problemCode: { value in
                 guard let count = value.array?.count, !sizes.contains(count) else { return .wrongType }
                 return count < sizes.lowerBound ? .tooShort : .tooLong
             }
@@ -75,12 +75,12 @@ extension Rule<[String]> {
         Rule(
             expectation:
                 "a list of \(sizes.lowerBound) to \(sizes.upperBound) different ids, each \(element.expectation)",
-            flaw: { value in
+            problemCode: { value in
                 guard let values = value.array else { return .wrongType }
                 guard sizes.contains(values.count) else {
                     return values.count < sizes.lowerBound ? .tooShort : .tooLong
                 }
-                return values.first { element.read($0) == nil }.map(element.flaw) ?? .notAllowed
+                return values.first { element.read($0) == nil }.map(element.problemCode) ?? .notAllowed
             }
         ) { value in
             guard let values = value.array, sizes.contains(values.count) else { return nil }
@@ -94,7 +94,7 @@ extension JSON.Value {
     fileprivate var isText: Bool { kind == .string || kind == .escapedString }
 
     /// What is wrong with a text that must have so many code points.
-    fileprivate func flaw(ofText limits: ClosedRange<Int>) -> Problem.Code {
+    fileprivate func problemCode(ofText limits: ClosedRange<Int>) -> Problem.Code {
         guard let text = string else { return isText ? .malformed : .wrongType }
         let length = text.unicodeScalars.count
         if length < limits.lowerBound { return .tooShort }
@@ -105,9 +105,9 @@ extension JSON.Value {
 /// The rules of the contract, one for each kind of field.
 enum Rules {
     static let requestID = Rule<String>(
-        expectation: "1 to 64 characters out of A-Z a-z 0-9 . _ -", flaw: { $0.flaw(ofText: 1...64) }
+        expectation: "1 to 64 characters out of A-Z a-z 0-9 . _ -", problemCode: { $0.problemCode(ofText: 1...64) }
     ) {
-        guard let text = $0.string, 1...64 ~= text.utf8.count, text.utf8.allSatisfy(isOfRequestID) else { return nil }
+        guard let text = $0.string, 1...64 ~= text.utf8.count, text.utf8.allSatisfy(isRequestIDByte) else { return nil }
         return text
     }
 
@@ -115,24 +115,24 @@ enum Rules {
 
     /// As the name of a publisher's user, or as booking-intake makes it of an `app_id`.
     static let publisher = Rule<String>(
-        expectation: "1 to 64 characters out of A-Z a-z 0-9 _ -", flaw: { $0.flaw(ofText: 1...64) }
+        expectation: "1 to 64 characters out of A-Z a-z 0-9 _ -", problemCode: { $0.problemCode(ofText: 1...64) }
     ) {
         requestID.read($0).flatMap { $0.utf8.contains(UInt8(ascii: ".")) ? nil : $0 }
     }
 
     /// A name that 0.1 took: it may be blank.
-    static let anyName = Rule.text(1...200)
+    static let nameOrBlank = Rule.text(1...200)
     static let passengerName = Rule<String>(
-        expectation: "\(anyName.expectation), and not only white space", flaw: anyName.flaw
+        expectation: "\(nameOrBlank.expectation), and not only white space", problemCode: nameOrBlank.problemCode
     ) {
-        anyName.read($0).flatMap { Text.trimmed($0).isEmpty ? nil : $0 }
+        nameOrBlank.read($0).flatMap { Text.trimmed($0).isEmpty ? nil : $0 }
     }
     static let passengerAge = Rule.integer(0...130)
 
     /// Trimmed, but not in lower case: that is for comparing only.
     static let email = Rule<String>(
         expectation: "an e-mail address: at most 254 characters, one @ with something on both sides",
-        flaw: { $0.flaw(ofText: 1...254) }
+        problemCode: { $0.problemCode(ofText: 1...254) }
     ) {
         guard let text = $0.string.map(Text.trimmed), Text.fits(text, 3...254) else { return nil }
         let (bytes, at) = (text.utf8, UInt8(ascii: "@"))
@@ -141,7 +141,7 @@ enum Rules {
 
     /// Its length counts as it was sent; the result is in NFC, in which destinations are compared.
     static let destination = Rule<String>(
-        expectation: Rule.text(1...100).expectation, flaw: { $0.flaw(ofText: 1...100) }
+        expectation: Rule.text(1...100).expectation, problemCode: { $0.problemCode(ofText: 1...100) }
     ) {
         guard let text = $0.string, Text.fits(text, 1...100) else { return nil }
         return Text.nfc(text)
@@ -152,7 +152,7 @@ enum Rules {
     }
     static let mailLanguage = Rule<String>(expectation: "es or en") { $0.string.flatMap(PassengerLanguage.code) }
     static let flightID = Rule.text(1...100)
-    static let flag = Rule<Bool>(expectation: "true or false", flaw: { _ in .wrongType }) { $0.bool }
+    static let flag = Rule<Bool>(expectation: "true or false", problemCode: { _ in .wrongType }) { $0.bool }
         .comparing { String($0) }
     static let time = Rule<Timestamp>(expectation: "an RFC 3339 time like 2026-11-21T10:00:00Z") {
         $0.string.flatMap(Timestamp.init)
@@ -160,14 +160,14 @@ enum Rules {
     static let day = Rule<Day>(expectation: "a date like 2026-11-21") { $0.string.flatMap { Day($0) } }
     static let forecastDays = Rule.integer(1...60)
     /// Where a page of a list begins; the first one at "".
-    static let page = Rule<String>(expectation: "the value of next from the previous page") {
+    static let numericCursor = Rule<String>(expectation: "the value of next from the previous page") {
         guard let text = $0.string, text.isEmpty || Int(text).map((1...Contract.maxPosition).contains) == true else {
             return nil
         }
         return text
     }
     /// The same where lines are not numbered.
-    static let placeInList = Rule<String>(expectation: "the value of next from the previous page") {
+    static let textCursor = Rule<String>(expectation: "the value of next from the previous page") {
         $0.string.flatMap { Text.fits($0, 0...200) ? $0 : nil }
     }
     static let amount = Rule.integer(Contract.amounts)
@@ -176,7 +176,7 @@ enum Rules {
     static let revision = Rule.integer(0...Int.max)
     static let chunk = Rule.integer(0...Contract.maxPosition / SettledChunk.size)
 
-    static func isOfRequestID(_ byte: UInt8) -> Bool {
+    static func isRequestIDByte(_ byte: UInt8) -> Bool {
         switch byte {
         case UInt8(ascii: "A")...UInt8(ascii: "Z"), UInt8(ascii: "a")...UInt8(ascii: "z"),
             UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "."), UInt8(ascii: "_"), UInt8(ascii: "-"):
@@ -192,7 +192,7 @@ extension Rule where Value: CaseIterable & RawRepresentable, Value.RawValue == S
         let names = Value.allCases.map(\.rawValue)
         return Rule(
             expectation: (names.count > 2 ? "one of " : "") + names.joined(separator: names.count > 2 ? ", " : " or "),
-            flaw: { $0.isText ? .notAllowed : .wrongType }
+            problemCode: { $0.isText ? .notAllowed : .wrongType }
         ) {
             $0.string.flatMap(Value.init(rawValue:))
         }

@@ -12,24 +12,25 @@ struct Spellings {
 
     /// - Parameter fields: the names of the message's fields.
     init(of object: JSON.Object, fields: [String]) {
-        var others: [String] = []
-        var given: [String: JSON.Value] = [:]
+        var inexactNames: [String] = []
+        var valuesByName: [String: JSON.Value] = [:]
         for member in object.members {
             let token = JSON.Value(bytes: object.bytes, token: member.name)
             let name = token.string ?? String(decoding: token.spelling, as: UTF8.self)
             if fields.contains(name) || DryRun.isName(name) && fields.contains(where: DryRun.isName) { continue }
-            if given.updateValue(JSON.Value(bytes: object.bytes, token: member.value), forKey: name) == nil {
-                others.append(name)
+            if valuesByName.updateValue(JSON.Value(bytes: object.bytes, token: member.value), forKey: name) == nil {
+                inexactNames.append(name)
             }
         }
         // An envelope's names are its own. MassTransit's has a `requestId`.
-        guard !others.isEmpty, !Packaging.isEnvelope(object), !Self.wrapsMessage(object, fields: fields) else {
-            unknown = others
+        guard !inexactNames.isEmpty, !Packaging.isEnvelope(object), !Self.wrapsMessage(object, fields: fields) else {
+            unknown = inexactNames
             return
         }
-        let absent = Dictionary(uniqueKeysWithValues: fields.filter { object[$0] == nil }.map { (Self.folded($0), $0) })
-        for name in others {
-            guard let field = absent[Self.folded(name)], let value = given[name] else {
+        let absentFields = Dictionary(
+            uniqueKeysWithValues: fields.filter { object[$0] == nil }.map { (Self.folded($0), $0) })
+        for name in inexactNames {
+            guard let field = absentFields[Self.folded(name)], let value = valuesByName[name] else {
                 unknown.append(name)
                 continue
             }
@@ -46,13 +47,14 @@ struct Spellings {
     /// message's first field, and an object in it has as many of the fields as it has itself, or more.
     private static func wrapsMessage(_ object: JSON.Object, fields: [String]) -> Bool {
         guard let first = fields.first, object[first] == nil else { return false }
-        let known = Set(fields.map(folded))
-        func count(in object: JSON.Object) -> Int { known.intersection(object.names.map(folded)).count }
-        let own = count(in: object)
+        let foldedFields = Set(fields.map(folded))
+        func count(in object: JSON.Object) -> Int { foldedFields.intersection(object.names.map(folded)).count }
+        let outerCount = count(in: object)
         return object.members.contains { member in
             let name = JSON.Value(bytes: object.bytes, token: member.name).string ?? ""
-            guard !known.contains(folded(name)) else { return false }
-            return JSON.Value(bytes: object.bytes, token: member.value).object.map { count(in: $0) >= own } ?? false
+            guard !foldedFields.contains(folded(name)) else { return false }
+            return JSON.Value(bytes: object.bytes, token: member.value).object.map { count(in: $0) >= outerCount }
+                ?? false
         }
     }
 

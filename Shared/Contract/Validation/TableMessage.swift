@@ -14,7 +14,7 @@ extension FieldTable {
         names.reserveCapacity(16)
         for field in fields {
             names.append(field.name)
-            if let partner = field.partner { names.append(partner) }
+            if let pairedName = field.pairedName { names.append(pairedName) }
         }
         return names
     }
@@ -64,14 +64,14 @@ public struct MessageField<Message>: Sendable {
 
     let name: String
     /// The name of the field that comes together with it.
-    private(set) var partner: String?
+    private(set) var pairedName: String?
     /// Whether an invalid value is ignored.
     private(set) var isLenient = false
     let property: any PartialKeyPath<Message> & Sendable
     private(set) var read: @Sendable (inout Fields, inout Message) -> Void
     let write: @Sendable (Message, inout KeyedEncodingContainer<FieldName>) throws -> Void
     /// The text by which its value is compared; nil if it is missing.
-    let compared: @Sendable (Message) -> String?
+    let comparisonText: @Sendable (Message) -> String?
 
     /// A field that may be missing or null.
     init<Value: Encodable>(_ name: String, _ property: Property<Value?>, _ rule: Rule<Value>) {
@@ -79,7 +79,7 @@ public struct MessageField<Message>: Sendable {
         self.property = property
         read = { if let value = $0.optional(name, rule) { $1[keyPath: property] = value } }
         write = { if let value = $0[keyPath: property] { try $1.write(value, as: name) } }
-        compared = { $0[keyPath: property].map(rule.compared) }
+        comparisonText = { $0[keyPath: property].map(rule.comparisonText) }
     }
 
     /// An optional field whose invalid value is ignored.
@@ -101,7 +101,7 @@ public struct MessageField<Message>: Sendable {
             case .set(let value): try container.write(value, as: name)
             }
         }
-        compared = { $0[keyPath: property].applied(to: nil).map(rule.compared) }
+        comparisonText = { $0[keyPath: property].applied(to: nil).map(rule.comparisonText) }
     }
 
     /// A required list of objects that have a table of their own.
@@ -116,7 +116,7 @@ public struct MessageField<Message>: Sendable {
             }
         }
         write = { try $1.write($0[keyPath: property], as: name) }
-        compared = { String(decoding: $0[keyPath: property].flatMap { JSON.encode($0) }, as: UTF8.self) }
+        comparisonText = { String(decoding: $0[keyPath: property].flatMap { JSON.encode($0) }, as: UTF8.self) }
     }
 
     /// An optional field with one text, or a list of different texts. A single text is written without a list.
@@ -134,7 +134,7 @@ public struct MessageField<Message>: Sendable {
             if texts.count == 1 { try container.write(texts[0], as: name) }
             if texts.count > 1 { try container.write(texts, as: name) }
         }
-        compared = { $0[keyPath: property].description }
+        comparisonText = { $0[keyPath: property].description }
     }
 
     /// A field that must be there.
@@ -153,24 +153,24 @@ public struct MessageField<Message>: Sendable {
         self.property = property
         read = { $1[keyPath: property] = DryRun.read(&$0) }
         write = { if let flag = $0[keyPath: property] { try $1.write(flag, as: name) } }
-        compared = { $0[keyPath: property].map(Rules.flag.compared) }
+        comparisonText = { $0[keyPath: property].map(Rules.flag.comparisonText) }
     }
 
     /// A field of a message that is part of this message.
     init<Part>(_ field: MessageField<Part>, in part: Property<Part>) {
         name = field.name
-        partner = field.partner
+        pairedName = field.pairedName
         isLenient = field.isLenient
         property = part
         read = { field.read(&$0, &$1[keyPath: part]) }
         write = { try field.write($0[keyPath: part], &$1) }
-        compared = { field.compared($0[keyPath: part]) }
+        comparisonText = { field.comparisonText($0[keyPath: part]) }
     }
 
     /// The days `from` and `to`, which come together.
     init(from: Property<Day?>, to: Property<Day?>) {
         name = "from"
-        partner = "to"
+        pairedName = "to"
         property = from
         read = {
             let days = $0.days()
@@ -181,7 +181,7 @@ public struct MessageField<Message>: Sendable {
             if let day = $0[keyPath: from] { try $1.write(day, as: "from") }
             if let day = $0[keyPath: to] { try $1.write(day, as: "to") }
         }
-        compared = { Day.range($0[keyPath: from], $0[keyPath: to])?.description }
+        comparisonText = { Day.range($0[keyPath: from], $0[keyPath: to])?.description }
     }
 
     private init<Value: Encodable>(
@@ -192,7 +192,7 @@ public struct MessageField<Message>: Sendable {
         self.property = property
         read = { if let value = take(&$0) { $1[keyPath: property] = value } }
         write = { try $1.write($0[keyPath: property], as: name) }
-        compared = { rule.compared($0[keyPath: property]) }
+        comparisonText = { rule.comparisonText($0[keyPath: property]) }
     }
 }
 

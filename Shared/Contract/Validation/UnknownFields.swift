@@ -95,9 +95,9 @@ extension BookingChange {
         return ignored.filter { name in
             guard let field = table[Spellings.folded(name)], let value = object[name] else { return true }
             var fields = Fields(object, Spellings(value, as: field.name))
-            var wanted = booked
-            field.read(&fields, &wanted)
-            return !fields.problems.isEmpty || field.compared(wanted) != field.compared(booked)
+            var requested = booked
+            field.read(&fields, &requested)
+            return !fields.problems.isEmpty || field.comparisonText(requested) != field.comparisonText(booked)
         }
     }
 }

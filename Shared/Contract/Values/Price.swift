@@ -110,15 +110,15 @@ public struct Price: Sendable, Equatable {
     /// The price for a fare and taxes. Amounts are clamped to ``Contract/amounts`` so that nothing overflows; decoded
     /// messages are within it anyway.
     public static func of(baseFare: Int, tax: Int, petTax: Int, hasPet: Bool, hasPromotion: Bool) -> Price {
-        let baseFare = possible(baseFare)
-        let tax = possible(tax)
+        let baseFare = clamped(baseFare)
+        let tax = clamped(tax)
         // A tenth, rounded half up, without leaving the integers.
         let discount = hasPromotion ? (baseFare + 5) / 10 : 0
-        let petTax = hasPet ? possible(petTax) : 0
+        let petTax = hasPet ? clamped(petTax) : 0
         return Price(baseFare: baseFare, discount: discount, tax: tax, petTax: petTax)
     }
 
-    private static func possible(_ amount: Int) -> Int {
+    private static func clamped(_ amount: Int) -> Int {
         min(max(amount, Contract.amounts.lowerBound), Contract.amounts.upperBound)
     }
 }

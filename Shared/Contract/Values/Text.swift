@@ -32,14 +32,14 @@ public enum Text {
     }
 
     /// The letters that Unicode does not decompose into a base and an accent.
-    private static let bases: [String: String] = ["ø": "o", "ł": "l", "đ": "d", "ħ": "h", "ı": "i", "ς": "σ"]
+    private static let baseLetters: [String: String] = ["ø": "o", "ł": "l", "đ": "d", "ħ": "h", "ı": "i", "ς": "σ"]
 
     /// The text in lower case and without accents. No letter becomes two, which the search for names relies on.
     package static func withoutCaseAndAccents(_ text: String) -> String {
         var result = ""
         for scalar in text._nfd where scalar.properties.generalCategory != .nonspacingMark {
             let lower = scalar.properties.lowercaseMapping
-            result += bases[lower] ?? lower
+            result += baseLetters[lower] ?? lower
         }
         return nfc(result)
     }
@@ -54,21 +54,23 @@ public enum Text {
         let limit = length >= 9 ? 2 : length >= 5 ? 1 : 0
         guard limit > 0, abs(left.count - right.count) <= limit else { return false }
         // The rows of the table of distances: the one before last, the last and the present one.
-        var older = [Int]()
-        var old = Array(0...right.count)
+        var rowBeforePrevious = [Int]()
+        var previousRow = Array(0...right.count)
         for (row, letter) in left.enumerated() {
-            var new = [row + 1]
+            var currentRow = [row + 1]
             for (column, other) in right.enumerated() {
-                var least = min(old[column] + (letter == other ? 0 : 1), old[column + 1] + 1, new[column] + 1)
+                var distance = min(
+                    previousRow[column] + (letter == other ? 0 : 1), previousRow[column + 1] + 1, currentRow[column] + 1
+                )
                 if row > 0, column > 0, letter == right[column - 1], left[row - 1] == other {
-                    least = min(least, older[column - 1] + 1)
+                    distance = min(distance, rowBeforePrevious[column - 1] + 1)
                 }
-                new.append(least)
+                currentRow.append(distance)
             }
-            older = old
-            old = new
+            rowBeforePrevious = previousRow
+            previousRow = currentRow
         }
-        return old[right.count] <= limit
+        return previousRow[right.count] <= limit
     }
 
     /// The text without white space (as Unicode defines it) at either end.

@@ -23,7 +23,7 @@ public struct Timestamp: Sendable, Hashable, Comparable, Codable, CustomStringCo
     /// milliseconds are dropped. A leap second, valid only at 23:59:60 UTC, reads as the last millisecond before it.
     /// Nil for any other text, for days that do not exist, and for times outside of the years 0000 to 9999 in UTC.
     public init?(_ text: String) {
-        var rest = ASCIIDigits(text)
+        var rest = DateScanner(text)
         guard let year = rest.number(4), rest.take("-"), let month = rest.number(2), rest.take("-"),
             let day = rest.number(2), rest.take("T") || rest.take("t"),
             let hour = rest.number(2), rest.take(":"), let minute = rest.number(2), rest.take(":"),
@@ -48,7 +48,7 @@ public struct Timestamp: Sendable, Hashable, Comparable, Codable, CustomStringCo
 
     /// The time `seconds` later, or earlier when negative.
     public func advanced(bySeconds seconds: Int) -> Timestamp {
-        Timestamp(milliseconds: milliseconds + Int64(seconds.clamped) * 1000)
+        Timestamp(milliseconds: milliseconds + Int64(seconds.clampedToCalendar) * 1000)
     }
 
     /// RFC 3339 in UTC with three decimals.
@@ -112,7 +112,7 @@ extension BinaryInteger {
 
 extension Int {
     /// Clamped to the seconds of the whole calendar, so that sums of times can't overflow.
-    var clamped: Int { Swift.min(Swift.max(self, -400_000_000_000), 400_000_000_000) }
+    var clampedToCalendar: Int { Swift.min(Swift.max(self, -400_000_000_000), 400_000_000_000) }
 }
 
 /// A day of the proleptic Gregorian calendar, `2026-11-21` on the wire.
@@ -134,7 +134,7 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
 
     /// Reads `yyyy-MM-dd`, exactly ten ASCII characters; nil for everything else and for days that do not exist.
     public init?(_ text: String) {
-        var digits = ASCIIDigits(text)
+        var digits = DateScanner(text)
         guard let year = digits.number(4), digits.take("-"), let month = digits.number(2), digits.take("-"),
             let day = digits.number(2), digits.isAtEnd
         else { return nil }
@@ -144,7 +144,7 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
     /// The day of a time where the clocks are `secondsFromGMT` ahead of UTC; the calendar's first or last day for times
     /// outside of it.
     public init(of time: Timestamp, secondsFromGMT: Int = 0) {
-        let local = Timestamp(milliseconds: time.milliseconds + Int64(secondsFromGMT.clamped) * 1000)
+        let local = Timestamp(milliseconds: time.milliseconds + Int64(secondsFromGMT.clampedToCalendar) * 1000)
         self.init(daysSince1970: Int(local.milliseconds.floorDivided(by: 86_400_000)))
     }
 
@@ -209,7 +209,7 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
 }
 
 /// Reads fixed-width numbers and punctuation from the front of a text.
-struct ASCIIDigits {
+struct DateScanner {
     private let text: [UInt8]
     private var position = 0
 

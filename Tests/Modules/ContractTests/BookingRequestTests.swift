@@ -8,7 +8,7 @@ import Testing
 
     static func long(_ text: String, _ count: Int) -> String { quoted(String(repeating: text, count: count)) }
 
-    @Test func theContractsExampleIsValid() throws {
+    @Test func publishedExampleIsValid() throws {
         let text = #"""
             {"request_id": "3f0c1c5e-1", "passenger_name": "Juan Pérez", "passenger_age": 9, "email": "juan@example.com",
              "destination": "San Andrés", "has_pet": true, "has_promotion": false, "flight_id": "AV9301-2026-12-01",
@@ -22,7 +22,7 @@ import Testing
         #expect(try BookingRequest.read(JSON.encode(expected)).valid == expected)
     }
 
-    @Test func whatIsOptionalHasDefaults() throws {
+    @Test func optionalFieldsHaveDefaults() throws {
         for raw in [nil, "null"] as [String?] {
             let request = try validRequest([
                 "has_pet": raw, "has_promotion": raw, "flight_id": raw, "expires_at": raw,
@@ -177,7 +177,7 @@ import Testing
         #expect(Array(request.destination.unicodeScalars) == Array(expected.unicodeScalars))
     }
 
-    @Test func theLastOfTwoMembersCounts() throws {
+    @Test func lastDuplicateMemberWins() throws {
         let text = #"{"request_id":"a","passenger_name":"x","passenger_age":1,"email":"a@b","destination":"d","#
         let request = try #require(
             try BookingRequest.read(body(text + #""request_id":"b","passenger_age":2}"#)).valid)

@@ -11,10 +11,10 @@ import Testing
             destination: "Leticia", baseFare: 41_000_000, tax: 3_280_000, petTax: 6_000_000, revision: 7)
         #expect(try DestinationSet.read(body(Self.destination)) == expected)
         #expect(json(expected) == Self.destination)
-        let least = try DestinationSet.read(
+        let boundary = try DestinationSet.read(
             body(#"{"destination":"e\u0301","base_fare":0,"tax":1e15,"pet_tax":0.0,"revision":null}"#))
-        #expect(least == DestinationSet(destination: "é", baseFare: 0, tax: 1_000_000_000_000_000, petTax: 0))
-        #expect(least.destination.unicodeScalars.count == 1)
+        #expect(boundary == DestinationSet(destination: "é", baseFare: 0, tax: 1_000_000_000_000_000, petTax: 0))
+        #expect(boundary.destination.unicodeScalars.count == 1)
     }
 
     @Test(arguments: [
@@ -26,7 +26,7 @@ import Testing
         (#"{"destination":"x","base_fare":1,"tax":1,"pet_tax":1,"revision":9223372036854775808}"#, ["revision"]),
         ("[]", []), ("", []),
     ])
-    func wrongDestinationSet(_ text: String, _ fields: [String]) {
+    func invalidDestinationSet(_ text: String, _ fields: [String]) {
         #expect(problems { () throws(CommandError) in try DestinationSet.read(body(text)) } == fields)
     }
 
@@ -78,7 +78,7 @@ import Testing
         ),
         ("null", []),
     ])
-    func wrongFlightSchedule(_ text: String, _ fields: [String]) {
+    func invalidFlightSchedule(_ text: String, _ fields: [String]) {
         #expect(problems { () throws(CommandError) in try FlightSchedule.read(body(text)) } == fields)
     }
 

@@ -33,7 +33,7 @@ import Testing
             ["email": #"" JUAN@Example.com ""#], ["has_pet": "false"], ["has_pet": "null", "flight_id": "null"],
             ["unknown": "1"], ["destination": #""San Andre\u0301s""#], ["passenger_name": #""Juan P\u00e9rez""#],
         ] as [[String: String?]])
-    func otherSpellingsOfTheSame(_ replaced: [String: String?]) throws {
+    func equivalentRequestsHaveSameHash(_ replaced: [String: String?]) throws {
         #expect(try validRequest(replaced).contentHash == validRequest().contentHash)
     }
 
@@ -43,7 +43,7 @@ import Testing
             ["destination": #""San andrés""#], ["has_pet": "true"], ["has_promotion": "true"], ["flight_id": #""x""#],
             ["expires_at": #""2026-11-21T10:00:00Z""#], ["passenger_name": #""Juan Pérez ""#],
         ] as [[String: String?]])
-    func otherContents(_ replaced: [String: String?]) throws {
+    func differentRequestsHaveDifferentHashes(_ replaced: [String: String?]) throws {
         #expect(try validRequest(replaced).contentHash != validRequest().contentHash)
     }
 
@@ -64,13 +64,13 @@ import Testing
         (#"{"a": [1, "x y"]}"#, #"{"a":[1,"x y"]}"#), ("9.5", "9.50e0"), ("1e400", "10e399"), (#""""#, #""""#),
         (#""\u0000""#, #""\u0000""#), ("null", "null"), (#"["\" ]"]"#, #"[ "\" ]" ]"#),
     ])
-    func otherSpellingsOfTheSameInvalidValue(_ one: String, _ other: String) throws {
+    func equivalentInvalidValuesHaveSameHash(_ one: String, _ other: String) throws {
         let hash = try invalidRequest(["passenger_name": one]).contentHash
         #expect(try invalidRequest(["passenger_name": other]).contentHash == hash)
         #expect(try invalidRequest(["passenger_name": other, "email": #""JUAN@example.com""#]).contentHash == hash)
     }
 
-    @Test func invalidValuesAreToldApart() throws {
+    @Test func differentInvalidValuesHaveDifferentHashes() throws {
         let values = [
             nil, "null", "true", "false", "1", "-1", "10", "1.5", #""""#, #""\u0000""#, #""\ud800""#, #""\ud801""#,
             "[]",

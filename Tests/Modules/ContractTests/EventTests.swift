@@ -26,7 +26,7 @@ import Testing
         + #""has_promotion":false,"base_fare":32000000,"discount":0,"tax":2560000,"pet_tax":5000000,"total_price":39560000,"#
         + #""currency":"COP","loyalty_points":539,"first_booking":true"#
 
-    @Test func theContractsConfirmation() throws {
+    @Test func confirmationMatchesPublishedExample() throws {
         let text =
             #"{"event":"booking.confirmed","event_id":"3f0c1c5e.confirmed","occurred_at":"2026-11-21T10:00:00.123Z","#
             + #""booking_number":1042,"request_id":"3f0c1c5e","status":"confirmed",\#(passenger)}"#
@@ -82,7 +82,7 @@ import Testing
         #expect(throws: Unreadable.self) { try JSON.decode(BookingStatus.self, from: body(#"{"status":"lost"}"#)) }
     }
 
-    @Test func theWayToTheOutcome() throws {
+    @Test func acceptedAndPricedEvents() throws {
         let accepted = BookingAccepted(
             requestID: "r-1", bookingNumber: 7, occurredAt: time, destination: "Cali", hasPet: false,
             hasPromotion: true,
@@ -102,7 +102,7 @@ import Testing
         #expect(try JSON.decode(BookingPriced.self, from: JSON.encode(priced)) == priced)
     }
 
-    @Test func whatFollowsAConfirmation() throws {
+    @Test func eventsAfterConfirmation() throws {
         let candy = CandyAccounted(
             requestID: "r-1", bookingNumber: 7, destination: "Cali", count: 3, cost: 150_000, confirmedAt: time)
         #expect(
@@ -128,7 +128,7 @@ import Testing
 
     /// Arithmetic on decoded values can't overflow, whoever published them.
     @Test(arguments: [-1, 1_000_000_000_000_001, Int.max, Int.min])
-    func impossibleFiguresAreUnreadable(_ amount: Int) {
+    func outOfRangeAmountsAreUnreadable(_ amount: Int) {
         let accepted = json(
             BookingAccepted(
                 requestID: "r-1", bookingNumber: 7, occurredAt: time, destination: "Cali", hasPet: true,

@@ -60,7 +60,7 @@ import Testing
     }
 
     @Test("does not join adults by their address, nor anybody by a missing one")
-    func strangers() {
+    func unrelatedTravellers() {
         #expect(moving(1, [adult("agency@example.com"), adult("agency@example.com")]) == [0])
         #expect(moving(1, [Traveller(group: nil, email: "a@b", age: nil), adult("a@b")]) == [0])
         #expect(moving(3, [child(""), child(nil), adult("a@b"), adult(""), adult(nil)]) == [0, 1, 2])

@@ -27,7 +27,7 @@ import Testing
 
     struct Nothing: Codable {}
 
-    @Test func everythingSurvives() throws {
+    @Test func everyTypeRoundTrips() throws {
         let value = Everything()
         #expect(try JSON.decode(Everything.self, from: JSON.encode(value)) == value)
         var changed = value

@@ -68,7 +68,7 @@ import Testing
         #expect(reason(Array(repeating: 0xFF, count: 65_537)) == .tooLarge)
     }
 
-    @Test func nestingIsNoDanger() {
+    @Test func deepNestingDoesNotOverflowTheStack() {
         let depth = 32_000
         let lists = String(repeating: "[", count: depth) + String(repeating: "]", count: depth)
         #expect(reason(body(#"{"a":\#(lists)}"#)) == nil)
@@ -117,7 +117,7 @@ import Testing
     }
 
     /// No input causes a trap, and nothing is accepted that Foundation's laxer reader refuses.
-    @Test func garbageIsHarmless() {
+    @Test func mutatedInputDoesNotTrap() {
         struct Nothing: Decodable {}
         var random = SeededGenerator(seed: 1)
         let sample = body(#"{"a":[1,-2.5e3,{"b":"\u00e9é"}],"c":true,"d":null,"e":"x\n"}"#)

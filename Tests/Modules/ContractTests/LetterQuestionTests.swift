@@ -3,7 +3,7 @@ import Testing
 @testable import CarameloContract
 
 @Suite struct LetterQuestionTests {
-    @Test func whatIsWrittenIsRead() throws {
+    @Test func roundTrips() throws {
         var question = LetterQuestion()
         question.selection.ids = ["9abe5317cd6b4fa1"]
         question.selection.queue = "stats.settled"
@@ -29,7 +29,7 @@ import Testing
             (#"{"since": "now"}"#, "since"), (#"{"after": -1}"#, "after"),
             (#"{"set": {"a": 1}}"#, "set"), (#"{"remove": "a"}"#, "remove"), (#"{"rename": ["a"]}"#, "rename"),
         ])
-    func whatIsWrongIsNamed(body: String, field: String) {
+    func invalidFieldsAreReported(body: String, field: String) {
         do throws(CommandError) {
             _ = try LetterQuestion.read(Array(body.utf8))
             Issue.record("it was read")
@@ -43,15 +43,15 @@ import Testing
     }
 
     @Test(arguments: [("", ""), ("f", "Zg=="), ("fo", "Zm8="), ("foo", "Zm9v"), ("foobar", "Zm9vYmFy")])
-    func base64IsThatOfTheRFC(text: String, encoded: String) {
+    func base64MatchesRFC4648(text: String, encoded: String) {
         #expect(Base64.encode(Array(text.utf8)) == encoded)
         #expect(Base64.decode(encoded) == Array(text.utf8))
     }
 
     @Test(arguments: ["Zg", "Zg=", "Z===", "Zm9v!A=="])
-    func whatIsNoBase64IsRefused(text: String) { #expect(Base64.decode(text) == nil) }
+    func invalidBase64IsRefused(text: String) { #expect(Base64.decode(text) == nil) }
 
-    @Test func aBodyIsReadable() {
+    @Test func bodyIsPrettyPrinted() {
         let body = Array(#"{"a":[],"b":{},"c":[1,{"d":"x,{\"y"}]}"#.utf8)
         let lines = [
             "{", #"  "a": [],"#, #"  "b": {},"#, #"  "c": ["#, "    1,", "    {", #"      "d": "x,{\"y""#, "    }",
@@ -62,7 +62,7 @@ import Testing
         #expect(JSON.readable(Array("[1]".utf8)) == nil)
     }
 
-    @Test func problemsOfABodyAreThoseOfItsMessage() {
+    @Test func bodyIsValidatedByItsRoutingKey() {
         let body = Array(#"{"request_id": "r 1"}"#.utf8)
         #expect(BodyCheck.problems(of: body, routingKey: "booking.request").map(\.field) == ["request_id"])
         #expect(BodyCheck.problems(of: body, routingKey: "somebody.elses").isEmpty)

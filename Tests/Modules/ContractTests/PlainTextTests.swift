@@ -5,7 +5,7 @@ import Testing
 /// Strings are read and written eight bytes at a time, so each special character is tried at each position.
 @Suite struct PlainTextTests {
     @Test(arguments: ["\"", "\\", "\n", "\u{0}", "\u{1F}", " ", "!", "#", "]", "\u{7F}", "\u{80}", "¢", "\u{71C}", "𝒥"])
-    func survives(_ special: String) throws {
+    func roundTrips(_ special: String) throws {
         for before in 0...17 {
             for after in [0, 1, 7, 9] {
                 let text = String(repeating: "a", count: before) + special + String(repeating: "}", count: after)

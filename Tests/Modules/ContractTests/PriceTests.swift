@@ -3,7 +3,7 @@ import Testing
 
 /// The price and what follows from it (contract, "The price" and "Loyalty").
 @Suite struct PriceTests {
-    @Test func theContractsExample() {
+    @Test func publishedExample() {
         let price = Price.of(baseFare: 32_000_000, tax: 2_560_000, petTax: 5_000_000, hasPet: true, hasPromotion: false)
         #expect(price.discount == 0 && price.petTax == 5_000_000 && price.total == 39_560_000)
         #expect(Loyalty.points(forTotal: price.total) + Loyalty.firstBookingBonus == 539)
@@ -21,7 +21,7 @@ import Testing
     }
 
     @Test(arguments: [Int.max, Int.min, -1])
-    func impossibleAmountsDoNotOverflow(_ amount: Int) {
+    func outOfRangeAmountsDoNotOverflow(_ amount: Int) {
         let price = Price.of(baseFare: amount, tax: amount, petTax: amount, hasPet: true, hasPromotion: true)
         #expect(price.total >= 0 && price.total == price.baseFare - price.discount + price.tax + price.petTax)
     }

@@ -11,7 +11,7 @@ import Testing
     }
 
     @Test(arguments: [#"{}"#, #"{"request_id":null,"destination":null,"flight_id":null,"email":null}"#])
-    func nothingToAskFor(_ text: String) {
+    func missingKeysAreReported(_ text: String) {
         let text = body(text)
         #expect(problems { () throws(CommandError) in try BookingQuery.read(text) } == ["request_id"])
         #expect(problems { () throws(CommandError) in try DestinationQuery.read(text) } == ["destination"])
@@ -89,7 +89,7 @@ import Testing
                 == ["passenger_age", "email", "has_pet", "flight_id", "expires_at"])
     }
 
-    @Test func answersAreWritten() {
+    @Test func repliesAreEncoded() {
         let price = Price.of(baseFare: 32_000_000, tax: 2_560_000, petTax: 5_000_000, hasPet: true, hasPromotion: true)
         #expect(
             json(Quote(destination: "San Andrés", price: price))
@@ -112,7 +112,7 @@ import Testing
                 == #"{"email":"a@b","loyalty_points":539,"bookings":1}"#)
     }
 
-    @Test func theContractsReport() throws {
+    @Test func reportIsEncoded() throws {
         var report = Report()
         report.customers = 0
         report.destinations = [Report.Line(destination: "San Andrés")]
@@ -149,7 +149,7 @@ import Testing
         #expect(report.destinations.map(\.destination) == ["c", "z", "é", "a", "b"])
     }
 
-    @Test func answersAreToldFromFailures() throws {
+    @Test func resultsAreDistinguishedFromRefusals() throws {
         let customer = CustomerAnswer(email: "a@b", loyaltyPoints: 1, bookings: 1)
         guard case .answered(let read) = try JSON.decode(Answer<CustomerAnswer>.self, from: JSON.encode(customer))
         else {

@@ -64,7 +64,7 @@ import Testing
         }
     }
 
-    @Test func everyDayOfTheCalendarSurvives() {
+    @Test func everyDayOfTheCalendarRoundTrips() {
         var count = 0
         var previous = -719_529
         for year in 0...9999 {
@@ -82,7 +82,7 @@ import Testing
         #expect(count == 3_652_425)
     }
 
-    @Test func daysFollowTheClocks() {
+    @Test func dayDependsOnUTCOffset() {
         let time = Timestamp(milliseconds: 1_795_255_200_000 - 6 * 3_600_000)
         #expect(time.description == "2026-11-21T04:00:00.000Z")
         #expect(Day(of: time, secondsFromGMT: -5 * 3600).description == "2026-11-20")

@@ -60,12 +60,13 @@ func book(_ client: BookingClient, _ arguments: [String]) async throws {
 
 /// Also receives the events that were published while the program was not running.
 func consume(_ client: BookingClient) async throws {
-    say("listening")
+    printLine("listening")
     try await client.consumeOutcomes { event in
         // Store the event here. It is acknowledged when this closure returns, and stays in the queue if it throws.
-        say("\(event.booking.event) \(event.booking.requestID)" + (event.change.map { " change \($0.change)" } ?? ""))
+        printLine(
+            "\(event.booking.event) \(event.booking.requestID)" + (event.change.map { " change \($0.change)" } ?? ""))
     } unknown: { announcement in
-        say("skipped the unknown message \(announcement.message.messageID ?? "without an id")")
+        printLine("skipped the unknown message \(announcement.message.messageID ?? "without an id")")
     } onInterruption: { error in
         report(error)
     }
@@ -74,19 +75,19 @@ func consume(_ client: BookingClient) async throws {
 /// Misses the events that are published while the program is not connected.
 func listen(_ client: BookingClient) async throws {
     let announcements = try await client.outcomes(onInterruption: report)
-    say("listening")
+    printLine("listening")
     for await announcement in announcements {
         // The stream leaves out events that this version doesn't know. A known one may still have a new status.
         guard let outcome = try? announcement.outcome() else { continue }
         // It may come twice, with the same eventID. Of a booking's changes the one with the highest number is the latest.
         let changed = try? JSON.decode(BookingChanged.self, from: announcement.message.body)
-        say("\(outcome.event) \(outcome.requestID)" + (changed.map { " change \($0.change)" } ?? ""))
+        printLine("\(outcome.event) \(outcome.requestID)" + (changed.map { " change \($0.change)" } ?? ""))
     }
 }
 
-func report(_ error: ClientError?) { say(error.map { "interrupted: \($0)" } ?? "connected again") }
+func report(_ error: ClientError?) { printLine(error.map { "interrupted: \($0)" } ?? "connected again") }
 
-func say(_ line: String) {
+func printLine(_ line: String) {
     print(line)
     fflush(nil)
 }

@@ -4,7 +4,7 @@ import CarameloLocking
 /// A result that one task waits for. The connection, a timer or the task's cancellation sets it, whichever is first.
 ///
 /// It is not an actor, so that timeouts fire while the connection's thread waits for the network.
-final class Ticket<Value: Sendable>: Sendable {
+final class Promise<Value: Sendable>: Sendable {
     private struct State {
         var result: Result<Value, ClientError>?
         var waiting: CheckedContinuation<Result<Value, ClientError>, Never>?

@@ -36,7 +36,7 @@ public struct AlikeQuery: Codable, Sendable, Equatable {
             var fields = Fields(object, named: fieldNames)
             var request = BookingRequest()
             request.passengerName = fields.required("passenger_name", Rules.anyText) ?? ""
-            request.passengerAge = fields.required("passenger_age", Rules.place) ?? 0
+            request.passengerAge = fields.required("passenger_age", Rules.position) ?? 0
             request.email = fields.required("email", Rules.anyText) ?? ""
             request.destination = fields.required("destination", Rules.anyText) ?? ""
             request.flightID = fields.optional("flight_id", Rules.anyText)
@@ -59,9 +59,9 @@ public struct AlikeQuery: Codable, Sendable, Equatable {
             func words(_ text: String) -> [String] {
                 text.split(whereSeparator: \.isWhitespace).map { Text.folded(String($0)) }
             }
-            let one = words(name)
-            let other = words(passengerName)
-            let (short, long) = one.count <= other.count ? (one, other) : (other, one)
+            let bookedWords = words(name)
+            let rowWords = words(passengerName)
+            let (short, long) = bookedWords.count <= rowWords.count ? (bookedWords, rowWords) : (rowWords, bookedWords)
             return abs(age - passengerAge) <= 1
                 && short.allSatisfy { word in long.contains { Text.isNearly(word, $0) } }
         }

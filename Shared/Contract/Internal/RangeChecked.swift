@@ -1,10 +1,10 @@
 /// A message of our own programs that has no table of fields. Its numbers are checked when it is read, so that no sum
 /// overflows.
-protocol Bounded: Decodable {
+protocol RangeChecked: Decodable {
     var isInRange: Bool { get }
 }
 
-extension Bounded {
+extension RangeChecked {
     static func decodeInRange(_ body: [UInt8]) throws(Unreadable) -> Self {
         let message = try JSON.decode(Self.self, from: body)
         guard message.isInRange else { throw Unreadable(.unexpectedFields, "a number is out of range") }
@@ -17,11 +17,11 @@ extension Int {
     var isPosition: Bool { (0...Contract.maxPosition).contains(self) }
 }
 
-extension QuoteFared: Bounded {
+extension QuoteFared: RangeChecked {
     var isInRange: Bool { [baseFare, tax, petTax].allSatisfy(Contract.amounts.contains) }
 }
 
-extension AlikeQuery: Bounded {
+extension AlikeQuery: RangeChecked {
     var isInRange: Bool {
         rows.count <= Self.mostRows
             && rows.allSatisfy { row in
@@ -31,11 +31,11 @@ extension AlikeQuery: Bounded {
     }
 }
 
-extension CustomerForgotten: Bounded {
+extension CustomerForgotten: RangeChecked {
     var isInRange: Bool { bookings.isPosition }
 }
 
-extension FiguresCheckpoint: Bounded {
+extension FiguresCheckpoint: RangeChecked {
     var isInRange: Bool {
         [checkpoint, lastBooking, candyMaxAge ?? 0].allSatisfy(\.isPosition) && chunks.allSatisfy(\.isInRange)
             && (gaps ?? []).allSatisfy(\.isInRange)
@@ -49,13 +49,13 @@ extension SettledChunk {
     }
 }
 
-extension RebuildBookings: Bounded {
+extension RebuildBookings: RangeChecked {
     var isInRange: Bool {
         [generation, part, skipped ?? 0].allSatisfy(\.isPosition) && outcomes.allSatisfy(\.isInRange)
     }
 }
 
-extension RebuildCandies: Bounded {
+extension RebuildCandies: RangeChecked {
     var isInRange: Bool {
         [generation, part, skipped ?? 0].allSatisfy(\.isPosition) && candies.allSatisfy(\.isInRange)
     }

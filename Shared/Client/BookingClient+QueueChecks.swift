@@ -10,12 +10,12 @@ extension BookingClient {
         let deadline = ContinuousClock.now + limit
         while true {
             try await connect()
-            let answer = await connection.perform { _, connection throws(AMQPError) in
-                try Self.look(at: queue, on: &connection)
+            let state = await connection.perform { _, connection throws(AMQPError) in
+                try Self.inspect(queue, on: &connection)
             }
             // If the user may not inspect the queue, the query itself will show whether a service replies.
-            if answer == .consumed || answer == .forbidden { return true }
-            if .now >= deadline { return answer == .unknown }
+            if state == .consumed || state == .forbidden { return true }
+            if .now >= deadline { return state == .unknown }
             try? await Task.sleep(for: .milliseconds(200))
         }
     }
@@ -29,47 +29,47 @@ extension BookingClient {
     public func publisher() async throws(ClientError) -> String? {
         while sender.hasOwnQueue == nil {
             try await connect()
-            await lookAtOwnQueue()
+            await inspectOwnQueue()
         }
         return sender.isPublisher ? sender.login : nil
     }
 
     /// Checks once whether the login has a publisher's queue. Waits for as long as the broker is unavailable.
-    func lookForOwnQueue() async throws(CancellationError) {
+    func detectOwnQueue() async throws(CancellationError) {
         while sender.hasOwnQueue == nil {
             try await connection.ready()
-            await lookAtOwnQueue()
+            await inspectOwnQueue()
         }
     }
 
-    private func lookAtOwnQueue() async {
+    private func inspectOwnQueue() async {
         await connection.perform { [sender] _, connection throws(AMQPError) in
             // Another task may have looked meanwhile.
             guard sender.hasOwnQueue == nil else { return }
-            let presence = try Self.look(at: Sender.queue(of: sender.login), on: &connection)
-            sender.hasOwnQueue = presence != .missing && presence != .forbidden
+            let state = try Self.inspect(Sender.queue(of: sender.login), on: &connection)
+            sender.hasOwnQueue = state != .missing && state != .forbidden
         }
     }
 
-    private enum Presence: Sendable { case consumed, idle, missing, forbidden, unknown }
+    private enum QueueState: Sendable { case consumed, idle, missing, forbidden, unknown }
 
     /// Inspects a queue on a separate channel, because the broker closes the channel when it refuses.
-    private static func look(at queue: String, on connection: inout AMQPConnection) throws(AMQPError) -> Presence {
+    private static func inspect(_ queue: String, on connection: inout AMQPConnection) throws(AMQPError) -> QueueState {
         let channel: UInt16 = 2
         try connection.openChannel(channel)
-        let presence: Presence
+        let state: QueueState
         do throws(AMQPError) {
-            let seen = try connection.look(at: queue, channel: channel)
-            presence = seen.map { $0.consumers > 0 ? .consumed : .idle } ?? .unknown
+            let status = try connection.look(at: queue, channel: channel)
+            state = status.map { $0.consumers > 0 ? .consumed : .idle } ?? .unknown
         } catch {
             switch error.code {
-            case .server(404): presence = .missing
-            case .server(403): presence = .forbidden
+            case .server(404): state = .missing
+            case .server(403): state = .forbidden
             default: throw error
             }
             try connection.reopenChannel(channel)
         }
         try connection.closeChannel(channel)
-        return presence
+        return state
     }
 }

@@ -17,7 +17,7 @@ public struct FindQuery: TableMessage {
     /// Its fields.
     public static let fields = [
         MessageField("text", required: \Self.text, Rule.text(1...300)),
-        MessageField("after", \Self.after, Rules.page),
+        MessageField("after", \Self.after, Rules.numericCursor),
     ]
 }
 

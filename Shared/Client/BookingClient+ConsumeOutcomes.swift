@@ -77,11 +77,11 @@ extension BookingClient {
     ) -> @Sendable (ConnectionEvent) -> Void {
         let hasConnected = Locked(false)
         return { event in
-            let isLater = hasConnected.withLock { $0 }
+            let wasConnected = hasConnected.withLock { $0 }
             switch event {
-            case .connected where isLater: onInterruption(nil)
+            case .connected where wasConnected: onInterruption(nil)
             case .connected: hasConnected.withLock { $0 = true }
-            case .lost(let error) where isLater: onInterruption(ClientError(error))
+            case .lost(let error) where wasConnected: onInterruption(ClientError(error))
             case .lost, .ready, .blocked, .unblocked, .stopped: break
             }
         }
