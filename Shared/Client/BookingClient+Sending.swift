@@ -49,7 +49,8 @@ extension Unconfirmed.Reason {
         case .lost(let error?) where error.code == .server(404): return .nobodyServes(routingKey)
         case .lost(let error?) where error.code == .server(403):
             let text = error.description
-            return text.contains("'\(routingKey)'") || !text.contains("topic '") ? .refused(text) : nil
+            let isAboutAnotherKey = !text.contains("'\(routingKey)'") && text.contains("topic '")
+            return isAboutAnotherKey ? nil : .refused(text)
         case .lost, .refused: return nil
         }
     }

@@ -22,8 +22,9 @@ package struct PublisherScope: Sendable {
 
     /// - Parameter name: it is cut and cleaned as the services do with an `app_id`.
     package init(_ name: String) {
-        let cleaned = name.unicodeScalars.prefix(64).map { scalar in
-            scalar.isASCII && scalar != "." && Contract.isOfID(UInt8(scalar.value)) ? Character(scalar) : "-"
+        let cleaned = name.unicodeScalars.prefix(64).map { scalar -> Character in
+            let isAllowed = scalar.isASCII && scalar != "." && Contract.isOfID(UInt8(scalar.value))
+            return isAllowed ? Character(scalar) : "-"
         }
         self.name = cleaned.isEmpty ? "unknown" : String(cleaned)
     }

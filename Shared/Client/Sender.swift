@@ -32,7 +32,8 @@ final class Sender: Sendable {
     init(login: String, name: String, isService: Bool) {
         self.login = login
         self.name = name
-        state = Locked(State(hasOwnQueue: isService || Self.sharedLogins.contains(login) ? false : nil))
+        let isNeverPublisher = isService || Self.sharedLogins.contains(login)
+        state = Locked(State(hasOwnQueue: isNeverPublisher ? false : nil))
     }
 
     /// The queue that `helm/publishers` makes with a publisher's user.
@@ -68,7 +69,8 @@ final class Sender: Sendable {
         let key = message.routingKey
         var sent = publication.message
         if !state.withLock(\.isLoginRefused), isPublisher || !Self.usesPublisherName(message) { sent.login = login }
-        let defaultKey = hasOwnQueue == true && RoutingKey.hasPublisherForm(key) ? RoutingKey.own(key, of: login) : key
+        let prefersPublisherKey = hasOwnQueue == true && RoutingKey.hasPublisherForm(key)
+        let defaultKey = prefersPublisherKey ? RoutingKey.own(key, of: login) : key
         return Publication(
             sent, to: publication.exchange, routingKey: state.withLock { $0.preferredKeys[key] } ?? defaultKey)
     }

@@ -87,13 +87,16 @@ public struct FlightSchedule: TableMessage {
     /// Whether moving a flight with passengers from its `former` departure needs ``force``. A shorter move is a delay
     /// or an early departure that is entered late.
     package func needsForce(from former: Timestamp, now: Timestamp) -> Bool {
-        (former <= now) != (departsAt <= now) && abs(departsAt.milliseconds - former.milliseconds) > 24 * 3_600_000
+        let crossesPresent = (former <= now) != (departsAt <= now)
+        return crossesPresent && abs(departsAt.milliseconds - former.milliseconds) > 24 * 3_600_000
     }
 }
 
 extension Flight {
     /// The end of the sale, if it lies within the last day before the departure. An earlier end is a fixed date.
     fileprivate var saleCutoff: Timestamp? {
-        saleEndsAt.flatMap { departsAt.advanced(bySeconds: -86_400)...departsAt ~= $0 ? $0 : nil }
+        guard let saleEndsAt else { return nil }
+        let lastDay = departsAt.advanced(bySeconds: -86_400)...departsAt
+        return lastDay.contains(saleEndsAt) ? saleEndsAt : nil
     }
 }

@@ -55,7 +55,8 @@ public struct SeatHold: TableMessage {
     /// Reads a body, which must name each flight only once.
     public static func read(_ body: [UInt8]) throws(CommandError) -> SeatHold {
         try readFields(body) { hold, fields in
-            guard Set(hold.flights.map { Array($0.flightID.utf8) }).count < hold.flights.count else { return }
+            let distinctIDs = Set(hold.flights.map { Array($0.flightID.utf8) })
+            guard distinctIDs.count < hold.flights.count else { return }
             fields.report("flights", "must name each flight only once", .notAllowed)
         }
     }

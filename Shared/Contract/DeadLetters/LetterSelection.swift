@@ -24,7 +24,7 @@ public struct LetterSelection: Sendable, Equatable {
 
         /// Whether it selects letters of that status.
         public func includes(_ status: LetterStatus) -> Bool {
-            self == .all || self == .unresolved && !status.isResolved || rawValue == status.rawValue
+            self == .all || (self == .unresolved && !status.isResolved) || rawValue == status.rawValue
         }
     }
 

@@ -61,7 +61,8 @@ public enum Packaging: String, Sendable, CaseIterable, CustomStringConvertible {
 
     /// Whether an object is a library's envelope, even one without a message that can be read.
     static func isEnvelope(_ object: JSON.Object) -> Bool {
-        object["messageType"]?.kind == .array && object["message"] != nil || envelope(object) != nil
+        let isMassTransit = object["messageType"]?.kind == .array && object["message"] != nil
+        return isMassTransit || envelope(object) != nil
     }
 
     private static func envelope(_ object: JSON.Object) -> Layer? {

@@ -49,7 +49,8 @@ public enum Bundle {
         for part in parts {
             // Allow for names, quotes, and a correlation id in which every character is escaped.
             let size = part.body.count + 2_560
-            if count == mostParts || count > 0 && buffer.count + size > Contract.maximumBodySize {
+            let wouldBeTooLarge = count > 0 && buffer.count + size > Contract.maximumBodySize
+            if count == mostParts || wouldBeTooLarge {
                 buffer.close(to: 0)
                 bodies.append(buffer.json)
                 buffer = JSONBuffer()

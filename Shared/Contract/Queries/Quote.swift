@@ -35,8 +35,10 @@ public struct QuoteRequest: TableMessage {
     public static func read(_ body: [UInt8]) throws(CommandError) -> QuoteRequest {
         var fields = try Fields.of(body, named: BookingRequest.fieldNames)
         _ = BookingRequest(&fields)
-        let problems = fields.problems.filter {
-            $0.field == "destination" || $0.field != "request_id" && $0.code != .missing
+        let problems = fields.problems.filter { problem in
+            // Only the destination is required, and `request_id` is not validated at all.
+            if problem.field == "destination" { return true }
+            return problem.field != "request_id" && problem.code != .missing
         }
         guard problems.isEmpty else { throw .invalid(problems) }
         return QuoteRequest(&fields)

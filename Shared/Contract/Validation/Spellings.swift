@@ -17,10 +17,12 @@ struct Spellings {
         for member in object.members {
             let token = JSON.Value(bytes: object.bytes, token: member.name)
             let name = token.string ?? String(decoding: token.spelling, as: UTF8.self)
-            if fields.contains(name) || DryRun.isName(name) && fields.contains(where: DryRun.isName) { continue }
-            if valuesByName.updateValue(JSON.Value(bytes: object.bytes, token: member.value), forKey: name) == nil {
-                inexactNames.append(name)
-            }
+            if fields.contains(name) { continue }
+            // `DryRun` reads its field itself, under both names and in any spelling.
+            if DryRun.isName(name), fields.contains(where: DryRun.isName) { continue }
+            let value = JSON.Value(bytes: object.bytes, token: member.value)
+            let isFirstOccurrence = valuesByName.updateValue(value, forKey: name) == nil
+            if isFirstOccurrence { inexactNames.append(name) }
         }
         // An envelope's names are its own. MassTransit's has a `requestId`.
         guard !inexactNames.isEmpty, !Packaging.isEnvelope(object), !Self.wrapsMessage(object, fields: fields) else {

@@ -174,9 +174,11 @@ public struct Day: Sendable, Hashable, Comparable, Codable, CustomStringConverti
     /// The last day of its month.
     public var lastOfMonth: Day { advanced(by: Self.length(ofMonth: month, in: year) - day) }
 
+    private static func isLeapYear(_ year: Int) -> Bool { year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) }
+
     private static func length(ofMonth month: Int, in year: Int) -> Int {
         switch month {
-        case 2: year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) ? 29 : 28
+        case 2: isLeapYear(year) ? 29 : 28
         case 4, 6, 9, 11: 30
         default: 31
         }

@@ -27,7 +27,8 @@ package struct TripLeg: Hashable, Sendable {
         let passengers = Dictionary(grouping: seats) { $0.passenger?.lowercased() }
         return seats.flatMap { earlier in
             passengers[earlier.passenger?.lowercased(), default: []].filter { later in
-                (earlier.isMoved || later.isMoved) && earlier.sold < later.sold
+                let isEitherMoved = earlier.isMoved || later.isMoved
+                return isEitherMoved && earlier.sold < later.sold
                     && earlier.leg.flightID != later.leg.flightID && !earlier.leg.endsBefore(later.leg)
             }.map { (earlier.leg, $0.leg) }
         }
