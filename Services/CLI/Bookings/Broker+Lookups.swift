@@ -14,11 +14,11 @@ extension QueryClient {
 extension Broker {
     /// The time for the queries that only add details to a command's output: a tenth of `--timeout`, which is 3 s by
     /// default, and at least 1 s.
-    var lookupLimit: Duration { max(timeout / 10, .seconds(1)) }
+    var lookupTimeout: Duration { max(timeout / 10, .seconds(1)) }
 
-    /// A client for such queries, which never fail the command. Together they get ``lookupLimit``.
+    /// A client for such queries, which never fail the command. Together they get ``lookupTimeout``.
     func lookups(on client: BookingClient) -> QueryClient {
-        QueryClient(client, deadline: .now + lookupLimit, scope: scope)
+        QueryClient(client, deadline: .now + lookupTimeout, scope: scope)
     }
 
     /// A client for queries that a command depends on. Together they get the whole timeout, which lets a service restart.
@@ -28,13 +28,13 @@ extension Broker {
 
     /// Connects, and runs queries that only add details.
     func lookUp<Value>(_ work: (QueryClient) async -> Value) async throws -> Value {
-        try await value { client throws(ClientError) in await work(lookups(on: client)) }
+        try await withClient { client throws(ClientError) in await work(lookups(on: client)) }
     }
 }
 
 extension QueryFailure {
     /// The cause, as the end of a sentence.
-    var why: String {
+    var explanation: String {
         switch self {
         case .rejected(let reply): reply.detail ?? reply.reason
         case .outOfScope: "it can't be limited to one publisher"

@@ -65,9 +65,10 @@ extension PublisherScope {
     /// A warning if a request for this publisher has the outcome of a booking that is not its own.
     func remark(on outcome: BookingOutcome) -> String? {
         guard let owner = outcome.publisher, owner != name else { return nil }
-        let why =
+        let reason =
             owner == "unknown"
             ? "only the login \(name) can book in that name" : "the same request was sent before in that name"
-        return "bookings: request \(outcome.requestID.printable) belongs to \(owner.printable), not to \(name): \(why)."
+        return
+            "bookings: request \(outcome.requestID.printable) belongs to \(owner.printable), not to \(name): \(reason)."
     }
 }

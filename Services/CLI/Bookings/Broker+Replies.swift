@@ -18,7 +18,7 @@ extension Broker {
     /// Fetches a list page by page.
     /// - Parameters:
     ///   - query: makes the query for a cursor; the first page has the cursor nil.
-    ///   - destination: see ``exchange(_:to:by:)``.
+    ///   - destination: see ``sendAndPrint(_:to:by:)``.
     ///   - next: returns the cursor of the next page; nil after the last one.
     ///   - show: prints a page.
     func askPages<Query: Answerable>(
@@ -33,7 +33,7 @@ extension Broker {
             after = nil
             isFirst = false
             try await connected { client throws(ClientError) in
-                let answer = try await exchange(page, to: destination, by: client)
+                let answer = try await sendAndPrint(page, to: destination, by: client)
                 guard case .answered(let value) = answer else { return ExitCode(1) }
                 if !json { show(value) }
                 after = next(value)
@@ -44,7 +44,7 @@ extension Broker {
 
     /// Sends a query or a command. It prints the reply with `--json`, and otherwise a refusal and remarks.
     /// - Parameter destination: the one that the message names. If it is unknown, a near one is suggested.
-    func exchange<Query: Answerable>(
+    func sendAndPrint<Query: Answerable>(
         _ query: Query, to destination: String? = nil, by client: BookingClient
     ) async throws(ClientError) -> Answer<Query.Reply> {
         let isCommand = Query.Reply.self == CommandReply.self
@@ -62,7 +62,7 @@ extension Broker {
         switch answer {
         case .answered(let value):
             (value as? CommandReply)?.remarks.forEach { Output.error.line($0) }
-            if value is any ShownInLocalUnits { await lookups(on: client).learnInstallation() }
+            if value is any ShownInLocalUnits { await lookups(on: client).fetchInstallation() }
         case .failed(let reply):
             explain(reply)
             if let destination, reply.code == .unknownDestination || reply.code == .notFound {
@@ -74,26 +74,26 @@ extension Broker {
 
     /// Reads what a command builds on, and prints nothing.
     /// - Returns: nil if there is no such thing, or none can have that name.
-    func stored<Query: Answerable>(_ query: Query) async throws -> Query.Reply? {
-        try await value { client throws(ClientError) -> Query.Reply? in
+    func fetch<Query: Answerable>(_ query: Query) async throws -> Query.Reply? {
+        try await withClient { client throws(ClientError) -> Query.Reply? in
             guard case .answered(let reply) = try await client.ask(query, timeout: timeout) else { return nil }
-            if !json, reply is any ShownInLocalUnits { await lookups(on: client).learnInstallation() }
+            if !json, reply is any ShownInLocalUnits { await lookups(on: client).fetchInstallation() }
             return reply
         }
     }
 
     /// Sends a command, and calls `done` when it has taken effect.
     func command(_ command: some Answerable<CommandReply>, done: () -> Void) async throws {
-        try await carryOut(command) { _ in done() }
+        try await execute(command) { _ in done() }
     }
 
     /// Sends a command. When it has taken effect, `report` tells people about it, and broken trips are listed.
-    func carryOut<Command: Answerable<CommandReply>>(
+    func execute<Command: Answerable<CommandReply>>(
         _ command: Command, to destination: String? = nil, report: (QueryClient) async -> Void
     ) async throws {
         try checkScope(of: Command.routingKey)
         try await connected { client throws(ClientError) in
-            let answer = try await exchange(command, to: destination, by: client)
+            let answer = try await sendAndPrint(command, to: destination, by: client)
             guard case .answered(let reply) = answer else { return ExitCode(1) }
             if json { return .success }
             if reply.superseded == true {

@@ -39,7 +39,7 @@ struct Broker: ParsableArguments {
     }
 
     /// Runs `work` with a connected client, and returns its result.
-    func value<Value>(_ work: (BookingClient) async throws(ClientError) -> Value) async throws -> Value {
+    func withClient<Value>(_ work: (BookingClient) async throws(ClientError) -> Value) async throws -> Value {
         var value: Value?
         try await connected { client throws(ClientError) in
             value = .some(try await work(client))

@@ -20,7 +20,7 @@ enum FieldValue: Encodable, Sendable, Equatable {
 }
 
 /// A query or command made of unvalidated user input.
-struct Typed<Message: Answerable>: Answerable {
+struct Unvalidated<Message: Answerable>: Answerable {
     typealias Reply = Message.Reply
     static var routingKey: String { Message.routingKey }
     private let fields: [String: FieldValue]

@@ -5,14 +5,14 @@ struct FuzzedJSON: FuzzedReader {
     /// Reads a body, and returns whether the body is valid.
     private typealias Decode = @Sendable ([UInt8]) -> Bool
 
-    private static let answers: [any (Codable & Sendable).Type] = [
+    private static let replyTypes: [any (Codable & Sendable).Type] = [
         AlikeAnswer.self, AskAnswer.self, CommandReply.self, CustomerAnswer.self, ExchangeAnswer.self, Forecast.self,
         GroupAnswer.self, HoldAnswer.self, OpinionAnswer.self, Quote.self, Report.self,
     ]
 
     private static let types: [(prefix: String, decode: Decode)] =
         RouteTable.all.map { route in (route.key, { @Sendable in route.problems($0).isEmpty }) }
-        + answers.map { type in ("", { @Sendable in decodes(type, from: $0) }) }
+        + replyTypes.map { type in ("", { @Sendable in decodes(type, from: $0) }) }
 
     func samples() throws -> [[UInt8]] {
         try SampleFiles.messages().flatMap { name, body in

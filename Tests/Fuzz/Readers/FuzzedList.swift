@@ -21,7 +21,7 @@ struct FuzzedList: FuzzedReader {
         guard let first = input.first else { return }
         let command = try Self.commands[Int(first) % Self.commands.count].get()
         let file = try ImportFile(InputFile.path(with: Array(input.dropFirst())))
-        file.printNotes = { _ in }
+        file.writeNoteLine = { _ in }
         let finished = DispatchSemaphore(value: 0)
         Task {
             try? await Self.check(file, command)
@@ -31,8 +31,8 @@ struct FuzzedList: FuzzedReader {
     }
 
     private static func check(_ file: ImportFile, _ command: Import) async throws {
-        let check = await ImportCheck(command, file, nil)
-        var rows = try await check.rows(of: check.review(command.rules()), isLast: true)
+        let validator = await ImportValidator(command, file, nil)
+        var rows = try await validator.rows(of: validator.review(command.rules()), isLastPass: true)
         while try await rows.next() != nil {}
     }
 }

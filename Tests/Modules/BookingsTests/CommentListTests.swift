@@ -12,9 +12,9 @@ import Testing
         defer { try? FileManager.default.removeItem(atPath: path) }
         let file = try ImportFile.quiet(path)
         let rules = try CarameloBookings.Comment.parse(["--file", path] + options).rules()
-        var reading = try await ListReading(file, ListReview(file: file, rules: rules).inScript(), isLast: true)
+        var reader = try await ListReader(file, ListReview(file: file, rules: rules).inScript(), isLastPass: true)
         var comments: [BookingComment] = []
-        while let records = try await reading.next() {
+        while let records = try await reader.next() {
             comments += try records.map { try CommentRow($0, order: nil).comment }
         }
         return comments

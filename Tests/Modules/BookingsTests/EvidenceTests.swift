@@ -19,8 +19,8 @@ import Testing
     func goesOn(heading: String, value: String) async throws {
         let text = SampleList.text(with: heading, [value])
         #expect(try await SampleList(text).names == ["Ana Gómez"])
-        #expect(try await SampleList.stop(text, "--strict").contains("--columns '\(heading)='"))
-        #expect(try await SampleList.stop(text, "--strict", "--columns", heading + "=").isEmpty)
+        #expect(try await SampleList.stopMessage(text, "--strict").contains("--columns '\(heading)='"))
+        #expect(try await SampleList.stopMessage(text, "--strict", "--columns", heading + "=").isEmpty)
     }
 
     @Test(arguments: [
@@ -35,7 +35,7 @@ import Testing
     ])
     func stops(heading: String, value: String, role: String) async throws {
         let text = SampleList.text(with: heading, [value])
-        let message = try await SampleList.stop(text)
+        let message = try await SampleList.stopMessage(text)
         #expect(message.contains("\(heading)=\(role)'") && message.contains("--columns '\(heading)='"), "\(message)")
         #expect(try await SampleList(text, "--columns", heading + "=").names == ["Ana Gómez"])
     }
@@ -43,13 +43,13 @@ import Testing
     @Test("one value in a long file is evidence")
     func lateValue() async throws {
         let values = (0..<3_000).map { "call \($0)" } + ["cancelled"]
-        #expect(try await SampleList.stop(SampleList.text(with: "Remark", values)).contains("has 'cancelled'"))
+        #expect(try await SampleList.stopMessage(SampleList.text(with: "Remark", values)).contains("has 'cancelled'"))
     }
 
     @Test("a column without a heading is named by its number")
     func noHeading() async throws {
         let text = SampleList.text(with: "", ["", "Cancelado"])
-        #expect(try await SampleList.stop(text).contains("--columns '#5=status'"))
+        #expect(try await SampleList.stopMessage(text).contains("--columns '#5=status'"))
         #expect(try await SampleList(text, "--columns", "#5=status").leftOut == [3])
     }
 
@@ -65,7 +65,8 @@ import Testing
         ("Valor real cobrado hoy", "5", "total_price"),
     ])
     func stopsHistory(heading: String, value: String, role: String) async throws {
-        let message = try await SampleList.stop(SampleList.sale("Total;" + heading, "208000;" + value), "--history")
+        let message = try await SampleList.stopMessage(
+            SampleList.sale("Total;" + heading, "208000;" + value), "--history")
         #expect(message.contains("--columns '\(heading)=\(role)'"), "\(message)")
     }
 
@@ -73,18 +74,18 @@ import Testing
     func partsOfNames() async throws {
         let text = SampleList.text(with: "Apellido de casada", ["Paz"])
         let option = "Nombre=passenger_name,Apellido de casada=passenger_name"
-        #expect(try await SampleList.stop(text).contains("--columns '\(option)'"))
+        #expect(try await SampleList.stopMessage(text).contains("--columns '\(option)'"))
         #expect(try await SampleList(text, "--columns", option).names == ["Ana Gómez Paz"])
-        let unknown = try await SampleList.stop("Apellidos;Prénom;Edad;Correo;Destino\nGil;Ana;34;a@x.co;Cali\n")
+        let unknown = try await SampleList.stopMessage("Apellidos;Prénom;Edad;Correo;Destino\nGil;Ana;34;a@x.co;Cali\n")
         #expect(unknown.contains("--columns 'Prénom=passenger_name,Apellidos=passenger_name'"))
         let given = "Pasajero;Apellidos;Edad;Correo;Destino\nAna;Gil;34;a@x.co;Cali\n"
-        #expect(try await SampleList.stop(given).contains("may be a part of the name"))
+        #expect(try await SampleList.stopMessage(given).contains("may be a part of the name"))
     }
 
     @Test("the rows below a caption that speaks against them are not sent unasked")
     func captions() async throws {
         let text = "No.;\(SampleList.header)\n1;\(SampleList.ana)\nLISTA DE ESPERA;;;;\n1;Luis Pardo;41;l@x.co;Cali\n"
-        #expect(try await SampleList.stop(text).contains("--status 'LISTA DE ESPERA=no'"))
+        #expect(try await SampleList.stopMessage(text).contains("--status 'LISTA DE ESPERA=no'"))
         #expect(try await SampleList(text, "--status", "Lista de espera=no").leftOut == [3, 4])
         #expect(try await SampleList(text, "--status", "Lista de espera=yes").rows.count == 2)
         let other = try await SampleList(text.replacing("LISTA DE ESPERA", with: "Bus 2"))
@@ -92,6 +93,7 @@ import Testing
     }
 
     @Test func optionsSurviveAShell() {
-        #expect(Setting(status: "Won't go, sorry", counts: false).typed == #"--status 'Won'\''t go sorry=no'"#)
+        #expect(
+            Setting(status: "Won't go, sorry", isImported: false).shellArguments == #"--status 'Won'\''t go sorry=no'"#)
     }
 }

@@ -7,12 +7,12 @@ import Testing
 @Suite struct HeadingUnitTests {
     @Test(arguments: ["Total (USD)", "Total US$", "Total [€]", "total_usd", "Valor en dólares", "Total (sin IVA)"])
     func otherAmounts(heading: String) async throws {
-        let message = try await SampleList.stop(SampleList.sale(heading, "65.50"), "--history")
+        let message = try await SampleList.stopMessage(SampleList.sale(heading, "65.50"), "--history")
         #expect(message.contains("'\(heading)'"), "\(message)")
     }
 
     @Test(arguments: ["Impuesto (%)", "% IVA", "Tax rate"]) func percentages(heading: String) async throws {
-        let message = try await SampleList.stop(SampleList.sale("Tarifa;" + heading, "250000;19"), "--history")
+        let message = try await SampleList.stopMessage(SampleList.sale("Tarifa;" + heading, "250000;19"), "--history")
         #expect(message.contains("has percentages"), "\(message)")
     }
 
@@ -22,14 +22,14 @@ import Testing
     ])
     func pesos(headings: String, values: String) async throws {
         let found = try await SampleList(SampleList.sale(headings, values), "--history")
-        #expect(found.rows.map(\.past?.price.total) == [29_750_000])
+        #expect(found.rows.map(\.pastSale?.price.total) == [29_750_000])
     }
 
     @Test func titles() async throws {
         let text = "Ventas en miles de pesos\n" + SampleList.sale("Total", "208")
-        #expect(try await SampleList.stop(text, "--history").contains("--amounts thousands"))
+        #expect(try await SampleList.stopMessage(text, "--history").contains("--amounts thousands"))
         let found = try await SampleList(text, "--history", "--amounts", "thousands")
-        #expect(found.rows.map(\.past?.price.total) == [20_800_000])
+        #expect(found.rows.map(\.pastSale?.price.total) == [20_800_000])
     }
 
     private func sale(_ heading: String, _ time: String) -> String {
@@ -44,7 +44,7 @@ import Testing
     ])
     func zones(heading: String, time: String) async throws {
         let found = try await SampleList(sale(heading, time), "--history")
-        #expect(found.rows.map(\.past?.confirmedAt) == [Timestamp("2025-12-01T03:30:00Z")])
+        #expect(found.rows.map(\.pastSale?.confirmedAt) == [Timestamp("2025-12-01T03:30:00Z")])
     }
 
     @Test("the zone of times that name none is told, and can be set")
@@ -52,8 +52,10 @@ import Testing
         let text = sale("Fecha", "2025-12-01 03:30")
         #expect(try await SampleList(text, "--history").notes.contains("read as Colombia's (UTC-5): --time-zone"))
         let found = try await SampleList(text, "--history", "--time-zone", "UTC")
-        #expect(found.rows.map(\.past?.confirmedAt) == [Timestamp("2025-12-01T03:30:00Z")])
-        #expect(try await SampleList.stop(sale("Date (PST)", "2025-12-01 03:30"), "--history").contains("--time-zone"))
+        #expect(found.rows.map(\.pastSale?.confirmedAt) == [Timestamp("2025-12-01T03:30:00Z")])
+        #expect(
+            try await SampleList.stopMessage(sale("Date (PST)", "2025-12-01 03:30"), "--history").contains(
+                "--time-zone"))
     }
 
     @Test func months() async throws {

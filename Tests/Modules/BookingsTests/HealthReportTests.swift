@@ -64,17 +64,17 @@ private struct Case: Sendable, CustomTestStringConvertible {
     let findings: [String]
     /// A part of the findings in English.
     let words: String
-    let spoil: @Sendable (inout Situation) -> Void
+    let applyFault: @Sendable (inout Situation) -> Void
 
     init(
         _ name: String, _ status: HealthReport.Status, _ findings: [String], _ words: String = "",
-        _ spoil: @escaping @Sendable (inout Situation) -> Void
+        _ applyFault: @escaping @Sendable (inout Situation) -> Void
     ) {
         testDescription = name
         self.status = status
         self.findings = findings
         self.words = words
-        self.spoil = spoil
+        self.applyFault = applyFault
     }
 }
 
@@ -222,7 +222,7 @@ private struct HealthReportTests {
     @Test("names each problem once, with what to do", arguments: cases)
     func findings(_ example: Case) {
         var situation = Situation()
-        example.spoil(&situation)
+        example.applyFault(&situation)
         let report = HealthReport(situation.replies, in: .english)
         #expect(report.status == example.status)
         let found = report.findings.map { finding in finding.service.map { "\(finding.code) \($0)" } ?? finding.code }

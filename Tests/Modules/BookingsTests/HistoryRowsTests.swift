@@ -76,7 +76,7 @@ import Testing
                 "total_price is missing; passenger_age is missing",
                 "base_fare is the spreadsheet error #N/A: correct the spreadsheet",
             ])
-        let needed = try await SampleList.stop("\(SampleList.header)\n\(SampleList.ana)", "--history")
+        let needed = try await SampleList.stopMessage("\(SampleList.header)\n\(SampleList.ana)", "--history")
         #expect(needed.contains("no column confirmed_at") && needed.contains("no column total_price or base_fare"))
     }
 

@@ -38,12 +38,14 @@ import Testing
         // So that --doubles books it later.
         #expect(last.request.requestID != first.request.requestID)
         var rows = ImportRows(found.list, batch: "")
-        var record = ImportRecord(place: RowPlace(line: 1))
+        var record = ImportRecord(location: RowLocation(line: 1))
         for (field, text) in zip(ImportField.ofRequests, ["Ana", "9", "ana@example.com", "Cali"]) {
             record.values[field] = .text(text)
         }
         _ = rows.take(record)
-        #expect(rows.has(first.request.requestID) && !rows.has(last.request.requestID) && !rows.has("import-x"))
+        #expect(
+            rows.hasGenerated(id: first.request.requestID) && !rows.hasGenerated(id: last.request.requestID)
+                && !rows.hasGenerated(id: "import-x"))
     }
 
     /// As `bookings import --dry-run --json` of 0.3 printed them.
@@ -146,7 +148,7 @@ import Testing
         guard case .row(let row) = found.items[0], case .repeated(let again, 1) = found.items[1] else {
             throw ImportFailure("\(found.items)")
         }
-        #expect(row.hasOwnID && row.request.requestID == "a" && again.place.line == 2 && found.problems[3] != nil)
+        #expect(row.hasOwnID && row.request.requestID == "a" && again.location.line == 2 && found.problems[3] != nil)
     }
 
     @Test func aFamilyMayShareTheNumberOfAnotherSystem() async throws {

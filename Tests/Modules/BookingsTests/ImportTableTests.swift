@@ -31,7 +31,7 @@ import Testing
             2;Gil;Eva;8;2018-09-30;a@x.co;Cali;
             """)
         #expect(found.names == ["Ana Gil", "Eva Gil"])
-        #expect(found.rows.map(\.hasBirthday) == [false, true])
+        #expect(found.rows.map(\.hasBirthDate) == [false, true])
         #expect(found.requests.map(\.hasPet) == [true, false])
         #expect(found.notes.contains("'Fecha de nacimiento' is passenger_age"))
         #expect(found.notes.hasSuffix("ignored: 'Nº'"))
@@ -43,7 +43,9 @@ import Testing
         let parts = try await SampleList(
             "Nombre,Apellido,Edad,Correo,Destino\nAna,#N/A,3,a@x.co,Cali\nEva,NULL,3,e@x.co,Cali\n")
         #expect(parts.names == ["Eva"] && parts.problems[2]?.contains("spreadsheet error #N/A") == true)
-        #expect(try await SampleList.stop("Pasajero,Nombre completo,Edad,Correo,Destino\n").contains("appears twice"))
+        #expect(
+            try await SampleList.stopMessage("Pasajero,Nombre completo,Edad,Correo,Destino\n").contains("appears twice")
+        )
     }
 
     @Test func mapsColumns() async throws {
@@ -57,21 +59,22 @@ import Testing
         #expect(found.requests.map { [$0.email, $0.destination] } == [["g@x.co", "Cali"]])
         let all = set + ["--set", "passenger_age=3"]
         #expect(try await SampleList(Array("Nombre\nAna\n".utf8), all).names == ["Ana"])
-        #expect(try await !SampleList.stop(Array("?\nAna\n".utf8), all + ["--set", "passenger_name=Eva"]).isEmpty)
+        #expect(
+            try await !SampleList.stopMessage(Array("?\nAna\n".utf8), all + ["--set", "passenger_name=Eva"]).isEmpty)
         for option in ["Viajero=name", "Viajero"] {
             #expect(throws: (any Error).self) { try Import.parse(["--columns", option, "-"]) }
         }
     }
 
     @Test func saysWhatIsWrongWithTheHeader() async throws {
-        #expect(try await SampleList.stop(required + "\n").isEmpty)
-        #expect(try await SampleList.stop("\n \n") == ImportFailure.empty.message)
-        let twice = try await SampleList.stop(required + ",email\n")
+        #expect(try await SampleList.stopMessage(required + "\n").isEmpty)
+        #expect(try await SampleList.stopMessage("\n \n") == ImportFailure.empty.message)
+        let twice = try await SampleList.stopMessage(required + ",email\n")
         #expect(twice.contains("the column email appears twice") && twice.contains("--columns '#5=email'"))
-        let few = try await SampleList.stop("email,destination\nx,y\n")
+        let few = try await SampleList.stopMessage("email,destination\nx,y\n")
         #expect(few.contains("no column passenger_name") && few.contains("no column passenger_age"))
 
-        let message = try await SampleList.stop(
+        let message = try await SampleList.stopMessage(
             """
             Grupo Caribe, salida 17/01/2027;;;;;;
             ;Apellidos;Nombres;Tipo;Fecha de nacimiento;Documento;Destino
@@ -82,7 +85,7 @@ import Testing
         ] {
             #expect(message.contains(part), "\(message)")
         }
-        #expect(try await SampleList.stop("Ana,34\n").contains("no headings"))
+        #expect(try await SampleList.stopMessage("Ana,34\n").contains("no headings"))
     }
 
     @Test func saysWhatIsWrongWithARow() async throws {

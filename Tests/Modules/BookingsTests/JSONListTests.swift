@@ -15,7 +15,7 @@ import Testing
         }
         let broken = try await SampleList("[{\(ana), \"note\": \"}\\\"{\"},\n{\(ana)")
         #expect(broken.rows.count == 1 && Array(broken.problems.keys) == [2])
-        #expect(try await SampleList.stop("[1, 2]").contains("not a list of objects"))
+        #expect(try await SampleList.stopMessage("[1, 2]").contains("not a list of objects"))
     }
 
     @Test func statusAndQuantity() async throws {
@@ -40,17 +40,17 @@ import Testing
         let found = try await SampleList("{\(ana),\"hasPet\":true}\n{\(ana),\"has_pet\":false,\"seat\":\"9A\"}")
         #expect(found.requests.map(\.hasPet) == [true, false])
         #expect(found.notes == "'hasPet' is has_pet; ignored: 'seat'")
-        #expect(try await SampleList.stop("{\(ana)}\n{\(ana),\"has_pett\":true}").contains("'has_pett=has_pet'"))
+        #expect(try await SampleList.stopMessage("{\(ana)}\n{\(ana),\"has_pett\":true}").contains("'has_pett=has_pet'"))
     }
 
     @Test("the texts around a wrapped list belong to its rows")
     func wrappedLists() async throws {
         let found = try await SampleList(
             "{\"flight\": \"F1\", \"count\": 2, \"data\": [\n{\(ana)},\n{\(ana),\"pet\":1}\n]}")
-        #expect(found.requests.map(\.flightID) == ["F1", "F1"] && found.rows.map(\.place.line) == [2, 3])
+        #expect(found.requests.map(\.flightID) == ["F1", "F1"] && found.rows.map(\.location.line) == [2, 3])
         #expect(found.notes.contains("ignored keys: 'count'"))
         let two = "{\"confirmed\": [{\(ana)}], \"waitlist\": [{\(ana),\"pet\":1}]}"
-        #expect(try await SampleList.stop(two).contains("'waitlist'"))
+        #expect(try await SampleList.stopMessage(two).contains("'waitlist'"))
         let row = try await SampleList("{\(ana),\"contacts\":[{\"name\":\"Eva\",\"email\":\"e@x.co\",\"age\":3}]}")
         #expect(row.names == ["Ana"])
     }
@@ -59,19 +59,20 @@ import Testing
     func quotedAmounts() async throws {
         let sale = "{\(ana),\"confirmed_at\":\"2025-11-03\","
         for amounts in [#""total_price":"20800000""#, #""base_fare":20000000,"tax":"800000""#] {
-            #expect(try await SampleList.stop(sale + amounts + "}", "--history").contains("--amounts hundredths"))
+            #expect(
+                try await SampleList.stopMessage(sale + amounts + "}", "--history").contains("--amounts hundredths"))
             let found = try await SampleList(sale + amounts + "}", "--history", "--amounts", "hundredths")
-            #expect(found.rows.map(\.past?.price.total) == [20_800_000])
+            #expect(found.rows.map(\.pastSale?.price.total) == [20_800_000])
         }
         let decimal = try await SampleList(sale + #""total_price":"208000.00"}"#, "--history")
-        #expect(decimal.rows.map(\.past?.price.total) == [20_800_000])
+        #expect(decimal.rows.map(\.pastSale?.price.total) == [20_800_000])
     }
 
     @Test("only the contract's names promise hundredths")
     func amounts() async throws {
         let text = "{\(ana),\"fecha\":\"2025-11-03\",\"total\":208000}"
-        #expect(try await SampleList.stop(text, "--history").contains("--amounts pesos"))
+        #expect(try await SampleList.stopMessage(text, "--history").contains("--amounts pesos"))
         let found = try await SampleList(text, "--history", "--amounts", "pesos")
-        #expect(found.rows.map(\.past?.price.total) == [20_800_000])
+        #expect(found.rows.map(\.pastSale?.price.total) == [20_800_000])
     }
 }

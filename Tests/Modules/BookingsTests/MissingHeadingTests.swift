@@ -15,7 +15,7 @@ import Testing
     ])
     func areRefused(lines: [String], firstData: Int) async throws {
         for options in [[], ["--columns", positions], ["--columns", "ana@example.com=email"]] {
-            let message = try await SampleList.stop(Array(lines.joined(separator: "\n").utf8), options)
+            let message = try await SampleList.stopMessage(Array(lines.joined(separator: "\n").utf8), options)
             #expect(message.contains("no headings: add a line with them above line \(firstData)"), "\(message)")
         }
     }

@@ -29,7 +29,7 @@ import Testing
                 requestID: "a-\(index)", passengerName: value, passengerAge: index, email: "a@x.co",
                 destination: "Cali",
                 hasPet: true)
-            let row = ImportRow(place: RowPlace(line: index + 2, serial: index), request: request, hasOwnID: true)
+            let row = ImportRow(location: RowLocation(line: index + 2, serial: index), request: request, hasOwnID: true)
             file.add(row, "rejected", "there is no such destination", "correct it", isRejected: index == 0)
         }
         file.finish()
@@ -48,7 +48,9 @@ import Testing
     func everyRow() async throws {
         let rows = SampleList.text(with: "Estado;Pax", ["Pagado;1", "Cancelado;1", "Pagado;3", "\"Pagado\"x;1"])
         let (tally, report) = try await SampleList("Grupo Caribe\n" + rows + "Total;4\n").reported()
-        let counts: [Int] = [tally.rows, tally.valid, tally.problems, tally.omissions.rows, tally.omissions.lines]
+        let counts: [Int] = [
+            tally.rows, tally.valid, tally.problems, tally.skippedContent.leftOutRows, tally.skippedContent.otherLines,
+        ]
         #expect(counts == [4, 1, 2, 1, 2])
         let outcomes = report.split(separator: "\r\n").dropFirst().map {
             $0.split(separator: ";").prefix(2).joined(separator: " ")

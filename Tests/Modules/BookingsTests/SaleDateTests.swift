@@ -8,16 +8,18 @@ import Testing
     ])
     func aSecondDateStops(heading: String) async throws {
         let text = SampleList.sale("Total;\(heading)", "208000;2025-10-20 16:10:00")
-        #expect(try await SampleList.stop(text, "--history").contains("\(heading)=confirmed_at"))
+        #expect(try await SampleList.stopMessage(text, "--history").contains("\(heading)=confirmed_at"))
         let plain = try await SampleList(SampleList.sale("Total", "208000"), "--history").ids
         #expect(try await SampleList(text, "--history", "--columns", "Fecha=confirmed_at").ids == plain)
         #expect(try await SampleList(text, "--history", "--columns", "\(heading)=confirmed_at").rows.count == 1)
-        #expect(try await SampleList.stop(text.replacing("Fecha;", with: "Fecha de venta;"), "--history") == "")
+        #expect(try await SampleList.stopMessage(text.replacing("Fecha;", with: "Fecha de venta;"), "--history") == "")
     }
 
     @Test(arguments: ["Fecha de viaje", "Departure", "Flight date", "Passport expiry"])
     func theDateOfSomethingElseDoesNot(heading: String) async throws {
-        #expect(try await SampleList.stop(SampleList.sale("Total;\(heading)", "208000;2025-12-20"), "--history") == "")
+        #expect(
+            try await SampleList.stopMessage(SampleList.sale("Total;\(heading)", "208000;2025-12-20"), "--history")
+                == "")
     }
 
     @Test func aSaleOfSeveralSeatsNamesTheOption() async throws {

@@ -11,7 +11,7 @@ struct SampleList {
     static let header = "Nombre;Edad;Correo;Destino"
     static let ana = "Ana Gómez;34;ana@example.com;Cali"
 
-    let list: JudgedList
+    let list: InferredList
     private(set) var items: [ImportItem] = []
 
     init(_ text: String, _ options: String...) async throws { try await self.init(Array(text.utf8), options) }
@@ -20,9 +20,9 @@ struct SampleList {
         let path = try Self.save(bytes)
         defer { try? FileManager.default.removeItem(atPath: path) }
         let command = try Import.parse(options + ["--dry-run", "--yes", path])
-        let check = await ImportCheck(command, try ImportFile.quiet(path), nil)
-        list = try await check.review(command.rules())
-        var rows = try await check.rows(of: list, isLast: true)
+        let validator = await ImportValidator(command, try ImportFile.quiet(path), nil)
+        list = try await validator.review(command.rules())
+        var rows = try await validator.rows(of: list, isLastPass: true)
         while let found = try await rows.next() { items += found }
     }
 
@@ -44,11 +44,11 @@ struct SampleList {
     }
 
     /// The message with which a script stops; empty if it goes on.
-    static func stop(_ text: String, _ options: String...) async throws -> String {
-        try await stop(Array(text.utf8), options)
+    static func stopMessage(_ text: String, _ options: String...) async throws -> String {
+        try await stopMessage(Array(text.utf8), options)
     }
 
-    static func stop(_ bytes: [UInt8], _ options: [String] = []) async throws -> String {
+    static func stopMessage(_ bytes: [UInt8], _ options: [String] = []) async throws -> String {
         do {
             _ = try await SampleList(bytes, options)
             return ""
@@ -68,17 +68,19 @@ struct SampleList {
     /// The problem of each line that has one.
     var problems: [Int: String] {
         items.reduce(into: [:]) { problems, item in
-            if case .problem(let record, let problem) = item { problems[record.place.line] = problem }
-            guard case .withheld(let record) = item, let entry = record.verdict.entry else { return }
-            if entry.outcome == "problem" { problems[record.place.line] = entry.reason }
+            if case .problem(let record, let problem) = item { problems[record.location.line] = problem }
+            guard case .excluded(let record) = item, let entry = record.disposition.reportEntry else { return }
+            if entry.outcome == "problem" { problems[record.location.line] = entry.reason }
         }
     }
 
     /// The lines that are left out.
     var leftOut: [Int] {
         items.compactMap { item in
-            guard case .withheld(let record) = item, record.verdict.entry?.outcome == "left_out" else { return nil }
-            return record.place.line
+            guard case .excluded(let record) = item, record.disposition.reportEntry?.outcome == "left_out" else {
+                return nil
+            }
+            return record.location.line
         }
     }
 
@@ -99,7 +101,7 @@ extension ImportFile {
     /// A file whose notes do not appear in the output of the tests.
     static func quiet(_ path: String) throws -> ImportFile {
         let file = try ImportFile(path)
-        file.printNotes = { _ in }
+        file.writeNoteLine = { _ in }
         return file
     }
 }

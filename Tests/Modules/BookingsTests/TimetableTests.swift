@@ -79,9 +79,9 @@ import Testing
     }
 
     @Test(arguments: [true, false]) func midnightInAWorkbook(showsTime: Bool) throws {
-        var row = TimetableFile.Row(place: RowPlace(line: 2), cells: [.departsAt: "2099-12-01"])
+        var row = TimetableFile.Row(location: RowLocation(line: 2), cells: [.departsAt: "2099-12-01"])
         row.formats[.departsAt, default: Workbook.Format()].showsTime = showsTime
-        var reader = TimetableRowReader(row, at: FlightPlaces())
+        var reader = TimetableRowReader(row, at: FlightAirports())
         let departure = reader.command(after: try flight("sold"))?.departsAt
         #expect(departure == (showsTime ? Timestamp("2099-12-01T05:00:00Z") : nil))
     }

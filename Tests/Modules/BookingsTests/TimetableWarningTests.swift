@@ -25,7 +25,7 @@ import Testing
     ])
     func implausibleRow(row: String, warning: String) async throws {
         let result = try await plan(header + row)
-        #expect(result.isDoubtful && result.problemLines.isEmpty)
+        #expect(result.hasChangesWithWarnings && result.problemLines.isEmpty)
         #expect(result.warningLines.map { $0.contains(warning) } == [true], "\(result.warningLines)")
     }
 
@@ -58,7 +58,9 @@ import Testing
         let dates = (1...dateCells).map { "22=\(72747 + Double($0) / 1440)" } + ["15/03/2099 10:00"]
         let rows = dates.enumerated().map { ["A\($0)", "Cali", "9", $1] }
         let result = try await plan(workbook([["flight_id", "destination", "seats", "departs_at"]] + rows), [])
-        #expect(result.isDoubtful && result.warningLines.joined().contains("may be swapped in \(dateCells) row"))
+        #expect(
+            result.hasChangesWithWarnings && result.warningLines.joined().contains("may be swapped in \(dateCells) row")
+        )
     }
 
     @Test func equalRemarksAreReportedOnce() async throws {

@@ -53,10 +53,10 @@ import Testing
         ("Porto;Vigo;2041-07-01 11:00;14:30", ["Porto", "Vigo"]), ("Tenerife;Vigo;2041-07-01 11:00;", []),
         ("TFN;Vigo;2041-07-01 11:00 UTC+1;14:30 UTC+2", []), (";Málaga;2041-07-01 11:00;14:30", []),
     ])
-    func aPlaceWithoutAZoneIsNamed(row: String, places: [String]) async throws {
+    func aPlaceWithoutAZoneIsNamed(row: String, airports: [String]) async throws {
         let text = Self.header + "A;\(row);9"
         let warnings = try await entry(text).remarks.map { String($0.text.prefix { $0 != ":" }) }
-        #expect(warnings == places.map { "'\($0)' has no time zone, so its times are read as Europe/Madrid" })
+        #expect(warnings == airports.map { "'\($0)' has no time zone, so its times are read as Europe/Madrid" })
         #expect(try await entry(text, "--time-zone", "UTC").remarks == [])
     }
 

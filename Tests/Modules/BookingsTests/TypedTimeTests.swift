@@ -34,7 +34,7 @@ struct TypedTimeTests {
         ])
     func unclear(text: String, problem: String) {
         let read = TypedTime(text, in: .madrid)
-        let said = if case .unclear(let why) = read { why } else { "" }
+        let said = if case .unclear(let reason) = read { reason } else { "" }
         #expect(said.contains(problem), "\(read)")
     }
 

@@ -89,10 +89,10 @@ import Testing
             ("Febrero", rows("Destino;Correo;Edad;Nombre", "Cali;l@x.co;7;Leo", "Cali;e@x.co;9;Eva")),
         ])
         let (tally, report) = try await read(sample).reported()
-        #expect(tally.omissions.sentences == ["1 sheet with 2 rows not read: 'Febrero'"])
+        #expect(tally.skippedContent.summaryLines == ["1 sheet with 2 rows not read: 'Febrero'"])
         #expect(report.contains("Febrero!;left_out;"))
         let both = try await read(sample, "--sheet", "Enero", "--sheet", "Febrero")
-        #expect(both.rows.map(\.place.shown) == ["line 2 of 'Enero'", "line 2 of 'Febrero'", "line 3 of 'Febrero'"])
+        #expect(both.rows.map(\.location.shown) == ["line 2 of 'Enero'", "line 2 of 'Febrero'", "line 3 of 'Febrero'"])
         #expect(both.names == ["Ana Gómez", "Leo", "Eva"])
         await #expect(throws: ImportFailure.self) { try await read(sample, "--strict") }
     }

@@ -32,12 +32,12 @@ struct BookingName: ParsableArguments {
     func resolve(_ text: String, _ broker: Broker) async throws -> Target {
         if by == .number { return try await require(number: text, broker) }
         guard by == nil, !broker.json, let number = Self.number(in: text) else { return Target(id: text) }
-        return try await broker.value { client throws(ClientError) in
+        return try await broker.withClient { client throws(ClientError) in
             guard let found = try? await Self.find(number: number, client, broker) else { return Target(id: text) }
             if found.hasNumericIDs == false { return found.target }
             guard await Self.isUnknown(id: text, client, broker) else { return Target(id: text) }
             if broker.isInteractive { return found.target }
-            Consent.warn([
+            ConfirmationPrompt.warn([
                 "\(text.printable) is read as a request id, because request ids may consist of digits here. "
                     + "For the booking with that number, add --by number."
             ])
@@ -46,7 +46,7 @@ struct BookingName: ParsableArguments {
     }
 
     /// Resolves the argument of a command that acts on the booking, and warns if it could also mean another booking.
-    func resolve(_ text: String, before action: String, _ consent: Consent, _ broker: Broker) async throws
+    func resolve(_ text: String, before action: String, _ consent: ConfirmationPrompt, _ broker: Broker) async throws
         -> Target
     {
         let target = try await resolve(text, broker)
@@ -64,7 +64,7 @@ struct BookingName: ParsableArguments {
         guard let number = Self.number(in: text) else {
             throw ValidationError("\(text.shown) is not a booking number.")
         }
-        let found = try await broker.value { client throws(ClientError) in
+        let found = try await broker.withClient { client throws(ClientError) in
             try await Self.find(number: number, client, broker)?.target
         }
         guard let found else { throw broker.report(.notFound("No booking has the number \(number).")) }
@@ -93,7 +93,7 @@ struct BookingName: ParsableArguments {
     }
 }
 
-extension Consent {
+extension ConfirmationPrompt {
     /// Asks if there are warnings, or if the booking was named by its number: a mistyped number is another booking.
     func confirm(_ action: String, _ target: BookingName.Target, despite warnings: [String], _ broker: Broker)
         throws(ExitCode)

@@ -10,9 +10,9 @@ enum PastedText {
     private static let punctuation = "\"'“”‘’«»<>()[]#.,;:·!¡?¿*"
 
     /// The id or number in a command's argument. A text that can be an id is not changed.
-    static func name(in text: String) -> String { text.utf8.allSatisfy(Contract.isOfID) ? text : essence(of: text) }
+    static func name(in text: String) -> String { text.utf8.allSatisfy(Contract.isOfID) ? text : searchTerm(of: text) }
 
-    static func essence(of pasted: String) -> String {
+    static func searchTerm(of pasted: String) -> String {
         let text = joiningDots(pasted.cleaned)
         let words = text.split { $0 == " " || ":<>".contains($0) }.map(trimmed).filter { !$0.isEmpty }
         if let address = words.first(where: { $0.contains("@") }) { return String(address.prefix { $0 != "?" }) }

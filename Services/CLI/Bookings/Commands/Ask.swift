@@ -62,7 +62,8 @@ struct Ask: AsyncParsableCommand {
     /// - Returns: the refusal; nil after an answer.
     private func ask(_ text: String, after before: [String]) async throws -> CommandReply? {
         let query = AskQuery(question: text, language: language, before: before)
-        let reply = try await broker.value { client throws(ClientError) in try await broker.exchange(query, by: client)
+        let reply = try await broker.withClient { client throws(ClientError) in
+            try await broker.sendAndPrint(query, by: client)
         }
         switch reply {
         case .answered(let answer):

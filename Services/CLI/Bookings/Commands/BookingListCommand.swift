@@ -30,7 +30,7 @@ struct BookingListCommand: AsyncParsableCommand {
         var count = 0
         try await broker.askPages(
             { after in
-                Typed<BookingsQuery>(
+                Unvalidated<BookingsQuery>(
                     ["status": status?.rawValue, "from": from, "to": to, "after": after].mapValues {
                         $0.map(FieldValue.text)
                     })

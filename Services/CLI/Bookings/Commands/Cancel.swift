@@ -15,7 +15,7 @@ struct Cancel: AsyncParsableCommand {
     @OptionGroup var naming: BookingName
     @Flag(help: "Cancel all bookings of a group.")
     var group = false
-    @OptionGroup var consent: Consent
+    @OptionGroup var consent: ConfirmationPrompt
     @OptionGroup var broker: Broker
 
     func validate() throws {
@@ -28,7 +28,7 @@ struct Cancel: AsyncParsableCommand {
         let id = target.id
         let warnings = try await broker.warnings(about: TripQuery(requestID: id)) { $0.warnings(aboutCancelling: id) }
         try consent.confirm("Cancel", target, despite: warnings, broker)
-        try await broker.carryOut(BookingCancel(requestID: id)) { queries in
+        try await broker.execute(BookingCancel(requestID: id)) { queries in
             let booking = await queries.summary(ofID: id)
             let proviso = booking?.outcome?.status == .cancelled ? "" : ", or will be as soon as it is confirmed"
             Output.standard.line("\(booking?.title ?? "The booking") is cancelled\(proviso).")
@@ -41,7 +41,7 @@ struct Cancel: AsyncParsableCommand {
             $0.warnings(aboutRefunding: $0.confirmed)
         }
         try consent.confirm("Cancel the whole group?", despite: warnings, broker)
-        try await broker.carryOut(GroupCancel(groupID: id)) { queries in
+        try await broker.execute(GroupCancel(groupID: id)) { queries in
             Output.standard.line("The group is cancelled, or will be as soon as it is confirmed.")
             guard case .success(let members) = await queries.members(ofGroup: id), !members.isEmpty else { return }
             BookingSummary.table(of: await queries.summaries(of: members)).write(to: .standard, indent: 4)

@@ -29,7 +29,7 @@ struct Change: AsyncParsableCommand {
     var flight: String?
     @Option(help: "Set each field only if this revision is greater than the field's stored revision.")
     var revision: Int?
-    @OptionGroup var consent: Consent
+    @OptionGroup var consent: ConfirmationPrompt
     @OptionGroup var broker: Broker
 
     func run() async throws {
@@ -38,12 +38,12 @@ struct Change: AsyncParsableCommand {
         let id = target.id
         try await checkTrip(of: target)
         let before = broker.json ? nil : try await broker.lookUp { await $0.summary(ofID: id) }
-        let change = Typed<BookingChange>([
+        let change = Unvalidated<BookingChange>([
             "request_id": .text(id), "passenger_name": name.map(FieldValue.text), "email": email.map(FieldValue.text),
             "flight_id": flight.map(FieldValue.text), "revision": revision.map(FieldValue.number),
             "phone": contact.phone.map(FieldValue.text), "language": contact.language.map(FieldValue.text),
         ])
-        try await broker.carryOut(change) { queries in
+        try await broker.execute(change) { queries in
             let booking = await queries.summary(ofID: id)
             Output.standard.line("\(booking?.title ?? "The booking") is changed.")
             booking?.writeFacts()

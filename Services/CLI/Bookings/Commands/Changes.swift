@@ -20,7 +20,7 @@ struct Changes: AsyncParsableCommand {
         var changes: [SaleChange] = []
         try await broker.askPages(
             { after in
-                Typed<ChangesQuery>(
+                Unvalidated<ChangesQuery>(
                     ["destination": destination, "flight_id": flight, "after": after].mapValues {
                         $0.map(FieldValue.text)
                     })
@@ -29,7 +29,7 @@ struct Changes: AsyncParsableCommand {
             changes += page.changes
         }
         if broker.json { return }
-        let zones = PlaceZones(try await broker.lookUp { await $0.destinations() } ?? [])
+        let zones = AirportZones(try await broker.lookUp { await $0.destinations() } ?? [])
         var table = Table([.text("TIME"), .text("BY"), .text("BEFORE"), .text("AFTER")])
         for change in changes {
             table.add([
@@ -43,15 +43,15 @@ struct Changes: AsyncParsableCommand {
 
 extension SaleTerms {
     /// The terms in a few words.
-    fileprivate func sentence(_ zones: PlaceZones) -> String {
-        let places = zones.places(of: self)
+    fileprivate func sentence(_ zones: AirportZones) -> String {
+        let airports = zones.airports(of: self)
         let parts: [String?] = [
             baseFare.map { "fare \(Installation.amount($0))" }, tax.map { "tax \(Installation.amount($0))" },
             petTax.map { "pet fee \(Installation.amount($0))" }, destination == nil ? nil : route,
-            departsAt.map { "departs at \(places.origin.labeled($0))" },
-            arrivesAt.map { "arrives at \(places.destination.labeled($0))" },
+            departsAt.map { "departs at \(airports.origin.labeled($0))" },
+            arrivesAt.map { "arrives at \(airports.destination.labeled($0))" },
             seats?.counted("seat"),
-            saleEndsAt.map { "sale ends at \(places.origin.labeled($0))" },
+            saleEndsAt.map { "sale ends at \(airports.origin.labeled($0))" },
             timeZone.map { "time zone \($0)" }, cancelled == true ? "cancelled" : nil,
         ]
         return parts.compactMap(\.self).joined(separator: ", ")

@@ -50,7 +50,7 @@ struct Comment: AsyncParsableCommand {
         if let file { return try await CommentFile(path: file, rules: rules(), broker: broker).run() }
         guard let booking, let text else { return }
         let target = try await naming.resolve(booking, broker)
-        let comment = Typed<BookingComment>([
+        let comment = Unvalidated<BookingComment>([
             "request_id": .text(target.id), "text": .text(text), "rating": rating.map(FieldValue.number),
         ])
         let subject = target.byNumber.map { " on booking \($0.numberAndName)" } ?? ""

@@ -25,7 +25,7 @@ struct Comments: AsyncParsableCommand {
         let output = Output.standard
         try await broker.askPages(
             { after in
-                Typed<CommentsQuery>(
+                Unvalidated<CommentsQuery>(
                     ["destination": destination, "from": from, "to": to, "sentiment": sentiment, "after": after]
                         .mapValues { $0.map(FieldValue.text) })
             }, next: \.next
@@ -33,8 +33,8 @@ struct Comments: AsyncParsableCommand {
             for comment in page.comments {
                 let stars = comment.rating.map { ", \($0) of 5" } ?? ""
                 let topics = comment.topics.isEmpty ? "" : ": " + comment.topics.map(\.rawValue).joined(separator: ", ")
-                let place = output.styled(comment.destination.printable, .bold)
-                output.line("\(place), \(comment.at.local), \(comment.sentiment)\(stars)\(topics)")
+                let styledDestination = output.styled(comment.destination.printable, .bold)
+                output.line("\(styledDestination), \(comment.at.local), \(comment.sentiment)\(stars)\(topics)")
                 output.line("  \(comment.text.printable)")
             }
         }

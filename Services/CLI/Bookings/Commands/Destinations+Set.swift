@@ -37,7 +37,7 @@ extension Destinations {
         var timeZone: String?
         @Option(help: "Apply the change only if this revision is greater than the stored revision.")
         var revision: Int?
-        @OptionGroup var consent: Consent
+        @OptionGroup var consent: ConfirmationPrompt
         @OptionGroup var broker: Broker
 
         func validate() throws {
@@ -68,14 +68,14 @@ extension Destinations {
                 try consent.require("Register it? It can't be removed.", despite: [warning], broker)
             }
             if let timeZone, timeZone != before?.timeZone, let clock = LocalClock.named(timeZone) {
-                let change = ZoneChange(place: name, clock: clock)
+                let change = ZoneChange(airport: name, clock: clock)
                 let warnings = try await broker.lookUp { await change.warnings($0) }
                 try consent.confirm("Set the time zone?", despite: warnings, broker)
             }
             var command = DestinationSet(
                 destination: name, baseFare: baseFare, tax: tax, petTax: petTax, revision: revision)
             command.timeZone = timeZone
-            try await broker.carryOut(command) { queries in
+            try await broker.execute(command) { queries in
                 // The services may have ignored the zone, so the result is read again.
                 report(await queries.read(DestinationQuery(destination: name)), before: before)
             }
@@ -99,7 +99,7 @@ extension Destinations {
         private func stored() async throws -> (Destination?, near: String?) {
             let query = DestinationQuery(destination: name)
             let isPartial = baseFare == nil || tax == nil || petTax == nil
-            if isPartial, let stored = try await broker.stored(query) { return (stored, nil) }
+            if isPartial, let stored = try await broker.fetch(query) { return (stored, nil) }
             return try await broker.lookUp { queries -> (Destination?, near: String?) in
                 if let stored = await queries.read(query) { return (stored, nil) }
                 return (nil, await queries.destination(near: name))

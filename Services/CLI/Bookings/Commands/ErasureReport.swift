@@ -27,12 +27,12 @@ struct ErasureReport: Decodable, Sendable {
             output.line(
                 "These bookings are pending, and keep the address. Repeat the command when they have an outcome:")
             for id in pending { output.line("  bookings status \(id.printable)") }
-            noteCut(of: "pending")
+            printIfTruncated(of: "pending")
         }
         if let letters = reply.letters, !letters.isEmpty || cut.contains("letters") {
             output.line("Dead letters about these bookings, or with the address:")
             for id in letters { output.line("  dead-letter show \(id.printable)") }
-            noteCut(of: "letters")
+            printIfTruncated(of: "letters")
             output.line("To delete a dead letter: dead-letter discard ID --purge --why erasure")
         }
         for remark in reply.remarks { Output.error.line(remark) }
@@ -52,21 +52,21 @@ struct ErasureReport: Decodable, Sendable {
         guard let upcoming = reply.upcoming, !upcoming.isEmpty else { return }
         Output.standard.line("Bookings with an upcoming flight:")
         var table = Table([.text("REQUEST"), .text("PASSENGER"), .text("FLIGHT"), .text("DEPARTS")])
-        await QueryClient(client, deadline: .now + .seconds(10), scope: nil).learnInstallation()
+        await QueryClient(client, deadline: .now + .seconds(10), scope: nil).fetchInstallation()
         var isAnswering = true
         for id in upcoming {
             let answer = isAnswering ? try? await client.ask(BookingQuery(requestID: id), timeout: .seconds(10)) : nil
             isAnswering = answer != nil
             var booking: BookingOutcome?
             if case .answered(.decided(let outcome)) = answer { booking = outcome }
-            let departure = booking.flatMap { $0.departsAt.map($0.places.origin.labeled) }
+            let departure = booking.flatMap { $0.departsAt.map($0.airports.origin.labeled) }
             table.add([id, booking?.passengerName, booking?.flightID, departure].map { .init($0 ?? "") })
         }
         table.write(to: .standard, indent: 2)
-        noteCut(of: "upcoming")
+        printIfTruncated(of: "upcoming")
     }
 
-    private func noteCut(of list: String) {
+    private func printIfTruncated(of list: String) {
         if cut.contains(list) { Output.standard.line("  … (this list is incomplete)") }
     }
 }

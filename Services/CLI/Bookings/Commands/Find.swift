@@ -31,14 +31,14 @@ struct Find: AsyncParsableCommand {
 
     func run() async throws {
         try broker.checkScope(of: FindQuery.routingKey)
-        var query = FindQuery(text: PastedText.essence(of: text.joined(separator: " ")), after: after)
+        var query = FindQuery(text: PastedText.searchTerm(of: text.joined(separator: " ")), after: after)
         var count = 0
         repeat {
-            var search = Search(query, isExhaustive: all)
-            try await broker.connected { client throws(ClientError) in try await look(&search, by: client) }
+            var search = PagedSearch(query, isExhaustive: all)
+            try await broker.connected { client throws(ClientError) in try await fetchPages(&search, by: client) }
             count += search.found.count
             query = search.query
-        } while goesOn(after: query.after)
+        } while offerToContinue(after: query.after)
         guard count == 0 else { return }
         let limit = query.after == nil && after == nil ? "" : " in the part that was searched"
         if !broker.json {
@@ -48,10 +48,11 @@ struct Find: AsyncParsableCommand {
         throw ExitCode(2)
     }
 
-    private func look(_ search: inout Search, by client: BookingClient) async throws(ClientError) -> ExitCode {
+    private func fetchPages(_ search: inout PagedSearch, by client: BookingClient) async throws(ClientError) -> ExitCode
+    {
         let start = ContinuousClock.now
         repeat {
-            guard case .answered(let page) = try await broker.exchange(search.query, by: client) else {
+            guard case .answered(let page) = try await broker.sendAndPrint(search.query, by: client) else {
                 return ExitCode(1)
             }
             search.add(page)
@@ -63,21 +64,21 @@ struct Find: AsyncParsableCommand {
     }
 
     /// Says how far the search has come, and offers more.
-    private func goesOn(after next: String?) -> Bool {
+    private func offerToContinue(after next: String?) -> Bool {
         guard let next = next?.printable else { return false }
         Output.error.line("Searched back to booking \(next). To continue, add --after \(next) or --all.")
-        return broker.canAsk && Consent.isAffirmed("Continue the search?")
+        return broker.canAsk && ConfirmationPrompt.askYesOrNo("Continue the search?")
     }
 }
 
 /// One run through the pages of `query.find`.
-struct Search {
+struct PagedSearch {
     /// The query for the next page. Its `after` is nil once everything has been searched.
     private(set) var query: FindQuery
     private(set) var found: [BookingStatus] = []
     private let isExhaustive: Bool
 
-    private static let enough = 20
+    private static let enoughMatches = 20
 
     init(_ query: FindQuery, isExhaustive: Bool) {
         self.query = query
@@ -92,6 +93,6 @@ struct Search {
     /// Whether to ask for another page. It gives up sooner once there is something to show.
     func continues(after time: Duration) -> Bool {
         guard query.after != nil else { return false }
-        return isExhaustive || found.count < Self.enough && time < .seconds(found.isEmpty ? 10 : 2)
+        return isExhaustive || found.count < Self.enoughMatches && time < .seconds(found.isEmpty ? 10 : 2)
     }
 }

@@ -44,14 +44,14 @@ struct FlightDetails: ParsableArguments {
 
     var originUpdate: FieldUpdate<String> { update(.origin, origin) }
 
-    func apply(to command: inout FlightSchedule, at places: FlightPlaces, _ broker: Broker) async throws {
+    func apply(to command: inout FlightSchedule, at airports: FlightAirports, _ broker: Broker) async throws {
         command.origin = originUpdate
-        let day = (places.origin.clock ?? .shown).day(of: command.departsAt)
+        let day = (airports.origin.clock ?? .shown).day(of: command.departsAt)
         let arrival = arrives.map { DayMark.removed(from: $0, departure: day) }
-        command.arrivesAt = update(.arrives, try broker.validTime(arrival, at: places.destination, for: "arrives_at"))
+        command.arrivesAt = update(.arrives, try broker.validTime(arrival, at: airports.destination, for: "arrives_at"))
         command.baseFare = update(.baseFare, try await baseFare?.hundredths(of: "--base-fare", broker))
         command.tax = update(.tax, try await tax?.hundredths(of: "--tax", broker))
-        command.saleEndsAt = update(.saleEnds, try broker.validTime(saleEnds, at: places.origin, for: "sale_ends_at"))
+        command.saleEndsAt = update(.saleEnds, try broker.validTime(saleEnds, at: airports.origin, for: "sale_ends_at"))
     }
 
     private func update<Value>(_ name: Name, _ value: Value?) -> FieldUpdate<Value> {

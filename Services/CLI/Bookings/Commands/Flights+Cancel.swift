@@ -43,17 +43,17 @@ extension Flights {
                 throw status
             }
             if broker.json { return }
-            if yes { return await showWhomToPhone() }
-            let flight = try await broker.stored(FlightQuery(flightID: id))
+            if yes { return await showPassengersToCall() }
+            let flight = try await broker.fetch(FlightQuery(flightID: id))
             if let flight { Output.standard.line(flight.headline(on: .standard)) }
-            if flight?.status == .cancelled { return await showWhomToPhone() }
+            if flight?.status == .cancelled { return await showPassengersToCall() }
             try await showPassengers()
             if let flight, cancelled > 0 { suggestMoreFlights(like: flight, cancelled: cancelled) }
             Output.standard.line("Nothing was changed. To cancel the flight, add --yes.")
         }
 
         /// The flight is cancelled by now, so a failure here is printed but does not fail the command.
-        private func showWhomToPhone() async {
+        private func showPassengersToCall() async {
             let list = try? await Manifest(of: id, hasLostSeats: true, broker)
             list?.write()
             if list?.isEmpty == true { return }
@@ -105,8 +105,8 @@ extension Flights {
             try await broker.connected { client throws(ClientError) in
                 let answer = try await client.ask(FlightQuery(flightID: id), timeout: broker.timeout)
                 if case .answered(let flight) = answer, flight.status == .departed {
-                    await broker.lookups(on: client).learnInstallation()
-                    let departure = flight.places.origin.labeled(flight.departsAt)
+                    await broker.lookups(on: client).fetchInstallation()
+                    let departure = flight.airports.origin.labeled(flight.departsAt)
                     Output.error.line(
                         "The flight departed at \(departure). To cancel it anyway, add --force.")
                 }
@@ -117,7 +117,7 @@ extension Flights {
         private func showPassengers() async throws {
             var free: [Int] = []
             for target in targets {
-                let other = try await broker.stored(FlightQuery(flightID: target))
+                let other = try await broker.fetch(FlightQuery(flightID: target))
                 if let other { Output.standard.line(other.headline(on: .standard)) }
                 free.append(other.map { $0.seats - $0.seatsInUse } ?? 0)
             }

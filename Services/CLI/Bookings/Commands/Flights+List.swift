@@ -52,17 +52,17 @@ extension Flights {
             Self.table(of: flights).write(to: .standard)
             guard flights.isEmpty else { return }
             for name in [origin, destination].compactMap(\.self) {
-                try await broker.value { client throws(ClientError) in
+                try await broker.withClient { client throws(ClientError) in
                     await broker.suggestDestination(for: name, by: client)
                 }
             }
         }
 
-        private func query(after: String?) -> Typed<FlightsQuery> {
+        private func query(after: String?) -> Unvalidated<FlightsQuery> {
             let texts = ["origin": origin, "destination": destination, "from": from, "to": to, "after": after]
             var fields = texts.mapValues { $0.map(FieldValue.text) }
             fields["seats"] = seats.map(FieldValue.number)
-            return Typed(fields)
+            return Unvalidated(fields)
         }
 
         private static func table(of flights: [Flight]) -> Table {
@@ -80,7 +80,7 @@ extension Flights {
             func addNumber(_ heading: String, _ format: (Int) -> String, _ value: (Flight) -> Int?) {
                 add(.number(heading)) { $0.status == .cancelled ? nil : value($0).map(format) }
             }
-            add(.text("DEPARTURE")) { $0.places.origin.wallTime($0.departsAt).description }
+            add(.text("DEPARTURE")) { $0.airports.origin.wallTime($0.departsAt).description }
             add(.text("ARRIVAL"), nil, arrival)
             add(.text("FLIGHT"), .bold) { $0.flightID }
             add(.text("ORIGIN")) { $0.origin }
@@ -98,8 +98,8 @@ extension Flights {
 
         /// `16:35`, or `00:35 +1` on the day after the departure. An arrival in another zone has its date and offset.
         private static func arrival(of flight: Flight) -> String? {
-            guard let arrival = flight.arrivesAt.map(flight.places.destination.wallTime) else { return nil }
-            let departure = flight.places.origin.wallTime(flight.departsAt)
+            guard let arrival = flight.arrivesAt.map(flight.airports.destination.wallTime) else { return nil }
+            let departure = flight.airports.origin.wallTime(flight.departsAt)
             guard arrival.zone == departure.zone else { return arrival.description }
             let days = arrival.day.daysSince1970 - departure.day.daysSince1970
             return arrival.minute + (days > 0 ? " +\(days)" : "")

@@ -33,7 +33,7 @@ extension Flights {
 
         func run() async throws {
             try broker.checkScope(of: PassengersQuery.routingKey)
-            let flight = broker.json ? nil : try await broker.stored(FlightQuery(flightID: id))
+            let flight = broker.json ? nil : try await broker.fetch(FlightQuery(flightID: id))
             let isCancelled = flight?.status == .cancelled
             // A file or CSV may be the standard output.
             let notes = output == nil ? Output.standard : Output.error
@@ -66,7 +66,8 @@ extension Flights {
             self.hasLostSeats = hasLostSeats
             self.passengers = passengers
             outOfOrder =
-                broker.json ? [] : try await broker.value { await broker.queries(on: $0).passengersOutOfOrder(of: id) }
+                broker.json
+                ? [] : try await broker.withClient { await broker.queries(on: $0).passengersOutOfOrder(of: id) }
             if outOfOrder == nil { Output.error.line("The passengers whose flights are out of order are omitted.") }
         }
 

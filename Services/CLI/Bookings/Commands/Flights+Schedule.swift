@@ -44,7 +44,7 @@ extension Flights {
         @Flag(help: "Move a flight with passengers by more than a day from the past to the future, or back.")
         var force = false
         @OptionGroup var timetable: TimetableOptions
-        @OptionGroup var consent: Consent
+        @OptionGroup var consent: ConfirmationPrompt
         @OptionGroup var broker: Broker
 
         func validate() throws {
@@ -69,14 +69,14 @@ extension Flights {
         private func schedule(_ id: String) async throws {
             let isDepartureLocal = try broker.isLocalTime(departs, for: "departs_at")
             // A text that is no time is refused before the command connects.
-            if !isDepartureLocal { _ = try broker.validTime(departs, at: Place(), for: "departs_at") }
+            if !isDepartureLocal { _ = try broker.validTime(departs, at: Airport(), for: "departs_at") }
             let needsZones = try details.hasLocalTimes(broker) || isDepartureLocal
             let registered = try await destinations(areRequired: needsZones)
             let before = try await stored(id, isRequired: needsZones)
             let (details, originWarning) = try await details.withCheckedOrigin(before, among: registered, broker)
-            let places = PlaceZones(registered).places(
+            let airports = AirportZones(registered).airports(
                 from: details.originUpdate.applied(to: before?.origin), to: destination ?? before?.destination)
-            let typedDeparture = try broker.validTime(departs, at: places.origin, for: "departs_at")
+            let typedDeparture = try broker.validTime(departs, at: airports.origin, for: "departs_at")
             guard let destination = destination ?? before?.destination,
                 let departure = typedDeparture ?? before?.departsAt, let seats = seats ?? before?.seats
             else {
@@ -86,10 +86,10 @@ extension Flights {
             var command = FlightSchedule(
                 flightID: id, destination: destination, departsAt: departure, seats: seats, revision: revision)
             if force { command.force = true }
-            try await details.apply(to: &command, at: places, broker)
-            var warnings = originWarning + details.zoneWarnings(departs: departs, at: places, among: registered)
+            try await details.apply(to: &command, at: airports, broker)
+            var warnings = originWarning + details.zoneWarnings(departs: departs, at: airports, among: registered)
             if departure < .now, departure != before?.departsAt {
-                warnings.append("The departure is in the past: \(places.origin.inWords(departure)).")
+                warnings.append("The departure is in the past: \(airports.origin.inWords(departure)).")
             }
             if !force, let before, before.seatsTaken > 0, command.needsForce(from: before.departsAt, now: .now) {
                 // The answer to the question replaces --force. --yes does not, because scripts pass it routinely.
@@ -98,8 +98,8 @@ extension Flights {
                 warnings.append(Self.warning(ofMoving: before) + (isAsked ? "" : " That needs --force."))
             }
             try consent.require("Save the flight anyway?", despite: warnings, broker)
-            try await broker.carryOut(command, to: destination) { queries in
-                await report(command, before, places, queries)
+            try await broker.execute(command, to: destination) { queries in
+                await report(command, before, airports, queries)
             }
         }
 
@@ -114,20 +114,22 @@ extension Flights {
         private func stored(_ id: String, isRequired: Bool) async throws -> Flight? {
             let query = FlightQuery(flightID: id)
             if isRequired || destination == nil || departs == nil || seats == nil {
-                return try await broker.stored(query)
+                return try await broker.fetch(query)
             }
-            if broker.json || Installation.current.isUnanswered { return nil }
+            if broker.json || Installation.current.hasQueryFailed { return nil }
             return try await broker.lookUp { await $0.read(query) }
         }
 
         private static func warning(ofMoving flight: Flight) -> String {
             let passengers = NumberFormat.passengers(flight.seatsTaken)
             if flight.departsAt > .now { return "\(passengers) would count as flown." }
-            let departure = flight.places.origin.labeled(flight.departsAt)
+            let departure = flight.airports.origin.labeled(flight.departsAt)
             return "The flight left at \(departure). Its \(passengers) would be booked on the new date."
         }
 
-        private func report(_ set: FlightSchedule, _ before: Flight?, _ places: FlightPlaces, _ queries: QueryClient)
+        private func report(
+            _ set: FlightSchedule, _ before: Flight?, _ airports: FlightAirports, _ queries: QueryClient
+        )
             async
         {
             let output = Output.standard
@@ -135,13 +137,13 @@ extension Flights {
             let terms = set.terms(after: before)
             output.line("Flight \(id.printable) \(terms.route.printable) has \(NumberFormat.count(set.seats)) seats.")
             var facts = Table([.text(""), .text("")])
-            facts.add(["Departure", .init(places.origin.inWords(set.departsAt), .bold)])
+            facts.add(["Departure", .init(airports.origin.inWords(set.departsAt), .bold)])
             var former = before?.terms ?? terms
             let isMoved = former.departsAt != terms.departsAt
-            if isMoved, let before { facts.add(["Before", .init(before.places.origin.inWords(before.departsAt))]) }
+            if isMoved, let before { facts.add(["Before", .init(before.airports.origin.inWords(before.departsAt))]) }
             former.departsAt = terms.departsAt
-            terms.addDetails(at: places, to: &facts)
-            for change in terms.differences(from: former, at: places) { facts.add(["Changed", .init(change)]) }
+            terms.addDetails(at: airports, to: &facts)
+            for change in terms.differences(from: former, at: airports) { facts.add(["Changed", .init(change)]) }
             facts.write(to: output, indent: 4)
             guard let before else { return }
             guard isMoved, before.seatsTaken > 0, set.departsAt > .now else {

@@ -27,7 +27,7 @@ struct Flights: AsyncParsableCommand {
                         "To list the passengers to call: bookings flight passengers \(flight.flightID.printable)")
                 }
                 var facts = Table([.text(""), .text("")])
-                flight.terms.addDetails(at: flight.places, to: &facts)
+                flight.terms.addDetails(at: flight.airports, to: &facts)
                 if let price = flight.totalPrice { facts.add(["Price", .init(Installation.amount(price), .bold)]) }
                 facts.write(to: output, indent: 4)
                 let taken = NumberFormat.bar(flight.seatsTaken, of: flight.seats, width: 30)
@@ -49,7 +49,7 @@ extension Flight {
 
     /// Its route, and when it departs, or that it is gone or cancelled.
     func headline(on output: Output) -> String {
-        let time = places.origin.labeled(departsAt)
+        let time = airports.origin.labeled(departsAt)
         let state =
             switch status {
             case .cancelled: output.styled("is cancelled", .yellow) + "; it was to depart at \(time)"
@@ -66,9 +66,9 @@ extension SaleTerms {
     var route: String { (origin.map { "from \($0) " } ?? "") + "to \(destination ?? "")" }
 
     /// Adds a row for each optional time and amount that a flight has.
-    func addDetails(at places: FlightPlaces, to facts: inout Table) {
-        if let arrivesAt { facts.add(["Arrival", .init(places.destination.inWords(arrivesAt))]) }
-        if let saleEndsAt { facts.add(["Sale ends", .init(places.origin.inWords(saleEndsAt))]) }
+    func addDetails(at airports: FlightAirports, to facts: inout Table) {
+        if let arrivesAt { facts.add(["Arrival", .init(airports.destination.inWords(arrivesAt))]) }
+        if let saleEndsAt { facts.add(["Sale ends", .init(airports.origin.inWords(saleEndsAt))]) }
         if let baseFare { facts.add(["Own fare", .init(Installation.amount(baseFare))]) }
         if let tax { facts.add(["Own tax", .init(Installation.amount(tax))]) }
     }

@@ -26,7 +26,7 @@ struct ForecastCommand: AsyncParsableCommand {
     func run() async throws {
         var lines: [Forecast.Line] = []
         try await broker.askPages { after in
-            Typed<ForecastQuery>([
+            Unvalidated<ForecastQuery>([
                 "days": .number(days), "destination": destination.map { .text($0) }, "after": after.map { .text($0) },
             ])
         } next: {
@@ -40,8 +40,8 @@ struct ForecastCommand: AsyncParsableCommand {
 
     private func show(_ forecast: Forecast) {
         let output = Output.standard
-        let place = destination.map { " to \($0)" } ?? ""
-        output.line(output.styled("Expected bookings\(place) from \(forecast.from) on".printable, .bold))
+        let toDestination = destination.map { " to \($0)" } ?? ""
+        output.line(output.styled("Expected bookings\(toDestination) from \(forecast.from) on".printable, .bold))
         output.warnIfRebuilding(forecast.rebuilding)
         if forecast.historyDays == 0 { return output.line("There are no bookings on which to base a forecast.") }
         var totals = Table([.text("\(forecast.days) DAYS"), .number("EXPECTED"), .number("FROM"), .number("TO")])

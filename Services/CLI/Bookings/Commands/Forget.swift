@@ -47,15 +47,15 @@ struct Forget: AsyncParsableCommand {
         let body = JSON.encode(CustomerForget(email: email, preview: isPreview ? true : nil))
         var report: ErasureReport?
         try await broker.connected { client throws(ClientError) in
-            let answer: [UInt8]
+            let replyBody: [UInt8]
             do throws(ClientError) {
-                answer = try await client.ask(RoutingKey.customerForget, body, timeout: broker.timeout)
+                replyBody = try await client.ask(RoutingKey.customerForget, body, timeout: broker.timeout)
             } catch {
                 if !isPreview, case .noAnswer = error { Output.error.line("The erasure may still take effect.") }
                 throw error
             }
-            if broker.json { Output.standard.line(answer) }
-            switch try Answer<ErasureReport>(answer) {
+            if broker.json { Output.standard.line(replyBody) }
+            switch try Answer<ErasureReport>(replyBody) {
             case .answered(let answered):
                 report = answered
                 if !broker.json { await answered.write(isPreview: isPreview, asking: client) }
@@ -69,7 +69,9 @@ struct Forget: AsyncParsableCommand {
     }
 
     private func confirm() throws {
-        guard Consent.isAffirmed("An erased passenger has no name at the gate, and gets no more mails. Erase?") else {
+        guard
+            ConfirmationPrompt.askYesOrNo("An erased passenger has no name at the gate, and gets no more mails. Erase?")
+        else {
             Output.error.line("Nothing was erased.")
             throw ExitCode(1)
         }

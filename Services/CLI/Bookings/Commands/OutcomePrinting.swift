@@ -7,7 +7,7 @@ import CarameloTime
 extension Broker {
     /// Warns if the booking is another publisher's.
     /// - Returns: 0 confirmed, 1 rejected, cancelled or refused, 2 pending or unknown.
-    func conclude(_ answer: Answer<BookingStatus>) -> ExitCode {
+    func exitStatus(for answer: Answer<BookingStatus>) -> ExitCode {
         switch answer {
         case .answered(.decided(let outcome)):
             if let remark = scope?.remark(on: outcome) { Output.error.line(remark) }
@@ -37,10 +37,10 @@ extension BookingOutcome {
             case .cancelled: ("✘ ", .yellow)
             case .rejected: ("✘ ", .red)
             }
-        let why = standing == .replaced ? "" : rawReason.map { ": " + Reason.sentence(for: $0) } ?? ""
+        let reason = standing == .replaced ? "" : rawReason.map { ": " + Reason.sentence(for: $0) } ?? ""
         output.line(
             output.styled(mark, style) + "Booking \(bookingNumber)" + output.styled(" is \(summary.status)", .bold)
-                + why)
+                + reason)
         for problem in problems ?? [] {
             output.line("    \(problem.field.printable) \(problem.problem.printable)")
         }

@@ -45,10 +45,10 @@ struct ReportCommand: AsyncParsableCommand {
     func run() async throws {
         if by != nil, from == nil, to == nil, LocalClock.nameInEnvironment == nil {
             try broker.checkScope(of: ReportQuery.routingKey)
-            try await broker.lookUp { await $0.learnInstallation() }
+            try await broker.lookUp { await $0.fetchInstallation() }
         }
         let days = self.days
-        let query = Typed<ReportQuery>(
+        let query = Unvalidated<ReportQuery>(
             [
                 "destination": destination, "from": days.from, "to": days.to, "by": by?.rawValue,
             ].mapValues { $0.map(FieldValue.text) })
@@ -80,9 +80,9 @@ struct ReportCommand: AsyncParsableCommand {
 
     private func title(_ days: (from: String?, to: String?)) -> String {
         let limits = [broker.scope.map { " of \($0.name)" }, destination.map { " to \($0)" }].compactMap(\.self)
-        let place = limits.isEmpty ? "All bookings" : "Bookings" + limits.joined()
-        guard let from = days.from, let to = days.to else { return place }
-        return place + (from == to ? " of \(from)" : " from \(from) to \(to)")
+        let subject = limits.isEmpty ? "All bookings" : "Bookings" + limits.joined()
+        guard let from = days.from, let to = days.to else { return subject }
+        return subject + (from == to ? " of \(from)" : " from \(from) to \(to)")
     }
 }
 

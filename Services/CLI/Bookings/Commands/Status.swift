@@ -36,13 +36,14 @@ struct Status: AsyncParsableCommand {
                 await show(booking, queries)
                 if naming.by == nil, target.byNumber == nil { await warnOfNumber(id, broker.lookups(on: client)) }
             case .answered(let booking) where story:
-                Output.standard.line(JSON.encode(HistoryDocument(story: await fetchHistory(of: booking, queries))))
+                Output.standard.line(
+                    JSON.encode(HistoryDocument(bookingWithHistory: await fetchHistory(of: booking, queries))))
             case .failed(let reply) where !broker.json:
                 broker.explain(reply)
                 Output.error.line(await hint(for: id, queries))
             case .answered, .failed: Output.standard.line(body)
             }
-            return broker.conclude(answer)
+            return broker.exitStatus(for: answer)
         }
     }
 
@@ -57,17 +58,19 @@ struct Status: AsyncParsableCommand {
         if booking.outcome?.groupID != nil {
             let trip = await queries.read(TripQuery(requestID: booking.id))
             if trip == nil { Output.error.line("The order of the trip's flights could not be checked.") }
-            if let flights = trip?.outOfOrder { Consent.warn([flights.warning(in: .english)]) }
+            if let flights = trip?.outOfOrder { ConfirmationPrompt.warn([flights.warning(in: .english)]) }
         }
-        let story = await found
+        let history = await found
         let isPublisher = (try? await queries.connection.publisher()) != nil
-        story.write(
-            of: summary, relatives: await queries.summaries(of: story.otherMembers), isForPublisher: isPublisher)
+        history.write(
+            of: summary, relatives: await queries.summaries(of: history.otherMembers), isForPublisher: isPublisher)
     }
 
     private func warnOfNumber(_ id: String, _ queries: QueryClient) async {
         guard BookingName.number(in: id) != nil, let other = await queries.booking(mistakenFor: id) else { return }
-        Consent.warn(["\(id) is read as a request id. To see booking \(other.numberAndName), add --by number."])
+        ConfirmationPrompt.warn([
+            "\(id) is read as a request id. To see booking \(other.numberAndName), add --by number."
+        ])
     }
 
     private func hint(for id: String, _ queries: QueryClient) async -> String {

@@ -15,7 +15,7 @@ struct BookingSummary: Sendable {
     private(set) var isFlightCancelled = false
     /// The number of the booking that has replaced this booking, if it could be looked up.
     var successor: Int?
-    private(set) var places = FlightPlaces()
+    private(set) var airports = FlightAirports()
     private(set) var arrivesAt: Timestamp?
 
     /// - Parameter request: the values of the request, which the status of a pending booking lacks.
@@ -33,7 +33,7 @@ struct BookingSummary: Sendable {
         details.language = outcome.language
         details.flightID = outcome.flightID
         details.departsAt = outcome.departsAt
-        places = outcome.places
+        airports = outcome.airports
         arrivesAt = outcome.arrivesAt
         isFlightCancelled = outcome.reason == .flightCancelled
     }
@@ -42,15 +42,15 @@ struct BookingSummary: Sendable {
     mutating func complete(from flights: [String: Flight]) {
         guard let flight = details.flightID.flatMap({ flights[$0] }) else { return }
         details.departsAt = flight.departsAt
-        places = flight.places
+        airports = flight.airports
         arrivesAt = flight.arrivesAt
         if flight.status == .cancelled { isFlightCancelled = true }
     }
 
-    var origin: String? { places.origin.name }
+    var origin: String? { airports.origin.name }
 
     /// The departure in the origin's time.
-    var departure: WallTime? { details.departsAt.map(places.origin.wallTime) }
+    var departure: WallTime? { details.departsAt.map(airports.origin.wallTime) }
 
     /// Nil if it is unknown or erased.
     var name: String? { details.passengerName.flatMap { $0.isEmpty ? nil : $0 } }
@@ -72,9 +72,9 @@ struct BookingSummary: Sendable {
         facts.add(["Flight", .init(flight, isFlightCancelled ? .yellow : nil)])
         if let former = outcome?.movedFrom?.flightID { facts.add(["Moved from", .init(former)]) }
         if let origin { facts.add(["Origin", .init(origin)]) }
-        guard let departure = details.departsAt.map(places.origin.inWords) else { return }
+        guard let departure = details.departsAt.map(airports.origin.inWords) else { return }
         facts.add([.init(isFlightCancelled ? "Was to depart" : "Departure"), .init(departure)])
-        if let arrivesAt, !isFlightCancelled { facts.add(["Arrival", .init(places.destination.inWords(arrivesAt))]) }
+        if let arrivesAt, !isFlightCancelled { facts.add(["Arrival", .init(airports.destination.inWords(arrivesAt))]) }
     }
 
     /// Whether a flight goes to the booking's destination, and from the same origin if both origins are known.
@@ -139,7 +139,7 @@ extension BookingHistory {
 extension QueryClient {
     /// The bookings with their flights, and pending ones with their requests, as far as these can be looked up.
     func summaries(of bookings: [BookingStatus]) async -> [BookingSummary] {
-        await learnInstallation()
+        await fetchInstallation()
         var summaries: [BookingSummary] = []
         for booking in bookings {
             var request: HistoryStep.Details?

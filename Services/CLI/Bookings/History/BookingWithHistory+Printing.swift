@@ -9,7 +9,7 @@ extension HistoryWords {
 
     /// The words for a booking's details, whose departures are in the time of its origin.
     static func terminal(for booking: BookingSummary) -> HistoryWords {
-        HistoryWords(language: .english, clock: booking.places.origin.shownClock)
+        HistoryWords(language: .english, clock: booking.airports.origin.shownClock)
     }
 }
 
@@ -73,8 +73,8 @@ extension BookingWithHistory {
     private var letterTable: Table {
         var table = Table(["ID", "TIME", "STATUS", "QUEUE", "REASON"].map(Table.Column.text))
         for letter in letters.found {
-            let why = "\(letter.reason): \(letter.detail)".cut(to: 70)
-            let cells = [letter.id, letter.at.local.toTheSecond, letter.status.rawValue, letter.queue, why]
+            let reason = "\(letter.reason): \(letter.detail)".cut(to: 70)
+            let cells = [letter.id, letter.at.local.toTheSecond, letter.status.rawValue, letter.queue, reason]
             table.add(cells.map { Table.Cell($0) })
         }
         return table

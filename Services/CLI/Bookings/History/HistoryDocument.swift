@@ -4,7 +4,7 @@ import CarameloHistory
 
 /// The output of `bookings status --json --story`.
 struct HistoryDocument: Encodable {
-    let story: BookingWithHistory
+    let bookingWithHistory: BookingWithHistory
 
     private enum CodingKeys: String, CodingKey {
         case booking, steps, family, missing
@@ -15,13 +15,13 @@ struct HistoryDocument: Encodable {
 
     func encode(to encoder: any Encoder) throws {
         var fields = encoder.container(keyedBy: CodingKeys.self)
-        try fields.encodeIfPresent(story.booking, forKey: .booking)
-        try fields.encode(story.history?.steps ?? [], forKey: .steps)
-        try fields.encode(story.otherMembers, forKey: .family)
-        try fields.encode(story.missingParts, forKey: .missing)
-        try fields.encodeIfPresent(story.history?.waitsFor, forKey: .waitsFor)
-        try fields.encodeIfPresent(story.history?.waitingCommands, forKey: .waitingCommands)
-        try fields.encode(story.letters.found, forKey: .deadLetters)
+        try fields.encodeIfPresent(bookingWithHistory.booking, forKey: .booking)
+        try fields.encode(bookingWithHistory.history?.steps ?? [], forKey: .steps)
+        try fields.encode(bookingWithHistory.otherMembers, forKey: .family)
+        try fields.encode(bookingWithHistory.missingParts, forKey: .missing)
+        try fields.encodeIfPresent(bookingWithHistory.history?.waitsFor, forKey: .waitsFor)
+        try fields.encodeIfPresent(bookingWithHistory.history?.waitingCommands, forKey: .waitingCommands)
+        try fields.encode(bookingWithHistory.letters.found, forKey: .deadLetters)
     }
 }
 
@@ -42,9 +42,9 @@ extension BookingWithHistory {
 
     var missingParts: [MissingPart] {
         var parts: [MissingPart] = []
-        if let historyFailure { parts.append(MissingPart(part: .steps, why: historyFailure.why)) }
-        if case .failure(let failure) = group { parts.append(MissingPart(part: .family, why: failure.why)) }
-        if let failure = letters.failure { parts.append(MissingPart(part: .deadLetters, why: failure.why)) }
+        if let historyFailure { parts.append(MissingPart(part: .steps, why: historyFailure.explanation)) }
+        if case .failure(let failure) = group { parts.append(MissingPart(part: .family, why: failure.explanation)) }
+        if let failure = letters.failure { parts.append(MissingPart(part: .deadLetters, why: failure.explanation)) }
         return parts
     }
 }

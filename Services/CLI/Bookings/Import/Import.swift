@@ -159,7 +159,7 @@ struct Import: AsyncParsableCommand {
         // With --json, progress is shown only if standard error is a terminal and standard output is not.
         while !broker.json || progress.isLive && !Output.standard.isTerminal {
             guard (try? await Task.sleep(for: .milliseconds(progress.isLive ? 100 : 1_000))) != nil else { break }
-            progress.show(await state.tally, read: await state.read, isWaiting: isWaiting)
+            progress.show(await state.tally, fractionRead: await state.fractionRead, isWaiting: isWaiting)
         }
         progress.finish()
     }

@@ -11,8 +11,8 @@ struct ImportRun: Sendable {
     /// Nil in a dry run.
     private let client: BookingClient?
     private let file: ImportFile
-    private let list: JudgedList
-    private let check: ImportCheck
+    private let list: InferredList
+    private let validator: ImportValidator
 
     /// Connects, and settles how the file is read. Nothing is sent yet.
     init(_ command: Import, _ rules: ListRules) async throws(ImportFailure) {
@@ -20,14 +20,14 @@ struct ImportRun: Sendable {
         state = ImportState(isJSON: command.broker.json, isWaiting: command.isWaiting)
         file = try ImportFile(command.file, report: rules.options.report)
         client = rules.options.dryRun ? nil : try await Self.connect(command.broker)
-        check = await ImportCheck(command, file, client)
+        validator = await ImportValidator(command, file, client)
         do throws(ImportFailure) {
-            if command.history { try await Self.learnUnits(for: command, file, by: client) }
+            if command.history { try await Self.fetchCurrencyAndZone(for: command, file, by: client) }
             // The summary in JSON names the currency.
             if client == nil, !command.history, command.broker.json {
-                _ = await command.broker.learnInstallationIfReachable()
+                _ = await command.broker.fetchInstallationIfReachable()
             }
-            list = try await check.review(rules)
+            list = try await validator.review(rules)
             await state.begin(list)
             if let path = rules.options.report { try await state.openReport(path, of: list) }
         } catch {
@@ -52,7 +52,7 @@ struct ImportRun: Sendable {
     }
 
     /// Past sales are read in the installation's currency and zone. Only a dry run does without the answer.
-    private static func learnUnits(for command: Import, _ file: ImportFile, by client: BookingClient?)
+    private static func fetchCurrencyAndZone(for command: Import, _ file: ImportFile, by client: BookingClient?)
         async throws(ImportFailure)
     {
         let installation = Installation.current
@@ -62,9 +62,9 @@ struct ImportRun: Sendable {
                 throw ImportFailure(
                     "booking-intake has not answered, so the currency is unknown. Nothing was sent", status: 2)
             }
-        } else if await !command.broker.learnInstallationIfReachable() {
+        } else if await !command.broker.fetchInstallationIfReachable() {
             let currency = Installation.currency
-            file.say([
+            file.printNotes([
                 "the services have not answered, so amounts are checked as \(currency): set CURRENCY to change this"
             ])
         }
@@ -94,11 +94,11 @@ struct ImportRun: Sendable {
 
     /// Reads the file and passes on the rows that can be sent.
     private func readRows(_ use: ([ImportRow]) async throws(ImportFailure) -> Void) async throws(ImportFailure) {
-        var checked = try await check.rows(of: list, isLast: true)
+        var checked = try await validator.rows(of: list, isLastPass: true)
         while let items = try await checked.next() {
-            await state.noteReading(checked.share)
+            await state.recordProgress(checked.fractionRead)
             var sendable = await state.take(items)
-            await check.holdDuplicates(&sendable, of: &checked.rows, state)
+            await validator.holdBackDuplicates(&sendable, of: &checked.rows, state)
             try await use(sendable)
         }
     }
@@ -111,7 +111,8 @@ struct ImportRun: Sendable {
             if listens { events = try await client.outcomes(of: command.broker.publisher) { _ in } }
         } catch {
             guard case .refused = error else { throw ImportFailure(error) }
-            file.say(["unlike `operator`, this user can't receive outcomes, so they are polled, which is slower"])
+            file.printNotes(["unlike `operator`, this user can't receive outcomes, so they are polled, which is slower"]
+            )
         }
         let result = await withTaskGroup { group in
             if listens {

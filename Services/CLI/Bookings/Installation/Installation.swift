@@ -12,7 +12,7 @@ final class Installation: Sendable {
     private struct State {
         var currency: Currency?
         var timeZone: String?
-        var isUnanswered = false
+        var hasQueryFailed = false
         var printedNotes: Set<String> = []
     }
 
@@ -25,7 +25,7 @@ final class Installation: Sendable {
     var isKnown: Bool { state.withLock { $0.timeZone != nil } }
 
     /// Whether the command has asked in vain.
-    var isUnanswered: Bool { state.withLock { $0.isUnanswered && $0.timeZone == nil } }
+    var hasQueryFailed: Bool { state.withLock { $0.hasQueryFailed && $0.timeZone == nil } }
 
     /// The name of the installation's time zone.
     var timeZone: String { state.withLock { $0.timeZone } ?? LocalClock.defaultName }
@@ -44,19 +44,19 @@ final class Installation: Sendable {
     /// Takes the currency from another source than `query.destinations`.
     func adopt(_ currency: Currency) { state.withLock { $0.currency = currency } }
 
-    func recordMissingAnswer() { state.withLock { $0.isUnanswered = true } }
+    func recordMissingReply() { state.withLock { $0.hasQueryFailed = true } }
 
     /// Prints a note, but only once.
-    func note(_ text: String) {
+    func printOnce(_ text: String) {
         if state.withLock({ $0.printedNotes.insert(text).inserted }) { Output.error.line("bookings: \(text)") }
     }
 
     /// An amount for people. It has no currency if the installation has not answered.
     static func amount(_ hundredths: Int) -> String {
-        guard current.state.withLock({ $0.isUnanswered && $0.currency == nil }) else {
+        guard current.state.withLock({ $0.hasQueryFailed && $0.currency == nil }) else {
             return currency.write(hundredths)
         }
-        current.note("booking-intake has not answered, so amounts are shown without their currency.")
+        current.printOnce("booking-intake has not answered, so amounts are shown without their currency.")
         return currency.number(hundredths)
     }
 }

@@ -91,7 +91,7 @@ struct SalesCommand: AsyncParsableCommand {
                     if broker.json { Output.standard.line(body) } else { broker.explain(reply) }
                     return .failure
                 case .answered(let page):
-                    if !broker.json { await broker.lookups(on: client).learnInstallation() }
+                    if !broker.json { await broker.lookups(on: client).fetchInstallation() }
                     do throws(ExitCode) { try use(page, body) } catch { return error }
                     after = page.next
                 }
@@ -101,11 +101,11 @@ struct SalesCommand: AsyncParsableCommand {
     }
 
     /// The body names the publisher too, because a login without the publisher's key falls back on the general key.
-    private func query(after: String?) -> Typed<SalesQuery> {
+    private func query(after: String?) -> Unvalidated<SalesQuery> {
         let fields = [
             "from": from, "to": to, "destination": destination, "publisher": broker.scope?.name, "after": after,
         ]
-        return Typed(fields.mapValues { $0.map(FieldValue.text) })
+        return Unvalidated(fields.mapValues { $0.map(FieldValue.text) })
     }
 
     private var title: String {

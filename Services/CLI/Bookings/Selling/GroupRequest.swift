@@ -5,7 +5,7 @@ import CarameloContract
 import CarameloLanguages
 
 /// A further passenger, as given to `--with`: `Luis Gómez, 9`.
-struct Companion: ExpressibleByArgument {
+struct AdditionalPassenger: ExpressibleByArgument {
     let name: String
     let age: String
 
@@ -39,17 +39,17 @@ extension Broker {
                 if json { Output.standard.line(JSON.encode(["group_id": groupID])) } else { Output.standard.line(hint) }
                 return .success
             }
-            let answer: [UInt8]
+            let replyBody: [UInt8]
             do throws(ClientError) {
-                answer = try await client.requestGroup(body, timeout: timeout)
+                replyBody = try await client.requestGroup(body, timeout: timeout)
             } catch {
                 Output.error.line(
                     "The group may still be booked. To avoid a duplicate, repeat the command with --id "
                         + groupID.shellWord)
                 throw error
             }
-            if json { Output.standard.line(answer) }
-            switch try Answer<GroupAnswer>(answer) {
+            if json { Output.standard.line(replyBody) }
+            switch try Answer<GroupAnswer>(replyBody) {
             case .answered(let group):
                 if !json { await show(group, to: destination, by: client) }
                 return group.bookings.allSatisfy { $0.status == .confirmed } ? .success : ExitCode(1)
@@ -62,10 +62,10 @@ extension Broker {
 
     private func show(_ group: GroupAnswer, to destination: String?, by client: BookingClient) async {
         let query = TripQuery(groupID: group.groupID)
-        if case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: lookupLimit) {
+        if case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: lookupTimeout) {
             await lookups(on: client).complete(trip).write()
         } else {
-            await lookups(on: client).learnInstallation()
+            await lookups(on: client).fetchInstallation()
             group.show()
         }
         guard let destination, group.bookings.contains(where: { $0.reason == .unknownDestination }) else { return }

@@ -46,7 +46,7 @@ extension Broker {
     func itinerary(of ids: [String]) async throws -> Itinerary? {
         var flights: [Flight] = []
         for id in ids {
-            switch try await value({ await queries(on: $0).ask(FlightQuery(flightID: id)) }) {
+            switch try await withClient({ await queries(on: $0).ask(FlightQuery(flightID: id)) }) {
             case .success(let flight): flights.append(flight)
             case .failure(let problem) where problem.code == .notFound || problem.code == .invalidRequest:
                 throw TripProblem.unknownFlight(id)

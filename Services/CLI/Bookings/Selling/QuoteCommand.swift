@@ -24,7 +24,7 @@ struct QuoteCommand: AsyncParsableCommand {
     func run() async throws {
         if let destination { return try await quote(to: destination) }
         guard let flight else { return }
-        guard let found = try await broker.stored(FlightQuery(flightID: flight)) else {
+        guard let found = try await broker.fetch(FlightQuery(flightID: flight)) else {
             throw broker.report(.unknownFlight(flight))
         }
         try await quote(to: found.destination)
@@ -39,11 +39,11 @@ struct QuoteCommand: AsyncParsableCommand {
                 fare: quote.baseFare, discount: quote.discount, tax: quote.tax, petTax: quote.petTax,
                 total: quote.totalPrice, currency: quote.currency
             ).write(to: .standard, indent: 4)
-            if let flight { Output.standard.line("Flight \(flight.printable) \(Self.answer(quote)).") }
+            if let flight { Output.standard.line("Flight \(flight.printable) \(Self.availability(quote)).") }
         }
     }
 
-    private static func answer(_ quote: Quote) -> String {
+    private static func availability(_ quote: Quote) -> String {
         if let reason = quote.rawReason { return "can't be booked: " + BookingOutcome.Reason.sentence(for: reason) }
         return "can be booked now"
     }

@@ -22,7 +22,7 @@ extension Request {
         if dryRun, broker.json { Output.standard.line(JSON.encode(plan)) }
         if dryRun || isAsked, !broker.json { plan.write() }
         if dryRun {
-            Consent.warn(warnings)
+            ConfirmationPrompt.warn(warnings)
             if !broker.json { Output.standard.line("Nothing was sent, because this is a dry run.") }
             return nil
         }
@@ -36,7 +36,7 @@ extension Request {
             QuoteRequest(
                 destination: $0.destination, hasPet: $0.hasPet, hasPromotion: $0.hasPromotion, flightID: $0.flightID)
         }
-        guard requests.count == fields.count, let quotes = try await queries.quotes(by: { try await broker.stored($0) })
+        guard requests.count == fields.count, let quotes = try await queries.quotes(by: { try await broker.fetch($0) })
         else { throw TripProblem(code: .unavailable, message: "There is no price for the bookings. Nothing was sent.") }
         return SalePlan(requests, quotes)
     }

@@ -17,11 +17,11 @@ extension LocalClock {
     static var shown: LocalClock {
         let installation = Installation.current
         guard let configured else {
-            installation.note("\(unknownZone), so times are in UTC.")
+            installation.printOnce("\(unknownZone), so times are in UTC.")
             return LocalClock(name: "UTC") { _ in 0 }
         }
-        if nameInEnvironment == nil, installation.isUnanswered {
-            installation.note("booking-intake has not answered, so days and times are in the default zone, UTC−5.")
+        if nameInEnvironment == nil, installation.hasQueryFailed {
+            installation.printOnce("booking-intake has not answered, so days and times are in the default zone, UTC−5.")
         }
         return configured
     }

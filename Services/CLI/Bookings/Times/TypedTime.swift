@@ -40,19 +40,19 @@ enum TypedTime: Equatable {
             self = .unreadable
             return
         }
-        let reading = Timestamp(milliseconds: Int64(day.daysSince1970) * 86_400_000).advanced(bySeconds: seconds)
+        let wallClock = Timestamp(milliseconds: Int64(day.daysSince1970) * 86_400_000).advanced(bySeconds: seconds)
         if let offset {
-            self = .time(reading.advanced(bySeconds: -offset))
+            self = .time(wallClock.advanced(bySeconds: -offset))
         } else {
-            self = zone.map { Self.local(reading, in: $0) } ?? .needsZone
+            self = zone.map { Self.local(wallClock, in: $0) } ?? .needsZone
         }
     }
 
-    private static func local(_ reading: Timestamp, in zone: LocalClock) -> TypedTime {
-        let times = zone.times(showing: reading)
+    private static func local(_ wallClock: Timestamp, in zone: LocalClock) -> TypedTime {
+        let times = zone.times(showing: wallClock)
         if times.isEmpty {
-            let before = WallTime(reading, offset: zone.offset(at: reading.advanced(bySeconds: -86_400))).zone
-            let example = "\"\(WallTime(reading, offset: 0).withoutZone) \(before)\""
+            let before = WallTime(wallClock, offset: zone.offset(at: wallClock.advanced(bySeconds: -86_400))).zone
+            let example = "\"\(WallTime(wallClock, offset: 0).withoutZone) \(before)\""
             return .unclear(
                 "does not exist in \(zone.name): the clocks go forward then. "
                     + "Write another time, or add an offset, as in \(example)")
@@ -72,7 +72,7 @@ extension Broker {
         switch typed.map({ TypedTime($0, in: nil) }) {
         case .unclear(let problem): throw refusal(of: field, problem)
         case .needsZone where LocalClock.nameInEnvironment != nil && LocalClock.configured == nil:
-            throw Self.missingZone(of: Place())
+            throw Self.missingZone(of: Airport())
         case .needsZone: return true
         case .time, .unreadable, nil: return false
         }
@@ -88,24 +88,24 @@ extension Broker {
     /// - Parameter field: its name in the message.
     /// - Returns: nil if it is nothing like a time.
     /// - Throws: status 1 for an unclear time, and 78 for a local one without a known zone.
-    func time(_ typed: String, at place: Place = Place(), for field: String) throws(ExitCode) -> Timestamp? {
-        switch TypedTime(typed, in: place.clock) {
+    func time(_ typed: String, at airport: Airport = Airport(), for field: String) throws(ExitCode) -> Timestamp? {
+        switch TypedTime(typed, in: airport.clock) {
         case .time(let time): return time
         case .unreadable: return nil
         case .unclear(let problem): throw refusal(of: field, problem)
-        case .needsZone: throw Self.missingZone(of: place)
+        case .needsZone: throw Self.missingZone(of: airport)
         }
     }
 
     /// Like ``time(_:at:for:)``, but refuses a value that is not a time. Returns nil for an omitted option.
-    func validTime(_ typed: String?, at place: Place, for field: String) throws(ExitCode) -> Timestamp? {
+    func validTime(_ typed: String?, at airport: Airport, for field: String) throws(ExitCode) -> Timestamp? {
         guard let typed else { return nil }
-        if let time = try time(typed, at: place, for: field) { return time }
+        if let time = try time(typed, at: airport, for: field) { return time }
         throw refusal(of: field, "must be a date with a time of day, such as \"2040-12-01 14:30\"")
     }
 
-    private static func missingZone(of place: Place) -> ExitCode {
-        Output.error.line("bookings: \(place.unknownZone)")
+    private static func missingZone(of airport: Airport) -> ExitCode {
+        Output.error.line("bookings: \(airport.unknownZone)")
         return ExitCode(78)
     }
 

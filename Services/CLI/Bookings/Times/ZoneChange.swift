@@ -6,21 +6,21 @@ import CarameloTime
 struct ZoneChange {
     private static let searchedDays = 100 * 365
 
-    let place: String
+    let airport: String
     let clock: LocalClock
 
     /// Names the next departure and the next arrival whose local time changes, as far as they can be looked up.
     func warnings(_ queries: QueryClient) async -> [String] {
-        await queries.learnInstallation()
+        await queries.fetchInstallation()
         guard Installation.current.isKnown else { return [] }
         let today = clock.day(of: .now)
         let days = today.advanced(by: -1)...today.advanced(by: Self.searchedDays)
         var departures = FlightsQuery(days: days)
-        departures.origin = place
+        departures.origin = airport
         let changes = [
-            await firstChange(in: departures, queries) { change(of: $0, "depart", $0.departsAt, $0.places.origin) },
-            await firstChange(in: FlightsQuery(destination: place, days: days), queries) {
-                change(of: $0, "arrive", $0.arrivesAt, $0.places.destination)
+            await firstChange(in: departures, queries) { change(of: $0, "depart", $0.departsAt, $0.airports.origin) },
+            await firstChange(in: FlightsQuery(destination: airport, days: days), queries) {
+                change(of: $0, "arrive", $0.arrivesAt, $0.airports.destination)
             },
         ].compactMap(\.self)
         if changes.isEmpty { return [] }
@@ -42,7 +42,7 @@ struct ZoneChange {
         return nil
     }
 
-    private func change(of flight: Flight, _ verb: String, _ time: Timestamp?, _ former: Place) -> String? {
+    private func change(of flight: Flight, _ verb: String, _ time: Timestamp?, _ former: Airport) -> String? {
         guard let time, time > .now, flight.status != .cancelled,
             clock.offset(at: time) != former.shownClock.offset(at: time)
         else { return nil }

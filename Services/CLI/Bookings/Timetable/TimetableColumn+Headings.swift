@@ -5,7 +5,7 @@ import CarameloLanguages
 extension TimetableColumn {
     /// What a word is about. The words that passenger lists also use are known as a ``Term``.
     private enum Subject: Hashable {
-        case origin, departure, arrival, place, seats, end, price
+        case origin, departure, arrival, airport, seats, end, price
         case term(Term)
     }
 
@@ -14,7 +14,7 @@ extension TimetableColumn {
         .term(.destination): "to hacia hasta",
         .departure: "depart departure departing dep leave salida partida despegue std etd",
         .arrival: "arrive arrival arriving arr llegada llega arribo aterrizaje sta eta",
-        .place: "city ciudad airport aeropuerto",
+        .airport: "city ciudad airport aeropuerto",
         .seats: "seat capacity silla asiento cupo puesto plaza capacidad",
         .end: "end close closing cutoff deadline until cierre fin limite",
         .price: "price precio valor",
@@ -33,10 +33,10 @@ extension TimetableColumn {
     /// The subjects that a heading must have, and those that it may have. The first matching pattern applies.
     private static let patterns: [(column: TimetableColumn, required: Set<Subject>, optional: Set<Subject>)] = [
         (.flightID, [.term(.flight)], [.term(.number)]),
-        (.origin, [.origin], [.place]),
-        (.origin, [.departure, .place], []),
-        (.destination, [.term(.destination)], [.place]),
-        (.destination, [.arrival, .place], []),
+        (.origin, [.origin], [.airport]),
+        (.origin, [.departure, .airport], []),
+        (.destination, [.term(.destination)], [.airport]),
+        (.destination, [.arrival, .airport], []),
         (.date, [.term(.date)], [.departure, .term(.flight)]),
         (.arrivalDate, [.term(.date), .arrival], []),
         (.departsAt, [.departure], [.term(.date), .term(.time), .term(.flight)]),

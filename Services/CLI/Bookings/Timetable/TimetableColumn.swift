@@ -31,28 +31,28 @@ enum TimetableColumn: String, CaseIterable {
     }
 
     /// The exported value; nil if the terms have no value for this column.
-    func cell(of terms: SaleTerms, at places: FlightPlaces) -> Spreadsheet.Cell? {
+    func cell(of terms: SaleTerms, at airports: FlightAirports) -> Spreadsheet.Cell? {
         switch self {
         case .flightID, .status, .date, .arrivalDate: nil
         case .origin: terms.origin.map { .text($0) }
         case .destination: terms.destination.map { .text($0) }
-        case .departsAt: terms.departsAt.map { timeCell($0, places) }
-        case .arrivesAt: terms.arrivesAt.map { timeCell($0, places) }
+        case .departsAt: terms.departsAt.map { timeCell($0, airports) }
+        case .arrivesAt: terms.arrivesAt.map { timeCell($0, airports) }
         case .seats: terms.seats.map { .number($0) }
         case .baseFare: terms.baseFare.map { .amount($0) }
         case .tax: terms.tax.map { .amount($0) }
-        case .saleEndsAt: terms.saleEndsAt.map { timeCell($0, places) }
+        case .saleEndsAt: terms.saleEndsAt.map { timeCell($0, airports) }
         }
     }
 
     /// The place in whose time the column is read and written.
-    func place(among places: FlightPlaces) -> Place {
-        self == .arrivesAt || self == .arrivalDate ? places.destination : places.origin
+    func airport(among airports: FlightAirports) -> Airport {
+        self == .arrivesAt || self == .arrivalDate ? airports.destination : airports.origin
     }
 
     /// The offset makes the file independent of the reader's zone, and stops spreadsheets from reformatting the time.
-    private func timeCell(_ time: Timestamp, _ places: FlightPlaces) -> Spreadsheet.Cell {
-        let local = String(place(among: places).wallTime(time).description.map { $0 == "−" ? "-" : $0 })
+    private func timeCell(_ time: Timestamp, _ airports: FlightAirports) -> Spreadsheet.Cell {
+        let local = String(airport(among: airports).wallTime(time).description.map { $0 == "−" ? "-" : $0 })
         let isExact = TypedTime(local, in: nil) == .time(time)
         return .text(isExact ? local : time.description)
     }
@@ -68,7 +68,7 @@ extension Spreadsheet {
                 switch column {
                 case .flightID: .text(flight.flightID)
                 case .status: .text(flight.rawStatus ?? "")
-                default: column.cell(of: terms, at: flight.places) ?? .text("")
+                default: column.cell(of: terms, at: flight.airports) ?? .text("")
                 }
             }
         }
@@ -77,9 +77,9 @@ extension Spreadsheet {
 
 extension SaleTerms {
     /// A text such as `seats 48 → 70` for each value of a flight that differs.
-    func differences(from before: SaleTerms, at places: FlightPlaces) -> [String] {
+    func differences(from before: SaleTerms, at airports: FlightAirports) -> [String] {
         TimetableColumn.exported.compactMap { column in
-            let (old, new) = (column.cell(of: before, at: places), column.cell(of: self, at: places))
+            let (old, new) = (column.cell(of: before, at: airports), column.cell(of: self, at: airports))
             return old == new ? nil : "\(column.rawValue) \(old?.text ?? "none") → \(new?.text ?? "none")"
         }
     }

@@ -3,7 +3,7 @@ import CarameloWorkbook
 /// The rows of a timetable file, with each cell assigned to its column.
 struct TimetableFile {
     struct Row {
-        let place: RowPlace
+        let location: RowLocation
         /// The cells as written. A column that the file lacks has no entry.
         var cells: [TimetableColumn: String] = [:]
         var formats: [TimetableColumn: Workbook.Format] = [:]
@@ -40,7 +40,7 @@ struct TimetableFile {
         var reader = try await TableReader(file, rules)
         while let table = try await reader.next() { try add(table) }
         notes += reader.source.notes
-        let otherSheets = try (reader.source as? WorkbookRows)?.leftSheets() ?? []
+        let otherSheets = try (reader.source as? WorkbookRows)?.skippedSheets() ?? []
         let other = otherSheets.first { $0.isList && ($0.hasExportedNames || !hasExportedNames) }
         if options.sheet.isEmpty, let other {
             throw ImportFailure("the sheet \(other.name.shown) has a timetable: name each sheet to read with --sheet")
@@ -62,7 +62,7 @@ struct TimetableFile {
         let layout = try TimetableLayout(header, ignoring: options.ignoreColumn)
         let units = try TimetableUnits(header, columns: layout.columns, rules)
         for source in table.rows where !header.isRepeated(by: source) {
-            var row = Row(place: RowPlace(line: source.line, sheet: options.sheet.count > 1 ? header.sheet : nil))
+            var row = Row(location: RowLocation(line: source.line, sheet: options.sheet.count > 1 ? header.sheet : nil))
             row.units = units
             for (column, index) in layout.columns {
                 let text = index < source.cells.count ? source.cells[index] : ""

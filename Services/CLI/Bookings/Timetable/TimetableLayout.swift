@@ -10,8 +10,8 @@ struct TimetableLayout {
 
     init(_ header: TableHeader, ignoring ignored: [String]) throws(ImportFailure) {
         guard let row = header.row else { throw ImportFailure("a timetable must be a CSV or Excel file, not JSON") }
-        let place = RowPlace(line: row.line, sheet: header.sheet).shown
-        if let problem = row.problem { throw ImportFailure("\(place): \(problem)") }
+        let location = RowLocation(line: row.line, sheet: header.sheet).shown
+        if let problem = row.problem { throw ImportFailure("\(location): \(problem)") }
         if header.names.contains(where: { $0.folded == "taken" }) {
             computed = header.names.filter { Self.computedKeys.contains($0.folded) }
         }
@@ -24,7 +24,7 @@ struct TimetableLayout {
             }
             if let first = columns.updateValue(index, forKey: column) {
                 let names = [header.names[first], name].listed
-                throw ImportFailure("\(place): the column \(column.rawValue) appears twice: \(names)")
+                throw ImportFailure("\(location): the column \(column.rawValue) appears twice: \(names)")
             }
         }
         // Without a column for the time, `Fecha de salida` has both the date and the time.
@@ -34,13 +34,14 @@ struct TimetableLayout {
         let known = "The columns are " + TimetableColumn.allCases.map(\.rawValue).joined(separator: ", ")
         if columns[.flightID] == nil {
             let hint = header.sheet == nil ? "" : ". --sheet selects another sheet"
-            throw ImportFailure("\(place): there is no column flight_id among \(header.names.listed). \(known)\(hint)")
+            throw ImportFailure(
+                "\(location): there is no column flight_id among \(header.names.listed). \(known)\(hint)")
         }
         if unknown.isEmpty { return }
         let hint = unknown.first(where: TimetableColumn.isPrice).map {
             "\($0.shown) is base_fare only if it excludes tax. "
         }
         throw ImportFailure(
-            "\(place): unknown heading \(unknown.listed): rename it or use --ignore-column. \(hint ?? "")\(known)")
+            "\(location): unknown heading \(unknown.listed): rename it or use --ignore-column. \(hint ?? "")\(known)")
     }
 }

@@ -33,7 +33,7 @@ extension TimetablePlan {
     func writeJSON(isApplied: Bool) {
         for entry in entries {
             let row = JSONRow(
-                line: entry.place.line, sheet: entry.place.sheet, flightID: entry.flightID, status: entry.action,
+                line: entry.location.line, sheet: entry.location.sheet, flightID: entry.flightID, status: entry.action,
                 before: entry.stored?.terms, after: entry.isChange ? entry.terms : nil,
                 totalPrice: entry.isChange ? price(entry.terms) : nil, remarks: entry.remarks.map(\.text),
                 brokenTrips: entry.reply?.brokenTrips, moreBrokenTrips: entry.reply?.moreBrokenTrips)
@@ -88,7 +88,8 @@ extension TimetablePlan {
     private func writeChanges() {
         var table = Table([.text("CHANGED"), .text("")])
         for entry in entries where entry.action == .changed {
-            guard let before = entry.stored?.terms, var lines = entry.terms?.differences(from: before, at: entry.places)
+            guard let before = entry.stored?.terms,
+                var lines = entry.terms?.differences(from: before, at: entry.airports)
             else { continue }
             if let old = price(before), let new = price(entry.terms), old != new {
                 lines.append("price \(Installation.amount(old)) → \(Installation.amount(new))")
@@ -104,6 +105,6 @@ extension TimetablePlan {
 
 extension TimetablePlan.Entry {
     fileprivate func cell(_ column: TimetableColumn) -> Spreadsheet.Cell? {
-        terms.flatMap { column.cell(of: $0, at: places) }
+        terms.flatMap { column.cell(of: $0, at: airports) }
     }
 }

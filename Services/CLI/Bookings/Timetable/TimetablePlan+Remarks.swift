@@ -2,7 +2,7 @@ import CarameloLanguages
 
 /// Summarizes the remarks, so that a mistake in thousands of rows takes one line.
 extension TimetablePlan {
-    private typealias Finding = (place: RowPlace, flightID: String, remark: TimetableRemark)
+    private typealias Finding = (location: RowLocation, flightID: String, remark: TimetableRemark)
 
     /// Names the line of every row that has a warning.
     var warningLines: [String] {
@@ -13,16 +13,17 @@ extension TimetablePlan {
 
     /// - Parameter maxTexts: a kind of remark that has more different texts is reported with its first text only.
     private static func lines(for entries: [Entry], maxTexts: Int, maxRanges: Int) -> [String] {
-        let findings: [Finding] = entries.flatMap { entry in entry.remarks.map { (entry.place, entry.flightID, $0) } }
+        let findings: [Finding] = entries.flatMap { entry in entry.remarks.map { (entry.location, entry.flightID, $0) }
+        }
         let groups = grouped(findings, by: \.kind).flatMap { ofKind -> [[Finding]] in
             let byText = grouped(ofKind, by: \.text)
             return byText.count > maxTexts ? [ofKind] : byText
         }
         return groups.map { group in
-            let (place, id, remark) = group[0]
-            let text = "\(place.shown)\(id.isEmpty ? "" : ", \(id.shown)"): \(remark.text)"
+            let (location, id, remark) = group[0]
+            let text = "\(location.shown)\(id.isEmpty ? "" : ", \(id.shown)"): \(remark.text)"
             if group.count == 1 { return text }
-            let ranges = lineRanges(group.map(\.place))
+            let ranges = lineRanges(group.map(\.location))
             let listed = ranges.prefix(maxRanges).joined(separator: ", ")
             let rest = ranges.count > maxRanges ? " and more; --json lists all rows" : ""
             return "\(text) (\(group.count.counted("row")) like this: lines \(listed)\(rest))"
@@ -36,13 +37,13 @@ extension TimetablePlan {
     }
 
     /// `2-9` and `14`
-    private static func lineRanges(_ places: [RowPlace]) -> [String] {
-        var ranges: [(first: RowPlace, last: Int)] = []
-        for place in places {
-            if let range = ranges.last, range.first.sheet == place.sheet, range.last + 1 == place.line {
-                ranges[ranges.count - 1].last = place.line
+    private static func lineRanges(_ locations: [RowLocation]) -> [String] {
+        var ranges: [(first: RowLocation, last: Int)] = []
+        for location in locations {
+            if let range = ranges.last, range.first.sheet == location.sheet, range.last + 1 == location.line {
+                ranges[ranges.count - 1].last = location.line
             } else {
-                ranges.append((place, place.line))
+                ranges.append((location, location.line))
             }
         }
         return ranges.map { first, last in

@@ -7,11 +7,11 @@ struct TimetablePlan {
     enum Action: String, CaseIterable, Encodable { case new, changed, unchanged, skipped, problem }
 
     struct Entry {
-        let place: RowPlace
+        let location: RowLocation
         let flightID: String
         let stored: Flight?
         var command: FlightSchedule?
-        var places = FlightPlaces()
+        var airports = FlightAirports()
         var action = Action.unchanged
         /// The problems of the row, the reason for skipping it, or warnings.
         var remarks: [TimetableRemark] = []
@@ -33,7 +33,7 @@ struct TimetablePlan {
     var entries: [Entry] = []
     let fileWarnings: [String]
     private let destinations: [String: Destination]
-    private let zones: PlaceZones
+    private let zones: AirportZones
     private var origins: TimetableOrigins
     /// The hints in the titles of each sheet.
     private var amountHints: [[String]: [AmountHint]] = [:]
@@ -41,24 +41,26 @@ struct TimetablePlan {
     init(_ file: TimetableFile, flights: [String: Flight], destinations: [Destination], force: Bool) {
         fileWarnings = file.warnings
         self.destinations = Dictionary(destinations.map { ($0.destination, $0) }) { first, _ in first }
-        zones = PlaceZones(destinations)
+        zones = AirportZones(destinations)
         for titles in Set(file.rows.map(\.units.titles)) { amountHints[titles] = titles.compactMap(AmountHint.init) }
         origins = TimetableOrigins(registered: destinations.map(\.destination))
-        var firstPlaces: [String: RowPlace] = [:]
+        var firstLocations: [String: RowLocation] = [:]
         for row in file.rows {
             var entry = compare(row, with: row.possibleIDs.compactMap { flights[$0] }.first, force: force)
-            if let first = firstPlaces[entry.flightID], !entry.flightID.isEmpty {
+            if let first = firstLocations[entry.flightID], !entry.flightID.isEmpty {
                 let text = "has the same flight_id: each day's flight needs its own id"
                 entry.reject([TimetableRemark("\(first.shown) \(text)", kind: text)])
             } else {
-                firstPlaces[entry.flightID] = row.place
+                firstLocations[entry.flightID] = row.location
             }
             entries.append(entry)
         }
     }
 
     /// Whether the plan would apply a change about which there is a warning.
-    var isDoubtful: Bool { entries.contains { $0.isChange && !($0.remarks.isEmpty && fileWarnings.isEmpty) } }
+    var hasChangesWithWarnings: Bool {
+        entries.contains { $0.isChange && !($0.remarks.isEmpty && fileWarnings.isEmpty) }
+    }
 
     /// The price of a seat without a pet or promotion.
     func price(_ terms: SaleTerms?) -> Int? {
@@ -78,9 +80,9 @@ struct TimetablePlan {
     }
 
     private mutating func compare(_ row: TimetableFile.Row, with stored: Flight?, force: Bool) -> Entry {
-        var entry = Entry(place: row.place, flightID: stored?.flightID ?? row[.flightID] ?? "", stored: stored)
-        entry.places = places(of: row, stored)
-        var reader = TimetableRowReader(row, at: entry.places)
+        var entry = Entry(location: row.location, flightID: stored?.flightID ?? row[.flightID] ?? "", stored: stored)
+        entry.airports = airports(of: row, stored)
+        var reader = TimetableRowReader(row, at: entry.airports)
         guard var command = reader.command(after: stored) else {
             entry.reject(reader.problems)
             return entry
@@ -111,13 +113,13 @@ struct TimetablePlan {
     }
 
     /// The places that the flight has once the row is applied.
-    private mutating func places(of row: TimetableFile.Row, _ stored: Flight?) -> FlightPlaces {
+    private mutating func airports(of row: TimetableFile.Row, _ stored: Flight?) -> FlightAirports {
         var origin = stored?.origin
         if let typed = row[.origin], typed != origin, row.cells[.origin] != origin {
-            origin = typed.isEmpty || typed.isNothing ? nil : origins.check(typed).name
+            origin = typed.isEmpty || typed.isPlaceholder ? nil : origins.check(typed).name
         }
         let keepsDestination = row.cells[.destination] == stored?.destination
-        return zones.places(from: origin, to: (keepsDestination ? nil : row[.destination]) ?? stored?.destination)
+        return zones.airports(from: origin, to: (keepsDestination ? nil : row[.destination]) ?? stored?.destination)
     }
 
     private func decide(_ command: FlightSchedule, _ stored: Flight?, status text: String) -> (Action, [String]) {

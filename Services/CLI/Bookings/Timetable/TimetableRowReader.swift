@@ -7,13 +7,13 @@ struct TimetableRowReader {
     private typealias Parser<Value> = (TimetableColumn, String) throws -> Value
 
     private let row: TimetableFile.Row
-    private let places: FlightPlaces
+    private let airports: FlightAirports
     private(set) var problems: [TimetableRemark] = []
     private(set) var warnings: [TimetableRemark] = []
 
-    init(_ row: TimetableFile.Row, at places: FlightPlaces) {
+    init(_ row: TimetableFile.Row, at airports: FlightAirports) {
         self.row = row
-        self.places = places
+        self.airports = airports
     }
 
     /// - Returns: nil if the row has ``problems``.
@@ -22,7 +22,7 @@ struct TimetableRowReader {
             problems = [problem]
             return nil
         }
-        var times = TimetableTimeReader(row, at: places)
+        var times = TimetableTimeReader(row, at: airports)
         var command = FlightSchedule()
         command.flightID = stored?.flightID ?? required(.flightID, nil, Self.name) ?? ""
         command.destination = required(.destination, stored?.destination, Self.name) ?? ""
@@ -61,7 +61,7 @@ struct TimetableRowReader {
 
     private mutating func update<Value>(_ column: TimetableColumn, _ parse: Parser<Value>) -> FieldUpdate<Value> {
         guard let text = row[column] else { return .keep }
-        if text.isEmpty || text.isNothing { return .remove }
+        if text.isEmpty || text.isPlaceholder { return .remove }
         do {
             return .set(try parse(column, text))
         } catch {

@@ -13,7 +13,7 @@ struct TimetableRun {
     func run(_ path: String) async throws {
         try broker.checkScope(of: FlightSchedule.routingKey)
         let file = try await read(path)
-        var plan = try await broker.value { client throws(ClientError) in try await compare(file, client) }
+        var plan = try await broker.withClient { client throws(ClientError) in try await compare(file, client) }
         do throws(ImportFailure) {
             try file.checkCurrency()
         } catch {
@@ -21,18 +21,19 @@ struct TimetableRun {
             throw ExitCode(error.status)
         }
         // Only --yes applies a file, so it can't also mean that the warnings have been read.
-        let asks = isConfirmed && !force && broker.isInteractive && plan.isDoubtful && plan.count(.problem) == 0
+        let asks =
+            isConfirmed && !force && broker.isInteractive && plan.hasChangesWithWarnings && plan.count(.problem) == 0
         if asks {
             plan.writePreview()
-            guard Consent.isAffirmed("Apply the timetable anyway?") else {
+            guard ConfirmationPrompt.askYesOrNo("Apply the timetable anyway?") else {
                 Output.error.line("Nothing was sent.")
                 throw ExitCode(1)
             }
             // Flights may have changed or sold seats while the question was open.
-            plan = try await broker.value { client throws(ClientError) in try await compare(file, client) }
+            plan = try await broker.withClient { client throws(ClientError) in try await compare(file, client) }
         }
         let isApplied = isConfirmed && plan.count(.problem) == 0
-        if isApplied { try await broker.value { client throws(ClientError) in try await apply(&plan, client) } }
+        if isApplied { try await broker.withClient { client throws(ClientError) in try await apply(&plan, client) } }
         if broker.json {
             plan.writeJSON(isApplied: isApplied)
             plan.writeWarnings()
@@ -48,7 +49,7 @@ struct TimetableRun {
         do {
             let file = try ImportFile(path)
             let timetable = try await TimetableFile(file, options)
-            file.say(timetable.notes)
+            file.printNotes(timetable.notes)
             return timetable
         } catch let failure as ImportFailure {
             failure.show(file: path)
@@ -122,7 +123,7 @@ struct TimetableRun {
 }
 
 extension BookingClient {
-    private static let maxUnanswered = 32
+    private static let maxInFlight = 32
 
     /// Sends messages concurrently, and returns the replies in the order of the messages.
     fileprivate func askAll<Message: Answerable>(
@@ -132,7 +133,7 @@ extension BookingClient {
             return try await withThrowingTaskGroup(of: (index: Int, answer: Answer<Message.Reply>).self) { group in
                 var answers = [Answer<Message.Reply>?](repeating: nil, count: messages.count)
                 for (index, message) in messages.enumerated() {
-                    if index >= Self.maxUnanswered, let done = try await group.next() {
+                    if index >= Self.maxInFlight, let done = try await group.next() {
                         answers[done.index] = done.answer
                     }
                     group.addTask { (index, try await self.ask(message, timeout: timeout)) }

@@ -8,12 +8,12 @@ struct TimetableTimeReader {
     private static let century = 2000
 
     let row: TimetableFile.Row
-    let places: FlightPlaces
+    let airports: FlightAirports
     private(set) var warnings: [TimetableRemark] = []
 
-    init(_ row: TimetableFile.Row, at places: FlightPlaces) {
+    init(_ row: TimetableFile.Row, at airports: FlightAirports) {
         self.row = row
-        self.places = places
+        self.airports = airports
     }
 
     /// - Parameter departure: nil while the departure itself is read.
@@ -23,7 +23,7 @@ struct TimetableTimeReader {
         if row.formats[column]?.showsTime == true, Day(text) != nil { text += " 00:00" }
         let dateColumn: TimetableColumn? = column == .departsAt ? .date : column == .arrivesAt ? .arrivalDate : nil
         let statedDay = try day(in: dateColumn)
-        let departureDay = departure.map { (row.units.zones[column] ?? places.origin.shownClock).day(of: $0) }
+        let departureDay = departure.map { (row.units.zones[column] ?? airports.origin.shownClock).day(of: $0) }
         // If the departure has a `+1` too, both are offsets.
         let mark = column == .arrivesAt && DayMark(row[.departsAt] ?? "") == nil ? DayMark(text) : nil
 
@@ -47,7 +47,7 @@ struct TimetableTimeReader {
             throw remark(column, "needs a date, in the same cell or in the column date")
         }
         // `+1` counts from the date at the origin. At the destination, the departure may be on another date.
-        let zone = row.units.zones[column] ?? column.place(among: places).shownClock
+        let zone = row.units.zones[column] ?? column.airport(among: airports).shownClock
         var day = mark.map { departureDay.advanced(by: $0.days) } ?? zone.day(of: departure)
         if Self.isOutOfOrder("\(day) \(clock)", in: zone, column, departure: departure) {
             day = day.advanced(by: column == .arrivesAt ? 1 : -1)
@@ -77,20 +77,20 @@ struct TimetableTimeReader {
     private mutating func read(_ text: String, _ column: TimetableColumn) throws(TimetableRemark) -> Timestamp {
         let zone = row.units.zones[column]
         let order = row.units.orders[column]
-        let place = column.place(among: places)
-        switch TypedTime(text, in: zone ?? place.clock, order: order, century: Self.century) {
+        let airport = column.airport(among: airports)
+        switch TypedTime(text, in: zone ?? airport.clock, order: order, century: Self.century) {
         case .time(let time):
             if let mark = DayMark(text) { warnings.append(remark(column, "is read as UTC+\(mark.days)")) }
-            guard zone == nil, place.lacksZone || !row.units.zoneHints.isEmpty,
+            guard zone == nil, airport.lacksZone || !row.units.zoneHints.isEmpty,
                 TypedTime(text, in: nil, order: order, century: Self.century) == .needsZone
             else { return time }
-            if let warning = place.zoneWarning { warnings.append(TimetableRemark(warning)) }
-            if !row.units.localColumns.contains(column) { try checkZoneHints(at: time, place) }
+            if let warning = airport.zoneWarning { warnings.append(TimetableRemark(warning)) }
+            if !row.units.localColumns.contains(column) { try checkZoneHints(at: time, airport) }
             return time
         case .unclear(let problem):
             let needsOrder = if case .day = date(text, column) { false } else { order == nil }
             throw remark(column, problem + (needsOrder ? ", or add --dates dmy or --dates mdy" : ""))
-        case .needsZone: throw remark(column, "needs an offset: \(place.unknownZone)")
+        case .needsZone: throw remark(column, "needs an offset: \(airport.unknownZone)")
         case .unreadable:
             if row.cells[.date] != nil { throw remark(column, "must be a time of day, such as 14:30") }
             let problem = ImportDate.problem(ofSerial: text)
@@ -98,12 +98,13 @@ struct TimetableTimeReader {
         }
     }
 
-    private mutating func checkZoneHints(at time: Timestamp, _ place: Place) throws(TimetableRemark) {
-        let local = place.shownClock
+    private mutating func checkZoneHints(at time: Timestamp, _ airport: Airport) throws(TimetableRemark) {
+        let local = airport.shownClock
         for hint in row.units.zoneHints where hint.zone?.offset(at: time) != local.offset(at: time) {
             let title = hint.title.shown
             if hint.isCertain {
-                let other = place.zone == nil ? "--time-zone \(local.name)" : "remove that title if the times are local"
+                let other =
+                    airport.zone == nil ? "--time-zone \(local.name)" : "remove that title if the times are local"
                 let options = "--time-zone \(hint.zone?.name ?? "with its offset"), or \(other)"
                 throw TimetableRemark("\(title) names a time zone: add \(options)")
             }
@@ -115,7 +116,7 @@ struct TimetableTimeReader {
 
     /// The day in a date column; nil if the column is missing or the cell is empty.
     private func day(in column: TimetableColumn?) throws(TimetableRemark) -> Day? {
-        guard let column, let text = row[column], !text.isEmpty, !text.isNothing else { return nil }
+        guard let column, let text = row[column], !text.isEmpty, !text.isPlaceholder else { return nil }
         switch date(plainDate(text, column), column) {
         case .day(let day): return day
         case .ambiguous, .twoDigitYear: throw remark(column, "is ambiguous: add --dates dmy or --dates mdy")

@@ -5,14 +5,14 @@ extension BookedTrip {
     /// Warns if a passenger could no longer take the flights in the order in which they were sold.
     func orderWarnings(moving bookings: [BookingSummary], to target: Flight, _ queries: QueryClient) async -> [String] {
         var seats: [TripLeg.Seat] = []
-        var departures = [target.flightID: target.places.origin.inWords(target.departsAt)]
+        var departures = [target.flightID: target.airports.origin.inWords(target.departsAt)]
         for booking in confirmed {
             guard let id = booking.details.flightID, let departure = booking.details.departsAt else { continue }
             let isMoved = bookings.contains { $0.id == booking.id }
             let leg =
                 isMoved ? TripLeg(target) : TripLeg(flightID: id, departsAt: departure, arrivesAt: booking.arrivesAt)
             seats.append((booking.name, leg, await soldDeparture(of: booking, queries) ?? departure, isMoved))
-            departures[id] = booking.places.origin.inWords(departure)
+            departures[id] = booking.airports.origin.inWords(departure)
         }
         func name(_ leg: TripLeg) -> String { "\(leg.flightID) (\(departures[leg.flightID] ?? ""))" }
         return TripLeg.outOfOrder(seats).map {

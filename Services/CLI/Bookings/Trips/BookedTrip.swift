@@ -28,7 +28,7 @@ extension BookingSummary {
     var isConfirmed: Bool { outcome?.status == .confirmed }
 
     /// Whether the booking was cancelled without a replacement.
-    var isGivenUp: Bool { outcome?.standing == .cancelled }
+    var isCancelledWithoutReplacement: Bool { outcome?.standing == .cancelled }
 }
 
 extension [BookingSummary] {

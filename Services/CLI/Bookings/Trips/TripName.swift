@@ -17,7 +17,8 @@ struct TripName: ParsableArguments {
 
     /// Looks up the trip.
     func find(_ broker: Broker) async throws -> TripBookings {
-        let matches = try await broker.value { client throws(ClientError) in try await self.matches(broker, client) }
+        let matches = try await broker.withClient { client throws(ClientError) in try await self.matches(broker, client)
+        }
         guard let match = matches.first else {
             throw TripProblem.notFound("No trip matches \(text.shown). `bookings find` searches by name or address.")
         }

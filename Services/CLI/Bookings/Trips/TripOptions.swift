@@ -35,7 +35,7 @@ struct TripOptions: ParsableArguments {
 
     /// The flight that `--to` names.
     func flight(_ id: String) async throws -> Flight {
-        if let flight = try await broker.stored(FlightQuery(flightID: id)) { return flight }
+        if let flight = try await broker.fetch(FlightQuery(flightID: id)) { return flight }
         throw TripProblem.unknownFlight(id)
     }
 
@@ -54,12 +54,12 @@ struct TripOptions: ParsableArguments {
             plan.write()
         }
         if plan.bookings.isEmpty { return false }
-        Consent.warn(plan.warnings)
+        ConfirmationPrompt.warn(plan.warnings)
         if dryRun {
             if !broker.json { Output.standard.line("Nothing was sent, because this is a dry run.") }
             return false
         }
-        if !yes { try Consent.ask("Continue?", if: broker.isInteractive) }
+        if !yes { try ConfirmationPrompt.ask("Continue?", if: broker.isInteractive) }
         return true
     }
 
@@ -67,7 +67,7 @@ struct TripOptions: ParsableArguments {
     func send(_ command: some Answerable<CommandReply>, result: String) async throws {
         try await broker.connected { client throws(ClientError) in
             let answer = try await Self.mayTimeOut { () throws(ClientError) in
-                try await broker.exchange(command, by: client)
+                try await broker.sendAndPrint(command, by: client)
             }
             guard case .answered(let reply) = answer else {
                 if !broker.json { Output.error.line(Self.unchanged) }
@@ -82,7 +82,7 @@ struct TripOptions: ParsableArguments {
     func conclude(_ result: String, brokenTrips: [BrokenTrip]?) {
         if !broker.json { Output.standard.line(Output.standard.styled("✔ ", .green) + result.printable) }
         guard let flights = brokenTrips?.first?.flights else { return }
-        Consent.warn([
+        ConfirmationPrompt.warn([
             "A passenger's flights are now out of order. Check \(flights.joined(separator: ", ")) with "
                 + "`bookings trip show`, and move or cancel that leg."
         ])

@@ -35,10 +35,10 @@ struct TripSelection {
 
     /// The bookings of the legs, or all bookings that have not been flown.
     func toCancel() throws(TripProblem) -> [BookingSummary] {
-        let bookings = try onLegs(trip.bookings.filter { $0.isConfirmed || $0.isGivenUp })
+        let bookings = try onLegs(trip.bookings.filter { $0.isConfirmed || $0.isCancelledWithoutReplacement })
         let unflown = bookings.filter { $0.isConfirmed && !trip.hasDeparted($0) }
         let flown = bookings.filter { $0.isConfirmed && trip.hasDeparted($0) }
-        let isAnythingLeft = !unflown.isEmpty || bookings.contains(where: \.isGivenUp)
+        let isAnythingLeft = !unflown.isEmpty || bookings.contains(where: \.isCancelledWithoutReplacement)
         if flown.isEmpty || legs.isEmpty && isAnythingLeft { return unflown }
         throw departed(flown, "To refund a flown booking, use `bookings cancel`.")
     }

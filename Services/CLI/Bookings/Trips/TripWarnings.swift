@@ -102,8 +102,8 @@ extension Broker {
     /// definitions of 0.5, there is no warning.
     func warnings(about query: TripQuery, _ warnings: (BookedTrip) -> [String]) async throws -> [String] {
         // A person waits for a restarting service, because the answer decides whether there is a question.
-        let limit = isInteractive ? timeout : lookupLimit
-        return try await value { client throws(ClientError) -> [String] in
+        let limit = isInteractive ? timeout : lookupTimeout
+        return try await withClient { client throws(ClientError) -> [String] in
             guard case .answered(let trip) = try? await client.trip(query, of: publisher, timeout: limit) else {
                 return []
             }

@@ -51,7 +51,7 @@ extension Trips {
 
         private func warnings(about bookings: [BookingSummary]) -> [String] {
             guard let email else { return [] }
-            var warnings = [Consent.warning(aboutAddress: email)].compactMap(\.self)
+            var warnings = [ConfirmationPrompt.warning(aboutAddress: email)].compactMap(\.self)
             let replaced = bookings.compactMap { $0.details.email?.lowercased() }.distinct
             if replaced.count > 1, options.passengers.isEmpty {
                 warnings.append("This replaces \(replaced.count) different addresses. --passenger limits the change.")

@@ -74,7 +74,7 @@ extension Trips {
             var queries = bookings.map { $0.quote(on: target, hasPet: pet) }
             // The pet fee is the destination's, and the flight may no longer be on sale.
             for index in queries.indices where keepsFare { queries[index].flightID = nil }
-            guard let quotes = try await queries.quotes(by: { try await broker.stored($0) }) else {
+            guard let quotes = try await queries.quotes(by: { try await broker.fetch($0) }) else {
                 throw TripProblem(code: .unavailable, message: "There is no price for the new bookings.")
             }
             guard keepsFare else { return quotes.map(\.totalPrice) }

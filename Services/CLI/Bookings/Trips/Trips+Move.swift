@@ -60,7 +60,7 @@ extension Flight {
     /// The line that presents the target of a move or an exchange.
     var asNewFlight: String {
         let state = status == .scheduled ? seatsFree?.counted("free seat") : rawStatus
-        let departure = places.origin.inWords(departsAt)
+        let departure = airports.origin.inWords(departsAt)
         return "New flight: \(flightID) \(terms.route), \(departure)" + (state.map { ", \($0)" } ?? "")
     }
 }

@@ -55,7 +55,7 @@ extension BookedTrip {
         let origin = booking.origin.map { " from \($0)" } ?? ""
         let destination = booking.outcome?.destination.map { " to \($0)" } ?? ""
         let verb = booking.isFlightCancelled ? "was to depart" : hasDeparted(booking) ? "departed" : "departs"
-        let departure = booking.details.departsAt.map { ", \(verb) on \(booking.places.origin.inWords($0))" } ?? ""
+        let departure = booking.details.departsAt.map { ", \(verb) on \(booking.airports.origin.inWords($0))" } ?? ""
         let flight = Output.standard.styled(booking.flight?.printable ?? "No flight", .bold)
         return flight + (origin + destination + departure).printable
     }

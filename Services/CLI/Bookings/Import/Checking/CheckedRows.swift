@@ -2,7 +2,7 @@ import CarameloClient
 
 /// Reads the rows of a judged list and checks them. The rows of groups come last.
 struct CheckedRows {
-    private var reading: ListReading
+    private var reader: ListReader
     var rows: ImportRows
     /// Nil without `--groups`, and once they are returned.
     private var groups: RowGroups?
@@ -11,10 +11,10 @@ struct CheckedRows {
     private let timeout: Duration
 
     /// How much was read, from 0 to 1; nil where the size is not known.
-    var share: Double? { reading.share }
+    var fractionRead: Double? { reader.fractionRead }
 
-    init(_ reading: ListReading, _ rows: ImportRows, hasGroups: Bool, _ client: BookingClient?, timeout: Duration) {
-        self.reading = reading
+    init(_ reader: ListReader, _ rows: ImportRows, hasGroups: Bool, _ client: BookingClient?, timeout: Duration) {
+        self.reader = reader
         self.rows = rows
         groups = hasGroups ? RowGroups() : nil
         self.client = client
@@ -23,7 +23,7 @@ struct CheckedRows {
 
     /// The next items, which may be none yet; nil at the end, and when the task is cancelled.
     mutating func next() async throws(ImportFailure) -> [ImportItem]? {
-        let records = try await reading.next()
+        let records = try await reader.next()
         // A cancelled read may end within a row, or within a group.
         if Task.isCancelled { return nil }
         guard let records else {
@@ -31,7 +31,8 @@ struct CheckedRows {
             return groups?.finish()
         }
         if let client {
-            await rows.known.learn(Set(records.compactMap(\.values.flightForAge)), from: client, timeout: timeout)
+            await rows.lookup.fetchDepartures(
+                Set(records.compactMap(\.values.flightForAge)), from: client, timeout: timeout)
         }
         var items: [ImportItem] = []
         for record in records {

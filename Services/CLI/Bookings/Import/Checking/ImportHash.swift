@@ -33,9 +33,9 @@ struct ImportHash: Hashable, Sendable {
         value = (value ^ UInt128(byte)) &* 0x0000_0000_0100_0000_0000_0000_0000_013b
     }
 
-    /// The shard of this hash, below ``parts``.
-    var part: Int { Int(truncatingIfNeeded: value) & (Self.parts - 1) }
-    static let parts = 64
+    /// The shard of this hash, below ``shardCount``.
+    var shard: Int { Int(truncatingIfNeeded: value) & (Self.shardCount - 1) }
+    static let shardCount = 64
 
     /// 32 hexadecimal digits.
     var digits: String {
@@ -69,11 +69,11 @@ extension BookingRequest {
     /// - Parameters:
     ///   - batch: the value of `--batch`.
     ///   - born: the date of birth, if the file has one. Hashing the age would change the id on the next birthday.
-    func importHash(batch: String, born: Day? = nil) -> ImportHash {
+    func importHash(batch: String, birthDate: Day? = nil) -> ImportHash {
         var hash = ImportHash()
         hash.add(batch)
         hash.add(passengerName)
-        if let born { hash.add(born.description) } else { hash.add(passengerAge) }
+        if let birthDate { hash.add(birthDate.description) } else { hash.add(passengerAge) }
         hash.add(email.lowercased())
         hash.add(destination)
         hash.add(hasPet ? 1 : 0)

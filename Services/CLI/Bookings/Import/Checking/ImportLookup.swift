@@ -11,7 +11,7 @@ struct ImportLookup: Sendable {
     /// False after a query has failed. No more are sent then, since each would wait for its timeout.
     private var isAvailable = false
     /// Whether this user may query similar bookings. A publisher's user may not, since they may belong to others.
-    private(set) var mayAskAlike = true
+    private(set) var mayQuerySimilar = true
     let today: Day
 
     /// An empty lookup, for a dry run.
@@ -28,7 +28,7 @@ struct ImportLookup: Sendable {
         if case .answered(let list) = reply {
             Installation.current.adopt(list)
         } else {
-            Installation.current.recordMissingAnswer()
+            Installation.current.recordMissingReply()
         }
         today = Day(inImport: .now)
         let all = if case .answered(let list) = reply { list.destinations.map(\.destination) } else { [String]() }
@@ -37,7 +37,7 @@ struct ImportLookup: Sendable {
     }
 
     /// Fetches the departure of each flight that is not known yet.
-    mutating func learn(_ flights: Set<String>, from client: BookingClient, timeout: Duration) async {
+    mutating func fetchDepartures(_ flights: Set<String>, from client: BookingClient, timeout: Duration) async {
         for flight in flights where departures[flight] == nil && isAvailable {
             let reply = try? await client.ask(FlightQuery(flightID: flight), timeout: timeout)
             isAvailable = reply != nil
@@ -56,18 +56,18 @@ struct ImportLookup: Sendable {
     ) async -> [String: [AlikeAnswer.Booking]] {
         var found: [String: [AlikeAnswer.Booking]] = [:]
         var rest = rows[...]
-        while !rest.isEmpty, isAvailable, mayAskAlike {
-            let some = Array(rest.prefix(AlikeQuery.mostRows))
-            rest = rest.dropFirst(some.count)
-            let query = AlikeQuery(some.map { AlikeQuery.Row($0.request, confirmedAt: $0.past?.confirmedAt) })
+        while !rest.isEmpty, isAvailable, mayQuerySimilar {
+            let batch = Array(rest.prefix(AlikeQuery.mostRows))
+            rest = rest.dropFirst(batch.count)
+            let query = AlikeQuery(batch.map { AlikeQuery.Row($0.request, confirmedAt: $0.pastSale?.confirmedAt) })
             do {
                 let reply = try await client.ask(RoutingKey.queryAlike, query, as: AlikeAnswer.self, timeout: timeout)
                 guard case .answered(let list) = reply else { continue }
-                for booking in list.bookings where some.indices.contains(booking.row) {
-                    found[some[booking.row].request.requestID, default: []].append(booking)
+                for booking in list.bookings where batch.indices.contains(booking.row) {
+                    found[batch[booking.row].request.requestID, default: []].append(booking)
                 }
             } catch .refused {
-                mayAskAlike = false
+                mayQuerySimilar = false
             } catch {
                 isAvailable = false
             }

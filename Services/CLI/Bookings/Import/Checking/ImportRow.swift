@@ -2,14 +2,14 @@ import CarameloContract
 
 /// A row that can be sent.
 struct ImportRow: Sendable {
-    let place: RowPlace
+    let location: RowLocation
     var request: BookingRequest
     /// Whether the id comes from the file. Otherwise it is a hash of the row.
     var hasOwnID: Bool
     /// Whether the file has a date of birth instead of an age.
-    var hasBirthday = false
+    var hasBirthDate = false
     /// With `--history`: the time and price of the confirmation in another system.
-    var past: PastSale?
+    var pastSale: PastSale?
     /// The name of the group that is booked all or nothing; nil without `--groups`.
     var groupID: String?
     /// The unusable contact values, without which the row is sent.
@@ -24,7 +24,7 @@ struct ImportRow: Sendable {
     }
 
     func isInGroup(of other: ImportRow) -> Bool {
-        groupID != nil && groupID == other.groupID && place.sheet == other.place.sheet
+        groupID != nil && groupID == other.groupID && location.sheet == other.location.sheet
     }
 }
 
@@ -38,5 +38,5 @@ enum ImportItem: Sendable {
     /// Its values can't be sent.
     case problem(ImportRecord, String)
     /// Its record's verdict keeps it from being sent.
-    case withheld(ImportRecord)
+    case excluded(ImportRecord)
 }

@@ -14,7 +14,7 @@ struct ImportRows {
     }
 
     /// Empty in a dry run.
-    var known = ImportLookup()
+    var lookup = ImportLookup()
     private let batch: String
     private let order: ImportDate.Order?
     /// Whether the rows are bookings that another system has confirmed.
@@ -28,63 +28,64 @@ struct ImportRows {
         let line: UInt32
         var count: UInt32
     }
-    /// The first line and the count of equal rows, by the hash in the first one's id. Sharded by ``ImportHash/part``,
+    /// The first line and the count of equal rows, by the hash in the first one's id. Sharded by ``ImportHash/shard``,
     /// because a dictionary is copied whenever it grows.
-    private var equals = [[ImportHash: EqualRows]](repeating: [:], count: ImportHash.parts)
+    private var equalRows = [[ImportHash: EqualRows]](repeating: [:], count: ImportHash.shardCount)
 
     /// The first use of each id that the file supplies.
-    private var firstUses = [[ImportHash: FirstUse]](repeating: [:], count: ImportHash.parts)
+    private var firstUses = [[ImportHash: FirstUse]](repeating: [:], count: ImportHash.shardCount)
 
-    init(_ list: JudgedList, batch: String) {
+    init(_ list: InferredList, batch: String) {
         let rules = list.rules
         self.batch = batch
         allowsDuplicates = rules.allowsDuplicates || rules.defaults[.passengerName] != nil
         order = rules.options.dates
         isHistory = rules.purpose == .history
-        sharesIDs = list.layouts.flatMap { $0.columns(of: .requestID) }.contains { $0.heading.settledRole == nil }
+        sharesIDs = list.layouts.flatMap { $0.columns(of: .requestID) }.contains { $0.heading.exactRole == nil }
     }
 
     mutating func take(_ record: ImportRecord) -> ImportItem {
-        guard record.verdict == .taken else { return .withheld(record) }
+        guard record.disposition == .accepted else { return .excluded(record) }
         var values = record.values
         let id = values.text(.requestID).cleaned
-        let hasOwnID = !id.isEmpty && !id.isNothing
+        let hasOwnID = !id.isEmpty && !id.isPlaceholder
         do {
             let sale = isHistory ? PastSaleReader.read(&values, order: order) : nil
             // A row without an id gets a temporary one, to be checked by the same rules.
-            let reading = try RequestReader.read(
-                values, id: hasOwnID ? id : "-", known: known, order: order, travelDay: sale?.day)
-            let problems = [sale?.problem, reading.problem].compactMap(\.self)
-            guard case .request(let request, let born) = reading, problems.isEmpty else {
+            let result = try RequestReader.read(
+                values, id: hasOwnID ? id : "-", lookup: lookup, order: order, travelDay: sale?.day)
+            let problems = [sale?.problem, result.problem].compactMap(\.self)
+            guard case .request(let request, let birthDate) = result, problems.isEmpty else {
                 return .problem(record, problems.joined(separator: "; "))
             }
-            var row = ImportRow(place: record.place, request: request, hasOwnID: hasOwnID, hasBirthday: born != nil)
-            row.past = sale?.sale
+            var row = ImportRow(
+                location: record.location, request: request, hasOwnID: hasOwnID, hasBirthDate: birthDate != nil)
+            row.pastSale = sale?.sale
             row.addContact(from: values)
-            return hasOwnID ? checkID(row, record) : named(row, born: born)
+            return hasOwnID ? checkID(row, record) : assignID(to: row, birthDate: birthDate)
         } catch {
             return .problem(record, "\(error.detail), not \(id.shown)")
         }
     }
 
     /// Gives an id to a row without one.
-    private mutating func named(_ row: ImportRow, born: Day?) -> ImportItem {
-        var hash = row.request.importHash(batch: batch, born: born)
-        row.past?.add(to: &hash)
+    private mutating func assignID(to row: ImportRow, birthDate: Day?) -> ImportItem {
+        var hash = row.request.importHash(batch: batch, birthDate: birthDate)
+        row.pastSale?.add(to: &hash)
         var first = hash
         first.add(0)
-        let known = equals[first.part][first]
-        equals[first.part][first] = EqualRows(
-            line: known?.line ?? UInt32(clamping: row.place.line), count: (known?.count ?? 0) + 1)
-        hash.add(Int(known?.count ?? 0))
-        let named = row.renamed((isHistory ? "history-" : "import-") + hash.digits)
-        guard let known, !allowsDuplicates else { return .row(named) }
-        return .duplicate(named, firstLine: Int(known.line))
+        let earlier = equalRows[first.shard][first]
+        equalRows[first.shard][first] = EqualRows(
+            line: earlier?.line ?? UInt32(clamping: row.location.line), count: (earlier?.count ?? 0) + 1)
+        hash.add(Int(earlier?.count ?? 0))
+        let identified = row.renamed((isHistory ? "history-" : "import-") + hash.digits)
+        guard let earlier, !allowsDuplicates else { return .row(identified) }
+        return .duplicate(identified, firstLine: Int(earlier.line))
     }
 
     /// Whether an id is that of an earlier row.
-    func has(_ requestID: String) -> Bool {
-        ImportHash(inID: requestID).map { equals[$0.part][$0] != nil } ?? false
+    func hasGenerated(id requestID: String) -> Bool {
+        ImportHash(inID: requestID).map { equalRows[$0.shard][$0] != nil } ?? false
     }
 
     /// Compares a row with the first one that has its id.
@@ -96,9 +97,9 @@ struct ImportRows {
         if sharesIDs { name.add(row.request.passengerName.folded) }
         let use = FirstUse(
             contents: UInt32(truncatingIfNeeded: row.record?.contentHash ?? row.request.contentHash),
-            name: UInt32(truncatingIfNeeded: name.value), line: UInt32(clamping: row.place.line))
-        guard let first = firstUses[hash.part][hash] else {
-            firstUses[hash.part][hash] = use
+            name: UInt32(truncatingIfNeeded: name.value), line: UInt32(clamping: row.location.line))
+        guard let first = firstUses[hash.shard][hash] else {
+            firstUses[hash.shard][hash] = use
             return .row(row)
         }
         if first.contents == use.contents { return .repeated(row, firstLine: Int(first.line)) }

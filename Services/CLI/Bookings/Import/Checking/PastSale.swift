@@ -27,9 +27,9 @@ struct PastSale: Sendable, Equatable {
 }
 
 extension ImportRow {
-    /// The command `booking.record` for a row with a ``past``.
+    /// The command `booking.record` for a row with a ``pastSale``.
     var record: BookingRecord? {
-        past.map { BookingRecord(request: request, confirmedAt: $0.confirmedAt, price: $0.price) }
+        pastSale.map { BookingRecord(request: request, confirmedAt: $0.confirmedAt, price: $0.price) }
     }
 }
 
@@ -63,7 +63,7 @@ struct PastSaleReader {
             problems.append("confirmed_at \(problem)")
             return nil
         }
-        guard !text.isEmpty, !text.isNothing else { return refuse("is missing") }
+        guard !text.isEmpty, !text.isPlaceholder else { return refuse("is missing") }
         if let problem = ImportDate.problem(ofSerial: text) { return refuse(problem) }
         switch ImportTime(text, order: order) {
         case .time(var time):
@@ -112,7 +112,7 @@ struct PastSaleReader {
     /// An amount in hundredths; nil where there is none.
     private mutating func amount(_ field: ImportField, _ values: ImportValues) -> Int? {
         let text = values.text(field).cleaned
-        if text.isEmpty || text.isNothing { return nil }
+        if text.isEmpty || text.isPlaceholder { return nil }
         // Some programs write discounts as negative numbers.
         let isNegative = field == .discount && text.first == "-"
         let currency = Installation.currency

@@ -5,46 +5,46 @@ import CarameloContract
 struct RequestReader {
     enum Result {
         /// The request, and the date of birth where the row has one instead of an age.
-        case request(BookingRequest, born: Day?)
+        case request(BookingRequest, birthDate: Day?)
         /// What is wrong with the row.
         case problems(String)
 
         var problem: String? { if case .problems(let problem) = self { problem } else { nil } }
     }
 
-    private let known: ImportLookup
+    private let lookup: ImportLookup
     private let order: ImportDate.Order?
     private let travelDay: Day?
     private var members: [String: FieldValue] = [:]
     private var problems: [(field: ImportField, text: String)] = []
-    private var born: Day?
+    private var birthDate: Day?
 
     /// - Parameters:
     ///   - id: the request_id where the row has none.
     ///   - travelDay: the day on which the age is taken from a date of birth. By default the flight's day, or else
     ///     today.
     static func read(
-        _ values: ImportValues, id: String, known: ImportLookup, order: ImportDate.Order?,
+        _ values: ImportValues, id: String, lookup: ImportLookup, order: ImportDate.Order?,
         travelDay: Day? = nil
     ) throws(Unreadable) -> Result {
-        var reading = RequestReader(known: known, order: order, travelDay: travelDay)
-        reading.members["request_id"] = .text(id)
-        for field in ImportField.ofRequests { if let value = values[field] { reading.add(value, field, values) } }
-        return try reading.result(values)
+        var reader = RequestReader(lookup: lookup, order: order, travelDay: travelDay)
+        reader.members["request_id"] = .text(id)
+        for field in ImportField.ofRequests { if let value = values[field] { reader.add(value, field, values) } }
+        return try reader.result(values)
     }
 
-    private init(known: ImportLookup, order: ImportDate.Order?, travelDay: Day?) {
-        self.known = known
+    private init(lookup: ImportLookup, order: ImportDate.Order?, travelDay: Day?) {
+        self.lookup = lookup
         self.order = order
         self.travelDay = travelDay
     }
 
     private func result(_ values: ImportValues) throws(Unreadable) -> Result {
-        let reading = try BookingRequest.read(JSON.encode(members))
-        if let request = reading.valid, problems.isEmpty { return .request(request, born: born) }
+        let parsed = try BookingRequest.read(JSON.encode(members))
+        if let request = parsed.valid, problems.isEmpty { return .request(request, birthDate: birthDate) }
         var texts = problems.map { "\($0.field.name) \($0.text)" }
         let found = Set(problems.map(\.field.name))
-        texts += reading.problems.filter { !found.contains($0.field) }.map { problem in
+        texts += parsed.problems.filter { !found.contains($0.field) }.map { problem in
             let field = ImportField.ofRequests.first { $0.name == problem.field && members[$0.name] != nil }
             let value = field.map(values.text) ?? ""
             return "\(problem.field) \(problem.problem)\(value.isEmpty ? "" : ", not \(value.shown)")"
@@ -56,14 +56,14 @@ struct RequestReader {
         switch value {
         case .text(let text):
             let text = text.cleaned
-            if text.isEmpty || text.isNothing { return }
+            if text.isEmpty || text.isPlaceholder { return }
             if text.isSpreadsheetError {
                 return problem(field, "is the spreadsheet error \(text): correct the spreadsheet")
             }
             if text.hasLostLetter { return problem(field, "has lost a letter to a wrong encoding: \(text.shown)") }
             switch field.kind {
             case .text where field == .email: addAddress(text)
-            case .text: members[field.name] = .text(field == .destination ? known.destination(text) : text)
+            case .text: members[field.name] = .text(field == .destination ? lookup.destination(text) : text)
             case .number: addAge(text, values)
             case .flag: members[field.name] = text.flag.map(FieldValue.flag) ?? .text(text)
             case .time: addTime(text, field)
@@ -92,19 +92,19 @@ struct RequestReader {
         let field = ImportField.passengerAge
         // Eight digits are a date without separators.
         if text.utf8.count != 8, let number = Int(text) ?? Self.wholeNumber(text) {
-            if let why = ImportDate.problem(ofSerial: text) { return problem(field, why) }
+            if let reason = ImportDate.problem(ofSerial: text) { return problem(field, reason) }
             members[field.name] = .number(number)
             return
         }
         switch ImportDate(text, order: order) {
         case .day(let day):
-            let travel = travelDay ?? known.departure(values.text(.flightID).cleaned) ?? known.today
+            let travel = travelDay ?? lookup.departure(values.text(.flightID).cleaned) ?? lookup.today
             let age = day.age(on: travel)
             // An age in a cell that is formatted as a date becomes a day of 1900.
             guard (0...115).contains(age) else {
                 return problem(field, "can't be derived from \(text.shown): the passenger would be \(age)")
             }
-            born = day
+            birthDate = day
             members[field.name] = .number(age)
         case .ambiguous(let day, let other):
             problem(

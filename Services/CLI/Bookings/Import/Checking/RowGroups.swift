@@ -12,26 +12,26 @@ struct RowGroups {
     private var order: [Key] = []
     private var members: [Key: [Member]] = [:]
     /// The group of the last readable row.
-    private var last: Key?
+    private var lastGroup: Key?
     /// Rows whose cells can't be told apart, the group that they seem to name, and the groups around them.
-    private var unreadable: [(place: RowPlace, named: Key?, around: [Key])] = []
+    private var unreadable: [(location: RowLocation, named: Key?, around: [Key])] = []
     /// How many of ``unreadable`` know the row below them.
-    private var placed = 0
+    private var unreadableWithNextGroup = 0
 
     /// - Returns: the item if it belongs to no group; nil if ``finish()`` returns it.
     mutating func add(_ record: ImportRecord, _ item: ImportItem) -> ImportItem? {
         let name = record.values.text(.groupID).cleaned
-        let key = name.isEmpty ? nil : Key(sheet: record.place.sheet, name: name.lowercased())
-        switch record.verdict {
-        case .leftOut, .aside: return item
+        let key = name.isEmpty ? nil : Key(sheet: record.location.sheet, name: name.lowercased())
+        switch record.disposition {
+        case .leftOut, .notARow: return item
         case .unreadable:
-            unreadable.append((record.place, key, [last].compactMap(\.self)))
+            unreadable.append((record.location, key, [lastGroup].compactMap(\.self)))
             return item
-        case .taken, .problem: break
+        case .accepted, .problem: break
         }
-        last = key
-        for index in placed..<unreadable.count { unreadable[index].around += [key].compactMap(\.self) }
-        placed = unreadable.count
+        lastGroup = key
+        for index in unreadableWithNextGroup..<unreadable.count { unreadable[index].around += [key].compactMap(\.self) }
+        unreadableWithNextGroup = unreadable.count
         guard let key else { return item }
         if case .repeated = item { return item }
         if members[key] == nil { order.append(key) }
@@ -41,43 +41,43 @@ struct RowGroups {
 
     /// The items of all groups, one group after the other.
     func finish() -> [ImportItem] {
-        var doubted: [Key: RowPlace] = [:]
+        var unreadableMembers: [Key: RowLocation] = [:]
         for row in unreadable {
             let named = row.named.flatMap { members[$0] == nil ? nil : [$0] }
-            for key in named ?? row.around { doubted[key] = row.place }
+            for key in named ?? row.around { unreadableMembers[key] = row.location }
         }
-        return order.flatMap { items(of: members[$0] ?? [], besideUnreadable: doubted[$0]) }
+        return order.flatMap { items(of: members[$0] ?? [], besideUnreadable: unreadableMembers[$0]) }
     }
 
-    private func items(of members: [Member], besideUnreadable unreadable: RowPlace?) -> [ImportItem] {
+    private func items(of members: [Member], besideUnreadable unreadable: RowLocation?) -> [ImportItem] {
         let name = members[0].record.values.text(.groupID).cleaned
-        let obstacle = Self.obstacle(in: members)
+        let groupProblem = Self.groupProblem(in: members)
         return members.map { record, item in
             guard case .row(var row) = item else { return item }
             if let unreadable {
-                var withheld = record
-                withheld.verdict = .problem(
+                var excluded = record
+                excluded.disposition = .problem(
                     "\(unreadable.shown) can't be read, and may belong to its group \(name.shown)")
-                return .withheld(withheld)
+                return .excluded(excluded)
             }
-            if let obstacle {
-                return .problem(record, "its group \(name.shown) is booked only as a whole, and \(obstacle)")
+            if let groupProblem {
+                return .problem(record, "its group \(name.shown) is booked only as a whole, and \(groupProblem)")
             }
             row.groupID = name
             return .row(row)
         }
     }
 
-    private static func obstacle(in members: [Member]) -> String? {
+    private static func groupProblem(in members: [Member]) -> String? {
         for (record, item) in members {
             switch item {
             case .row, .repeated: continue
-            case .duplicate: return "\(record.place.shown) is equal to another row: remove it, or add --doubles"
-            case .problem, .withheld: return "\(record.place.shown) has a problem"
+            case .duplicate: return "\(record.location.shown) is equal to another row: remove it, or add --doubles"
+            case .problem, .excluded: return "\(record.location.shown) has a problem"
             }
         }
-        let most = BookingGroup.sizes.upperBound
-        return members.count > most
-            ? "the group has \(members.count) rows, but the limit is \(most): split the group" : nil
+        let maxSize = BookingGroup.sizes.upperBound
+        return members.count > maxSize
+            ? "the group has \(members.count) rows, but the limit is \(maxSize): split the group" : nil
     }
 }

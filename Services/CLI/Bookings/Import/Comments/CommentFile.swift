@@ -22,7 +22,7 @@ struct CommentFile {
             return
         }
         try await broker.connected { client throws(ClientError) in
-            await broker.lookups(on: client).learnInstallation()
+            await broker.lookups(on: client).fetchInstallation()
             return await status(by: client)
         }
     }
@@ -35,7 +35,7 @@ struct CommentFile {
             var results = CommentResults(list, isJSON: broker.json)
             if let report = rules.options.report { results.file = try ImportReportFile(report, of: list) }
             defer { results.file?.finish() }
-            try await send(ListReading(file, list, isLast: true), of: list, by: client, &results)
+            try await send(ListReader(file, list, isLastPass: true), of: list, by: client, &results)
             results.show(to: .standard, isSent: client != nil)
             return results.failed == 0 ? .success : ExitCode(1)
         } catch {
@@ -44,25 +44,25 @@ struct CommentFile {
         }
     }
 
-    private func review(_ file: ImportFile) async throws(ImportFailure) -> JudgedList {
+    private func review(_ file: ImportFile) async throws(ImportFailure) -> InferredList {
         let review = ListReview(file: file, rules: rules)
         guard broker.canAsk, !rules.options.yes else { return try await review.inScript() }
         return try await review.onTerminal { list throws(ImportFailure) in
             var results = CommentResults(list, isJSON: false)
-            try await send(ListReading(file, list, isLast: false), of: list, by: nil, &results)
+            try await send(ListReader(file, list, isLastPass: false), of: list, by: nil, &results)
             results.show(to: .error, isSent: false)
             return results[.valid] == 0 ? ListReview.nothingToSend : "Send \(results[.valid].counted("comment"))?"
         }
     }
 
     private func send(
-        _ reading: ListReading, of list: JudgedList, by client: BookingClient?, _ results: inout CommentResults
+        _ reader: ListReader, of list: InferredList, by client: BookingClient?, _ results: inout CommentResults
     ) async throws(ImportFailure) {
-        var reading = reading
+        var reader = reader
         // With dates, the latest comment on each booking is known only at the end.
         let hasDates = list.layouts.contains { $0.has(.writtenAt) }
         var dated: [CommentRow] = []
-        while let records = try await reading.next() {
+        while let records = try await reader.next() {
             let rows = check(records, order: list.rules.options.dates, &results)
             if hasDates { dated += rows } else { try await send(rows, by: client, &results) }
         }
@@ -74,8 +74,8 @@ struct CommentFile {
     {
         var rows: [CommentRow] = []
         for record in records {
-            guard record.verdict == .taken else {
-                results.withhold(record)
+            guard record.disposition == .accepted else {
+                results.exclude(record)
                 continue
             }
             do { rows.append(try CommentRow(record, order: order)) } catch {
@@ -93,10 +93,10 @@ struct CommentFile {
             if row.writtenAt?.milliseconds ?? .min >= known { latest[row.comment.requestID] = row }
         }
         return rows.filter { row in
-            guard let place = latest[row.comment.requestID]?.record.place, place != row.record.place else {
+            guard let location = latest[row.comment.requestID]?.record.location, location != row.record.location else {
                 return true
             }
-            results.add(row.record, .replaced, "\(place.shown) is later")
+            results.add(row.record, .replaced, "\(location.shown) is later")
             return false
         }
     }
@@ -116,7 +116,7 @@ struct CommentFile {
                 }
                 return await group.reduce(into: [Sent]()) { $0 += $1 }
             }
-            for (row, result) in sent.sorted(by: { $0.row.record.place.serial < $1.row.record.place.serial }) {
+            for (row, result) in sent.sorted(by: { $0.row.record.location.serial < $1.row.record.location.serial }) {
                 let problem = try result.mapError(ImportFailure.init).get()
                 results.add(row.record, problem == nil ? .kept : .refused, problem)
             }
@@ -137,9 +137,9 @@ struct CommentFile {
     /// - Returns: why the comment was refused; nil if it is stored.
     private func send(_ comment: BookingComment, by client: BookingClient) async -> Result<String?, ClientError> {
         do throws(ClientError) {
-            let answer = try await broker.send(
+            let replyBody = try await broker.send(
                 RoutingKey.bookingComment, JSON.encode(comment), by: client, timeout: broker.options.commandLimit)
-            guard case .failed(let reply) = try Answer<CommandReply>(answer) else { return .success(nil) }
+            guard case .failed(let reply) = try Answer<CommandReply>(replyBody) else { return .success(nil) }
             let problems = (reply.problems ?? []).map { "\($0.field) \($0.problem)" }
             return .success(([reply.reason] + problems).joined(separator: ": "))
         } catch {

@@ -25,43 +25,46 @@ struct CommentResults {
     }
 
     private let isJSON: Bool
-    private var omissions: Omissions
+    private var skippedContent: SkippedContent
     private var counts: [Outcome: Int] = [:]
     var file: ImportReportFile?
 
     /// All rows so far.
-    var rows: Int { counts.values.reduce(omissions.rows, +) }
+    var rows: Int { counts.values.reduce(skippedContent.leftOutRows, +) }
     var failed: Int { self[.refused] + self[.problem] }
 
     subscript(outcome: Outcome) -> Int { counts[outcome] ?? 0 }
 
-    init(_ list: JudgedList, isJSON: Bool) {
+    init(_ list: InferredList, isJSON: Bool) {
         self.isJSON = isJSON
-        omissions = Omissions(list)
+        skippedContent = SkippedContent(list)
     }
 
     mutating func add(_ record: ImportRecord, _ outcome: Outcome, _ reason: String? = nil) {
         let isFailed = outcome == .refused || outcome == .problem
         counts[outcome, default: 0] += 1
-        if isFailed, !isJSON { Output.error.line("\(record.place.shown): \(reason ?? "")".printable) }
-        report(record, outcome.rawValue, reason, record.verdict.entry?.advice ?? (isFailed ? ImportAdvice.correct : ""))
+        if isFailed, !isJSON { Output.error.line("\(record.location.shown): \(reason ?? "")".printable) }
+        report(
+            record, outcome.rawValue, reason,
+            record.disposition.reportEntry?.advice ?? (isFailed ? ImportAdvice.correct : ""))
     }
 
     /// Adds a record whose verdict keeps it from being sent.
-    mutating func withhold(_ record: ImportRecord) {
-        guard let entry = record.verdict.entry else { return }
+    mutating func exclude(_ record: ImportRecord) {
+        guard let entry = record.disposition.reportEntry else { return }
         if entry.outcome == Outcome.problem.rawValue { return add(record, .problem, entry.reason) }
-        omissions.add(record)
+        skippedContent.add(record)
         report(record, entry.outcome, entry.reason, entry.advice)
     }
 
     private mutating func report(_ record: ImportRecord, _ status: String, _ reason: String?, _ advice: String) {
-        file?.add(record.place, status, reason ?? "", advice, record.values)
-        guard isJSON, record.verdict.isRow else { return }
+        file?.add(record.location, status, reason ?? "", advice, record.values)
+        guard isJSON, record.disposition.isRow else { return }
         let id = record.values.text(.requestID)
-        let place = record.place
+        let location = record.location
         let row = Row(
-            line: place.line, sheet: place.sheet, requestID: id.isEmpty ? nil : id, status: status, problem: reason)
+            line: location.line, sheet: location.sheet, requestID: id.isEmpty ? nil : id, status: status,
+            problem: reason)
         Output.standard.line(JSON.encode(row))
     }
 
@@ -69,18 +72,18 @@ struct CommentResults {
     func show(to output: Output, isSent: Bool) {
         if isJSON {
             var summary = [
-                "rows": rows, "left_out": omissions.rows, "other_lines": omissions.lines,
-                "other_sheets": omissions.sheets.count,
+                "rows": rows, "left_out": skippedContent.leftOutRows, "other_lines": skippedContent.otherLines,
+                "other_sheets": skippedContent.sheets.count,
             ]
             for outcome in Outcome.allCases {
                 summary[outcome == .problem ? "problems" : outcome.rawValue] = self[outcome]
             }
             return output.line(JSON.encode(["summary": summary]))
         }
-        omissions.showLists(to: output)
+        skippedContent.showLists(to: output)
         let good = isSent ? "kept: \(NumberFormat.count(self[.kept]))" : "to send: \(NumberFormat.count(self[.valid]))"
         output.line("Comments \(good), refused: \(NumberFormat.count(failed)).")
         if self[.replaced] > 0 { output.line("· \(NumberFormat.count(self[.replaced])) replaced by later comments") }
-        for sentence in omissions.sentences { output.line("· " + sentence) }
+        for sentence in skippedContent.summaryLines { output.line("· " + sentence) }
     }
 }

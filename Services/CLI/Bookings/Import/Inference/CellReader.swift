@@ -27,10 +27,10 @@ struct CellReader {
         -> FieldValue?
     {
         let texts = columns.map { row[$0.index] }
-        guard let place = texts.firstIndex(where: \.isSpreadsheetError) ?? texts.firstIndex(where: { !$0.isEmpty })
+        guard let index = texts.firstIndex(where: \.isSpreadsheetError) ?? texts.firstIndex(where: { !$0.isEmpty })
         else { return nil }
-        let column = columns[place]
-        let first = texts[place]
+        let column = columns[index]
+        let first = texts[index]
         let text = layout.isReport ? first.withoutGuard : first
         if text.isSpreadsheetError { return .text(text) }
         if field.isContact, row.formats[column.index]?.isStruck == true, rules.options.struck != .keep { return .other }
@@ -86,7 +86,7 @@ struct CellReader {
         var scale = layout.scale(of: column)
         if let format = row.formats[column.index] {
             if format.isMerged { return refuse("is merged with the cell above: give each row its own amount") }
-            if ColumnUnit(format.unit).isPercent, !text.saysNo {
+            if ColumnUnit(format.unit).isPercent, !text.isNoOrZero {
                 return refuse("is a percentage: it must be an amount in \(currency.name)")
             }
             if let problem = ColumnUnit.problem(ofFormat: format.unit) { return refuse(problem) }
@@ -129,17 +129,17 @@ struct CellReader {
 
     /// Converts a rating to five stars, if the user has named its scale.
     private func rating(_ text: String, _ problems: inout [String]) -> FieldValue {
-        let best = rules.bestRating ?? 5
+        let maxRating = rules.maxRating ?? 5
         // `4/5`
         let parts = text.split(separator: "/").map { String($0).cleaned.count(of: .age) }
-        guard parts.count == 1 || parts.count == 2 && parts[1] == Double(best), let number = parts[0] else {
+        guard parts.count == 1 || parts.count == 2 && parts[1] == Double(maxRating), let number = parts[0] else {
             return .text(text)
         }
-        guard best != 5 else { return Int(exactly: number).map(FieldValue.number) ?? .text(text) }
-        if !(0...Double(best)).contains(number) {
-            problems.append("rating is \(text), but the highest rating is \(best)")
+        guard maxRating != 5 else { return Int(exactly: number).map(FieldValue.number) ?? .text(text) }
+        if !(0...Double(maxRating)).contains(number) {
+            problems.append("rating is \(text), but the highest rating is \(maxRating)")
         }
-        return .number(max(1, Int((number * 5 / Double(best)).rounded(.up))))
+        return .number(max(1, Int((number * 5 / Double(maxRating)).rounded(.up))))
     }
 }
 

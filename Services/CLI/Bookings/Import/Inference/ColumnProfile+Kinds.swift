@@ -29,7 +29,7 @@ extension ColumnProfile {
     }
 
     /// Whether some value is neither no nor 0.
-    var saysSomething: Bool { values.contains { !$0.saysNo } }
+    var hasAffirmativeValue: Bool { values.contains { !$0.isNoOrZero } }
 
     /// Whether a column called `Estado` or `State` has regions.
     /// - Parameter isInAddress: whether a column beside it has a part of an address.
@@ -86,7 +86,7 @@ extension String {
     }
 
     /// Whether it says no, none or 0.
-    var saysNo: Bool {
+    var isNoOrZero: Bool {
         flag == false || ["ninguno", "ninguna", "none", "noaplica"].contains(folded)
             || contains("0") && allSatisfy { "0., %".contains($0) || $0.isCurrencySymbol }
     }

@@ -16,7 +16,7 @@ enum ColumnRole: Hashable, Sendable {
     case ignored
 
     /// The roles that `--columns` names besides the fields.
-    static let deciding: [ColumnRole] = [.status, .cancelled, .quantity, .currency]
+    static let filters: [ColumnRole] = [.status, .cancelled, .quantity, .currency]
 
     var field: ImportField? { if case .field(let field, _) = self { field } else { nil } }
     var rank: Int { if case .field(_, let rank) = self { rank } else { 0 } }

@@ -13,7 +13,7 @@ struct ColumnUnit: Sendable, Equatable {
     var zone: String?
     var order: ImportDate.Order?
     /// The best rating, as in `(1-10)`.
-    var best: Int?
+    var maxRating: Int?
 
     private static let scales: [String: AmountScale] = [
         "miles": .thousands, "mil": .thousands, "thousands": .thousands, "000": .thousands, "000s": .thousands,
@@ -47,7 +47,7 @@ struct ColumnUnit: Sendable, Equatable {
         }
         let pattern = words.filter { ["dd", "mm", "aaaa", "yyyy"].contains($0) }.prefix(2)
         order = pattern == ["dd", "mm"] ? .dmy : pattern == ["mm", "dd"] ? .mdy : nil
-        best = words.compactMap { Int($0) }.max()
+        maxRating = words.compactMap { Int($0) }.max()
     }
 
     /// What a title says about amounts. A number in a title is no scale.

@@ -7,7 +7,7 @@ extension Heading {
         if let rank = nameRank { return .field(.passengerName, rank: rank) }
         let person: Set<Term> = [.passenger, .customer]
         let amount: Set<Term> = [.total, .sale]
-        let readings: [(role: ColumnRole, core: Set<Term>, besides: Set<Term>)] = [
+        let patterns: [(role: ColumnRole, core: Set<Term>, besides: Set<Term>)] = [
             (.field(.passengerAge), [.birth], person.union([.date])),
             (.field(.passengerAge, rank: 1), [.age], person),
             (.field(.destination), [.destination], [.address, .name, .flight]),
@@ -22,12 +22,12 @@ extension Heading {
             (.field(.tax), [.tax], amount),
             (.field(.petTax), [.tax], has(.pet) ? [.pet, .total] : []),
             (.field(.text), [.text], person),
-            (.field(.rating), [.rating], unit.best == nil ? person : person.union([.first])),
+            (.field(.rating), [.rating], unit.maxRating == nil ? person : person.union([.first])),
             (.status, [.status, .state], [.sale, .payment, .many, .passenger, .request]),
             (.quantity, [.quantity, .many], [.number, .size, .total, .sale]),
             (.currency, [.currency], [.number, .sale, .payment]),
         ]
-        return readings.first { isAbout($0.core, besides: $0.besides) }?.role
+        return patterns.first { isAbout($0.core, besides: $0.besides) }?.role
     }
 
     /// The rank of the part of a name that it stands for.
@@ -45,12 +45,12 @@ extension Heading {
     }
 
     /// The role of a heading that the releases have known. It goes before others, so that files keep their ids.
-    var settledRole: ColumnRole? {
-        remarks.isDisjoint(with: [.other, .companion]) ? Self.settled[start] : nil
+    var exactRole: ColumnRole? {
+        remarks.isDisjoint(with: [.other, .companion]) ? Self.exactRoles[start] : nil
     }
 
     /// Folded: `Con mascota` is `conmascota`. This list is closed; new words belong into ``Term``.
-    private static let settledHeadings: [(field: ImportField, rank: Int, names: String)] = [
+    private static let exactHeadings: [(field: ImportField, rank: Int, names: String)] = [
         (.passengerName, 0, "passenger fullname nombrecompleto pasajero nombrepasajero"),
         (.passengerName, 0, "nombredelpasajero nombreyapellido nombreyapellidos nombresyapellidos apellidosynombres"),
         (.passengerName, 1, "name nombre nombres firstname givenname primernombre"),
@@ -79,10 +79,10 @@ extension Heading {
         (.petTax, 0, "impuestomascota impuestodemascota impuestodelamascota"),
     ]
 
-    private static let settled: [String: ColumnRole] = {
+    private static let exactRoles: [String: ColumnRole] = {
         var roles: [String: ColumnRole] = [:]
         for field in ImportField.allCases where !field.isContact { roles[field.name.folded] = .field(field) }
-        for (field, rank, names) in settledHeadings {
+        for (field, rank, names) in exactHeadings {
             for name in names.split(separator: " ") { roles[String(name)] = .field(field, rank: rank) }
         }
         return roles

@@ -9,7 +9,7 @@ struct Heading: Sendable {
     let remarks: Set<Term>
     let unit: ColumnUnit
     /// Whether it is about somebody or something else than the passenger, in its words or its brackets.
-    var isOthers: Bool { !terms.union(remarks).isDisjoint(with: [.other, .buyer]) }
+    var isAboutOthers: Bool { !terms.union(remarks).isDisjoint(with: [.other, .buyer]) }
     /// Whether it has an unknown word in the plural.
     let hasPlural: Bool
     /// The text before the first bracket, folded.
@@ -41,7 +41,7 @@ struct Heading: Sendable {
     }
 
     /// Whether it has one of these terms.
-    func has(_ some: Term...) -> Bool { some.contains(where: terms.contains) }
+    func has(_ candidates: Term...) -> Bool { candidates.contains(where: terms.contains) }
 
     /// Whether it has one of the `core` terms, and otherwise only those of `besides`.
     func isAbout(_ core: Set<Term>, besides: Set<Term> = []) -> Bool {

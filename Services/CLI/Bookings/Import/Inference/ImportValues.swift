@@ -21,13 +21,13 @@ struct ImportValues: Sendable, Equatable {
     var flightForAge: String? {
         guard case .text(let age) = self[.passengerAge], age.utf8.count > 4 else { return nil }
         let flight = text(.flightID).cleaned
-        return flight.isEmpty || flight.isNothing ? nil : flight
+        return flight.isEmpty || flight.isPlaceholder ? nil : flight
     }
 }
 
 extension String {
     /// Whether it is a placeholder for a missing value. `Null` is not: it is a surname.
-    var isNothing: Bool {
+    var isPlaceholder: Bool {
         utf8.count <= 4 && ["NULL", "null", "\\N", "N/A", "n/a", "N.A.", "-", "--", "—", "None"].contains(self)
     }
 

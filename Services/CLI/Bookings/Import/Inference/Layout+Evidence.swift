@@ -3,12 +3,12 @@ import CarameloContract
 /// Evidence that a column which is not used may decide about its rows.
 struct Evidence {
     /// The end of a sentence about the column.
-    let why: String
+    let reason: String
     /// What the column may be.
     let roles: [ColumnRole]
 
-    init(_ why: String, _ roles: ColumnRole...) {
-        self.why = why
+    init(_ reason: String, _ roles: ColumnRole...) {
+        self.reason = reason
         self.roles = roles
     }
 }
@@ -19,31 +19,33 @@ extension Layout {
     /// A shared stem counts only where the values could have that effect: `Cancelled` with nothing but `no` has none.
     /// - Parameter flights: values that are known to be flights.
     func evidence(about column: Column, flights: Set<String>) -> Evidence? {
-        guard column.isOpen, column.profile.filled > 0 else { return nil }
+        guard column.isUnassigned, column.profile.filled > 0 else { return nil }
         let all = [
             statusEvidence(column), quantityEvidence(column), nameEvidence(column), fieldEvidence(column),
             valueEvidence(column, flights), spellingEvidence(column),
         ]
-        return all.compactMap(\.self).first { $0.roles.allSatisfy(rules.takes) }
+        return all.compactMap(\.self).first { $0.roles.allSatisfy(rules.supports) }
     }
 
     private func statusEvidence(_ column: Column) -> Evidence? {
         let heading = column.heading
         let values = column.profile.values
-        let why = "may say whether to import a row"
+        let reason = "may say whether to import a row"
         if values.allSatisfy({ StatusWord($0) == .yes && $0.flag == nil }) { return nil }
-        if heading.has(.undone), column.profile.saysSomething { return Evidence(why, .cancelled, .status) }
-        if heading.has(.status, .state), !heading.isOthers { return Evidence(why, .status) }
+        if heading.has(.undone), column.profile.hasAffirmativeValue { return Evidence(reason, .cancelled, .status) }
+        if heading.has(.status, .state), !heading.isAboutOthers { return Evidence(reason, .status) }
         // `Paid: no`, but neither `Payment: Visa` nor `Paid at`.
-        let isDenied = values.contains { $0.flag == false || StatusWord.warns($0) || StatusWord.isAgainst($0) }
+        let isDenied = values.contains {
+            $0.flag == false || StatusWord.hasWarningWord($0) || StatusWord.isExclusion($0)
+        }
         if heading.has(.done, .payment, .sale), isDenied,
             column.profile.mostly({ $0.flag != nil || StatusWord($0) != .unknown })
         {
-            return Evidence(why, .status)
+            return Evidence(reason, .status)
         }
         // `El Retiro` is a town.
         if heading.has(.address, .name, .surname) { return nil }
-        return values.first(where: StatusWord.isAgainst).map { Evidence("has \($0.shown), so it \(why)", .status) }
+        return values.first(where: StatusWord.isExclusion).map { Evidence("has \($0.shown), so it \(reason)", .status) }
     }
 
     private func quantityEvidence(_ column: Column) -> Evidence? {
@@ -52,7 +54,7 @@ extension Layout {
         // `Ticket no.` numbers the rows, and `Children: 1` is a second passenger.
         let isCount =
             heading.has(.quantity, .many) || heading.has(.passenger, .group) && heading.has(.total, .size)
-            || heading.has(.number) && heading.hasPlural && !heading.isOthers
+            || heading.has(.number) && heading.hasPlural && !heading.isAboutOthers
         let isCompany = heading.has(.companion) && !heading.has(.age)
         guard isCount && counts.contains(where: { $0 > 1 }) || isCompany && counts.contains(where: { $0 > 0 })
         else { return nil }
@@ -62,16 +64,16 @@ extension Layout {
     private func nameEvidence(_ column: Column) -> Evidence? {
         let heading = column.heading
         let role = ColumnRole.field(.passengerName)
-        let taken = columns(of: .passengerName)
-        guard column.profile.fits(role), !isContained(column, in: taken), !heading.isOthers else { return nil }
+        let assigned = columns(of: .passengerName)
+        guard column.profile.fits(role), !isContained(column, in: assigned), !heading.isAboutOthers else { return nil }
         let isSurname = heading.has(.surname) || heading.has(.last) && heading.has(.name)
         if isSurname, !heading.has(.customer) { return Evidence("may be a part of the name", role) }
         // With another noun it is the name of something else.
         let parts: Set<Term> = [.first, .second, .last, .full, .and, .name, .surname]
         let isOfPassenger = heading.isAbout([.name, .passenger, .companion, .many], besides: parts)
-        guard isOfPassenger && !(isNamed(.passengerName) && heading.settledRole?.rank ?? 2 < 2) else { return nil }
+        guard isOfPassenger && !(isMapped(.passengerName) && heading.exactRole?.rank ?? 2 < 2) else { return nil }
         // `Pasajero: ADT`
-        if !heading.has(.name), !taken.isEmpty, !column.profile.mostly({ $0.words.count > 1 }) { return nil }
+        if !heading.has(.name), !assigned.isEmpty, !column.profile.mostly({ $0.words.count > 1 }) { return nil }
         return Evidence("may name a passenger", role)
     }
 
@@ -84,9 +86,9 @@ extension Layout {
         if rules.purpose == .history, rules.zone == nil, heading.has(.zone) || heading.start == "timezone" {
             return Evidence("may be the zone of the times, which --time-zone sets")
         }
-        for field in rules.fields where !isNamed(field) && sharesStem(column, with: field) {
-            let why = field == .writtenAt ? "can't be kept: a comment counts on the day on which it is sent" : nil
-            return Evidence(why ?? "may be \(field.name)", .field(field))
+        for field in rules.fields where !isMapped(field) && sharesStem(column, with: field) {
+            let reason = field == .writtenAt ? "can't be kept: a comment counts on the day on which it is sent" : nil
+            return Evidence(reason ?? "may be \(field.name)", .field(field))
         }
         return nil
     }
@@ -96,15 +98,17 @@ extension Layout {
         let heading = column.heading
         let fits = column.profile.fits(.field(field))
         // Somebody else's address or age matters only while the passenger has none.
-        let isOthers = has(field) && (heading.isOthers || heading.has(.customer, .pet))
-        let isAmount = fits && column.profile.saysSomething && !heading.has(.number, .other, .many, .quantity)
+        let isAboutOthers = has(field) && (heading.isAboutOthers || heading.has(.customer, .pet))
+        let isAmount = fits && column.profile.hasAffirmativeValue && !heading.has(.number, .other, .many, .quantity)
         switch field {
-        case .passengerAge: return heading.has(.age, .birth) && fits && !isOthers
-        case .email: return heading.has(.email) && fits && !isOthers && !isContained(column, in: columns(of: .email))
+        case .passengerAge: return heading.has(.age, .birth) && fits && !isAboutOthers
+        case .email:
+            return heading.has(.email) && fits && !isAboutOthers && !isContained(column, in: columns(of: .email))
         case .destination:
-            return heading.has(.destination) && fits && !isOthers && !isContained(column, in: columns(of: field))
-        case .hasPet: return heading.has(.pet) && column.profile.saysSomething && (!has(field) || fits)
-        case .hasPromotion: return heading.has(.promotion) && column.profile.saysSomething && (!has(field) || fits)
+            return heading.has(.destination) && fits && !isAboutOthers && !isContained(column, in: columns(of: field))
+        case .hasPet: return heading.has(.pet) && column.profile.hasAffirmativeValue && (!has(field) || fits)
+        case .hasPromotion:
+            return heading.has(.promotion) && column.profile.hasAffirmativeValue && (!has(field) || fits)
         case .flightID: return heading.has(.flight) && (!has(field) || fits && !heading.has(.time, .date))
         case .requestID: return heading.isAbout([.request], besides: [.number]) && heading.has(.number)
         case .expiresAt: return heading.isAbout([.expiry], besides: [.date, .time, .sale, .request]) && fits
@@ -116,7 +120,7 @@ extension Layout {
         case .text: return heading.has(.text) && fits
         case .rating: return heading.has(.rating) && fits
         case .writtenAt: return heading.isAbout([.date, .time], besides: [.text, .and, .rating]) && fits
-        case .confirmedAt: return heading.settledRole?.field == field || fits && rivalsPlainDate(heading)
+        case .confirmedAt: return heading.exactRole?.field == field || fits && rivalsPlainDate(heading)
         case .passengerName, .petTax, .phone, .language: return false
         }
     }
@@ -137,7 +141,7 @@ extension Layout {
             value.words.count <= 3 && value.words.allSatisfy { ColumnUnit.isUnit($0) || Int($0) != nil }
                 && ColumnUnit.foreignCurrency(in: value) != nil
         }
-        if rules.takes(.currency), let value = values.first(where: isCurrency) {
+        if rules.supports(.currency), let value = values.first(where: isCurrency) {
             return Evidence("has \(value.shown), so it may be the currency", .currency)
         }
         if !has(.flightID), let value = values.first(where: { flights.contains($0) || $0.looksLikeFlight }) {
@@ -158,7 +162,7 @@ extension Layout {
     /// The values of unused columns that the services could know as flights.
     var possibleFlights: Set<String> {
         guard rules.fields.contains(.flightID), !has(.flightID) else { return [] }
-        let values = columns.filter(\.isOpen).flatMap { column in
+        let values = columns.filter(\.isUnassigned).flatMap { column in
             column.profile.values.lazy.filter { value in
                 value.count <= 40 && value.contains(where: \.isNumber) && value.contains(where: \.isLetter)
                     && !value.contains("@") && value.count { $0 == " " } <= 1

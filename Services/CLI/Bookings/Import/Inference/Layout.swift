@@ -6,12 +6,12 @@ struct Layout: Sendable {
         /// Nil if it is not used, and nobody has said so.
         var role: ColumnRole?
         /// Whether `--columns` names it.
-        var isNamed = false
+        var isMapped = false
         /// Whether its meaning is known, and it adds nothing: a surname beside the full name, or a region.
-        var isSpare = false
+        var isRedundant = false
 
         var index: Int { heading.column }
-        var isOpen: Bool { role == nil && !isSpare }
+        var isUnassigned: Bool { role == nil && !isRedundant }
     }
 
     let table: TableProfile
@@ -29,7 +29,7 @@ struct Layout: Sendable {
             Column(heading: Heading(index < names.count ? names[index] : "", at: index), profile: table[index])
         }
         applyOptions()
-        applySettledHeadings()
+        applyExactHeadings()
         applyStatedHeadings()
         applyContactHeadings()
     }
@@ -45,20 +45,20 @@ struct Layout: Sendable {
     var missing: [[ImportField]] { rules.missing(besides: Set(columns.compactMap { $0.role?.field })) }
 
     /// Whether `--columns` names a column of a field. Then no other one is used for it.
-    func isNamed(_ field: ImportField) -> Bool { columns.contains { $0.isNamed && $0.role?.field == field } }
+    func isMapped(_ field: ImportField) -> Bool { columns.contains { $0.isMapped && $0.role?.field == field } }
 
     private mutating func applyOptions() {
         for (index, column) in columns.enumerated() {
             let isOfReport = isReport && ImportReportFile.columns.contains(column.heading.text)
-            columns[index].role = rules.namedRole(of: column.heading) ?? (isOfReport ? .ignored : nil)
-            columns[index].isNamed = columns[index].role != nil
+            columns[index].role = rules.mappedRole(of: column.heading) ?? (isOfReport ? .ignored : nil)
+            columns[index].isMapped = columns[index].role != nil
         }
     }
 
-    private mutating func applySettledHeadings() {
+    private mutating func applyExactHeadings() {
         var found: [(index: Int, role: ColumnRole)] = []
-        for column in columns where column.isOpen {
-            guard let role = column.heading.settledRole, let field = role.field, rules.takes(role), !isNamed(field)
+        for column in columns where column.isUnassigned {
+            guard let role = column.heading.exactRole, let field = role.field, rules.supports(role), !isMapped(field)
             else { continue }
             found.append((column.index, role))
         }
@@ -69,7 +69,7 @@ struct Layout: Sendable {
         guard let full = columns(of: .passengerName).first, full.role?.rank == 0 else { return }
         for part in columns(of: .passengerName) where part.role?.rank != 0 {
             columns[part.index].role = nil
-            columns[part.index].isSpare = isContained(part, in: [full])
+            columns[part.index].isRedundant = isContained(part, in: [full])
         }
     }
 
@@ -84,9 +84,9 @@ struct Layout: Sendable {
     /// Uses a column whose words leave one reading, if its values fit and no other column has that role.
     private mutating func applyStatedHeadings() {
         var found: [(column: Column, role: ColumnRole)] = []
-        for column in columns where column.isOpen && column.heading.settledRole.map(rules.takes) != true {
-            if isRegion(column) { columns[column.index].isSpare = true }
-            guard columns[column.index].isOpen, let role = statedRole(of: column) else { continue }
+        for column in columns where column.isUnassigned && column.heading.exactRole.map(rules.supports) != true {
+            if isRegion(column) { columns[column.index].isRedundant = true }
+            guard columns[column.index].isUnassigned, let role = statedRole(of: column) else { continue }
             found.append((column, role))
         }
         // The passenger's column goes before the customer's.
@@ -97,10 +97,10 @@ struct Layout: Sendable {
                 columns[column.index].role = role
                 continue
             }
-            let taken = columns(of: field)
-            if field == .passengerName, isContained(column, in: taken) {
-                columns[column.index].isSpare = true
-            } else if found.count(where: { $0.role == role }) == 1, !isNamed(field), adds(column, role, to: taken) {
+            let assigned = columns(of: field)
+            if field == .passengerName, isContained(column, in: assigned) {
+                columns[column.index].isRedundant = true
+            } else if found.count(where: { $0.role == role }) == 1, !isMapped(field), adds(column, role, to: assigned) {
                 columns[column.index].role = role
             }
         }
@@ -108,7 +108,7 @@ struct Layout: Sendable {
 
     /// Uses the first column with values for each contact field, unless the column may decide about its rows.
     private mutating func applyContactHeadings() {
-        for column in columns where column.isOpen && column.profile.filled > 0 {
+        for column in columns where column.isUnassigned && column.profile.filled > 0 {
             guard let field = column.heading.contactField, rules.fields.contains(field), !has(field),
                 evidence(about: column, flights: []) == nil
             else { continue }
@@ -118,7 +118,7 @@ struct Layout: Sendable {
 
     private func statedRole(of column: Column) -> ColumnRole? {
         let profile = column.profile
-        guard var role = column.heading.statedRole, rules.takes(role) else { return nil }
+        guard var role = column.heading.statedRole, rules.supports(role) else { return nil }
         // `Pasajeros` heads a count, or the names.
         if role == .quantity, !profile.fits(role), column.heading.terms == [.many], !has(.passengerName),
             profile.mostly({ $0.words.count > 1 })
@@ -129,11 +129,11 @@ struct Layout: Sendable {
     }
 
     /// Whether a column adds to those that its field has: it is the first, or another part of the name.
-    private func adds(_ column: Column, _ role: ColumnRole, to taken: [Column]) -> Bool {
-        if taken.isEmpty { return true }
-        let isCustomers = column.heading.has(.customer) && !taken.contains { $0.heading.has(.customer) }
+    private func adds(_ column: Column, _ role: ColumnRole, to assigned: [Column]) -> Bool {
+        if assigned.isEmpty { return true }
+        let isCustomers = column.heading.has(.customer) && !assigned.contains { $0.heading.has(.customer) }
         return role.field == .passengerName && role.rank > 0 && !isCustomers
-            && !taken.contains { [0, role.rank].contains($0.role?.rank) }
+            && !assigned.contains { [0, role.rank].contains($0.role?.rank) }
     }
 
     /// Whether the words of a column stand in other columns too, in most of the first rows.
@@ -149,6 +149,6 @@ struct Layout: Sendable {
         guard column.heading.has(.state), !column.heading.has(.sale, .payment, .many, .request) else { return false }
         let near = columns[max(0, column.index - 1)...min(columns.count - 1, column.index + 1)]
         let isInAddress = near.contains { $0.heading.has(.address) && !$0.heading.has(.email, .destination) }
-        return column.profile.hasRegions(isInAddress: isInAddress || column.heading.isOthers)
+        return column.profile.hasRegions(isInAddress: isInAddress || column.heading.isAboutOthers)
     }
 }

@@ -2,7 +2,7 @@ import ArgumentParser
 
 /// The options of every command that reads a list: `import`, also with `--history`, and `comment --file`.
 struct ListOptions: ParsableArguments {
-    enum Struck: String, ExpressibleByArgument, CaseIterable { case skip, keep }
+    enum StrikethroughPolicy: String, ExpressibleByArgument, CaseIterable { case skip, keep }
 
     @Option(help: "csv, jsonl (any JSON) or xlsx; by default it is detected.")
     var format: FileFormat?
@@ -35,7 +35,7 @@ struct ListOptions: ParsableArguments {
         help: ArgumentHelp("A workbook's sheet; repeat it for several. By default the first.", valueName: "name"))
     var sheets: [String] = []
     @Option(help: "How to treat struck-through rows; by default they are reported as problems.")
-    var struck: Struck?
+    var struck: StrikethroughPolicy?
     @Flag(help: "Stop for every column, caption and sheet that is neither known nor named in an option.")
     var strict = false
     @Flag(help: "Run non-interactively, without a preview or questions.")

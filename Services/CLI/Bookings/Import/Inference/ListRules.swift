@@ -10,7 +10,7 @@ struct ListRules: Sendable {
     /// `--amounts`, of `--history`.
     var scale: AmountScale?
     /// `--out-of`, of comments.
-    var bestRating: Int?
+    var maxRating: Int?
     /// Whether to take rows that an earlier report marks as duplicates.
     var allowsDuplicates = false
     /// For rows without a value.
@@ -20,8 +20,8 @@ struct ListRules: Sendable {
     /// The roles of `--columns`, by ``Heading/key(_:)`` or by `#` and the column's number.
     private var roles: [String: ColumnRole] = [:]
     /// Whether a row counts, by the key of its status.
-    private var verdicts: [String: Bool] = [:]
-    private var namedCount = 0
+    private var statusOverrides: [String: Bool] = [:]
+    private var mappingCount = 0
 
     init(_ purpose: Purpose, _ options: ListOptions) throws(ValidationError) {
         self.purpose = purpose
@@ -60,63 +60,65 @@ struct ListRules: Sendable {
     }
 
     /// Whether a role has any effect in this list. A currency has none without amounts.
-    func takes(_ role: ColumnRole) -> Bool {
+    func supports(_ role: ColumnRole) -> Bool {
         role.field.map(fields.contains) ?? (role != .currency || purpose == .history)
     }
 
     /// The role that `--columns` gives a column.
-    func namedRole(of heading: Heading) -> ColumnRole? {
+    func mappedRole(of heading: Heading) -> ColumnRole? {
         roles["#\(heading.column + 1)"] ?? (heading.text.isEmpty ? nil : roles[Heading.key(heading.text)])
     }
 
     /// The role that a heading has, as far as can be told without its values.
     func likelyRole(of heading: Heading) -> ColumnRole? {
-        namedRole(of: heading) ?? [heading.settledRole, heading.statedRole].compactMap(\.self).first(where: takes)
+        mappedRole(of: heading) ?? [heading.exactRole, heading.statedRole].compactMap(\.self).first(where: supports)
     }
 
     /// Whether `--status` says that rows with this word count; nil if it does not name it.
-    func verdict(on word: String) -> Bool? { verdicts.isEmpty ? nil : verdicts[Self.key(word)] }
+    func importsRows(withStatus word: String) -> Bool? {
+        statusOverrides.isEmpty ? nil : statusOverrides[Self.key(word)]
+    }
 
     /// Adds an option, as from an answer.
     mutating func apply(_ setting: Setting) throws(ValidationError) {
         let value = setting.value
         switch setting.option {
-        case .columns: for pair in value.split(separator: ",") { try name(String(pair)) }
+        case .columns: for pair in value.split(separator: ",") { try addColumnMapping(String(pair)) }
         case .set:
             let (name, text) = try Self.parts(value, "--set", "email=grupos@example.com")
             defaults[try field(name)] = .text(text)
-        case .status: for pair in value.split(separator: ",") { try judge(String(pair)) }
+        case .status: for pair in value.split(separator: ",") { try addStatusOverride(String(pair)) }
         case .timeZone:
             zone = LocalClock(typed: value)
             if zone == nil { throw ValidationError("--time-zone must be \(LocalClock.examples), not \(value.shown).") }
         case .dates: options.dates = ImportDate.Order(rawValue: value)
         case .encoding: options.encoding = value
         case .sheet: options.sheets.append(value)
-        case .struck: options.struck = ListOptions.Struck(rawValue: value)
+        case .struck: options.struck = ListOptions.StrikethroughPolicy(rawValue: value)
         case .amounts: scale = AmountScale(rawValue: value)
         case .outOf:
-            bestRating = Int(value).flatMap { (2...100).contains($0) ? $0 : nil }
-            if bestRating == nil { throw ValidationError("--out-of must be from 2 to 100.") }
+            maxRating = Int(value).flatMap { (2...100).contains($0) ? $0 : nil }
+            if maxRating == nil { throw ValidationError("--out-of must be from 2 to 100.") }
         }
     }
 
-    private mutating func name(_ pair: String) throws(ValidationError) {
+    private mutating func addColumnMapping(_ pair: String) throws(ValidationError) {
         let (heading, name) = try Self.parts(pair, "--columns", "'Nombres=passenger_name,Correo=email'")
         let isNumber = heading.first == "#" && Int(heading.dropFirst()) != nil
         // The parts of a name are joined in the order of the options. Rank 0 is for whole names.
-        namedCount += 1
-        var role = (ColumnRole.deciding + [.ignored]).first { $0.name == name }
-        if role == nil { role = .field(try field(name, or: ColumnRole.deciding), rank: namedCount) }
+        mappingCount += 1
+        var role = (ColumnRole.filters + [.ignored]).first { $0.name == name }
+        if role == nil { role = .field(try field(name, or: ColumnRole.filters), rank: mappingCount) }
         roles[isNumber ? heading : Heading.key(heading)] = role
     }
 
-    private mutating func judge(_ pair: String) throws(ValidationError) {
+    private mutating func addStatusOverride(_ pair: String) throws(ValidationError) {
         let example = "'En espera=no,Abonado=yes'"
         let (word, answer) = try Self.parts(pair, "--status", example)
-        guard let counts = answer.flag else {
+        guard let isImported = answer.flag else {
             throw ValidationError("--status must be like \(example), not \(pair.shown).")
         }
-        verdicts[Self.key(word)] = counts
+        statusOverrides[Self.key(word)] = isImported
     }
 
     /// Symbols such as `✔` have no folded form.

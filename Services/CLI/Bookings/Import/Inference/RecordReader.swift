@@ -3,7 +3,7 @@ import CarameloLanguages
 import CarameloWorkbook
 
 /// Where a row stands in its file.
-struct RowPlace: Sendable, Equatable {
+struct RowLocation: Sendable, Equatable {
     /// The number of its first line, from 1 on.
     let line: Int
     /// Its sheet, where several are read.
@@ -17,8 +17,8 @@ struct RowPlace: Sendable, Equatable {
 
 /// One row of a file, as values of fields.
 struct ImportRecord: Sendable, Equatable {
-    enum Verdict: Sendable, Equatable {
-        case taken
+    enum Disposition: Sendable, Equatable {
+        case accepted
         /// Its cells can't be told apart.
         case unreadable(String)
         /// A column that is no field, or a cell's format, speaks against it. The values don't show that.
@@ -26,11 +26,11 @@ struct ImportRecord: Sendable, Equatable {
         /// It is no booking, or no longer one.
         case leftOut(String)
         /// It is no row of the list, but totals, a caption or a note.
-        case aside(String)
+        case notARow(String)
     }
 
-    var place: RowPlace
-    var verdict = Verdict.taken
+    var location: RowLocation
+    var disposition = Disposition.accepted
     var values = ImportValues()
 }
 
@@ -40,7 +40,7 @@ struct RecordReader {
     private let cells: CellReader
     /// The columns of each field that has some, by rank.
     private let fields: [(field: ImportField, columns: [Layout.Column])]
-    private let deciding: [Layout.Column]
+    private let filterColumns: [Layout.Column]
     /// The caption above the rows, if `--status` leaves them out.
     var caption: String?
     /// What each status has said, since there are few.
@@ -53,13 +53,13 @@ struct RecordReader {
         self.layout = layout
         cells = CellReader(layout)
         fields = layout.rules.fields.filter(layout.has).map { ($0, layout.columns(of: $0)) }
-        deciding = layout.columns.filter { $0.role.map(ColumnRole.deciding.contains) == true }
+        filterColumns = layout.columns.filter { $0.role.map(ColumnRole.filters.contains) == true }
     }
 
-    mutating func record(_ row: TableRow, at place: RowPlace) -> ImportRecord {
-        if let problem = row.problem { return ImportRecord(place: place, verdict: .unreadable(problem)) }
-        if let why = aside(row) { return ImportRecord(place: place, verdict: .aside(why)) }
-        var record = ImportRecord(place: place, values: rules.defaults)
+    mutating func record(_ row: TableRow, at location: RowLocation) -> ImportRecord {
+        if let problem = row.problem { return ImportRecord(location: location, disposition: .unreadable(problem)) }
+        if let reason = reasonToSkip(row) { return ImportRecord(location: location, disposition: .notARow(reason)) }
+        var record = ImportRecord(location: location, values: rules.defaults)
         var problems: [String] = []
         for (field, columns) in fields {
             if let value = cells.value(of: field, in: row, columns, problems: &problems) {
@@ -68,17 +68,18 @@ struct RecordReader {
         }
         if header.isShifted(row) {
             let counts = "\(row.cells.count) values for \(header.names.count) columns"
-            record.verdict = .unreadable("the row has \(counts): put values that contain the separator in quotes")
+            record.disposition = .unreadable("the row has \(counts): put values that contain the separator in quotes")
             return record
         }
-        let verdicts = decide(row) + problems.map(ImportRecord.Verdict.problem)
+        let dispositions = objections(to: row) + problems.map(ImportRecord.Disposition.problem)
         // A row that is left out needs no correction.
-        record.verdict = verdicts.first { if case .leftOut = $0 { true } else { false } } ?? verdicts.first ?? .taken
+        record.disposition =
+            dispositions.first { if case .leftOut = $0 { true } else { false } } ?? dispositions.first ?? .accepted
         return record
     }
 
     /// Why a line is no row of the list.
-    private mutating func aside(_ row: TableRow) -> String? {
+    private mutating func reasonToSkip(_ row: TableRow) -> String? {
         if header.isJSON { return nil }
         if header.isRepeated(by: row) { return "the line repeats the header" }
         let isFilled = { (columns: [Layout.Column]) in columns.contains { !row[$0.index].isEmpty } }
@@ -87,31 +88,31 @@ struct RecordReader {
             if !rules.missing(besides: filled).isEmpty { return "the line has totals" }
         }
         if let column = header.captionColumn(of: row), layout.isCaption(row[column], in: column) {
-            caption = rules.verdict(on: row[column]) == false ? row[column] : nil
+            caption = rules.importsRows(withStatus: row[column]) == false ? row[column] : nil
             return "the line has only \(row[column].shown)"
         }
         if fields.contains(where: { !$0.field.isContact && isFilled($0.columns) }) { return nil }
         // A report stands for an unreadable row by its line alone.
-        if layout.isReport, case .problem = reportVerdict(row) { return nil }
+        if layout.isReport, case .problem = dispositionFromReport(row) { return nil }
         return "the line has only \(row.text.shown)"
     }
 
     /// All that speaks against a row besides its values.
-    private mutating func decide(_ row: TableRow) -> [ImportRecord.Verdict] {
-        var verdicts = deciding.compactMap { verdict(of: $0, row[$0.index]) }
-        if let caption { verdicts.append(.leftOut("the row is below \(caption.shown)")) }
-        if layout.isReport, let verdict = reportVerdict(row) { verdicts.append(verdict) }
-        guard !row.formats.isEmpty, rules.options.struck != .keep else { return verdicts }
+    private mutating func objections(to row: TableRow) -> [ImportRecord.Disposition] {
+        var dispositions = filterColumns.compactMap { disposition(of: $0, row[$0.index]) }
+        if let caption { dispositions.append(.leftOut("the row is below \(caption.shown)")) }
+        if layout.isReport, let disposition = dispositionFromReport(row) { dispositions.append(disposition) }
+        guard !row.formats.isEmpty, rules.options.struck != .keep else { return dispositions }
         let used = layout.columns.filter { $0.role != nil && $0.role != .ignored && $0.role?.field?.isContact != true }
         if let column = used.first(where: { row.formats[$0.index]?.isStruck == true }) {
-            let why = "\(column.heading.shown) is struck through"
+            let reason = "\(column.heading.shown) is struck through"
             let advice = "--struck skip leaves such rows out, --struck keep imports them"
-            verdicts.append(rules.options.struck == .skip ? .leftOut(why) : .problem("\(why): \(advice)"))
+            dispositions.append(rules.options.struck == .skip ? .leftOut(reason) : .problem("\(reason): \(advice)"))
         }
-        return verdicts
+        return dispositions
     }
 
-    private mutating func verdict(of column: Layout.Column, _ value: String) -> ImportRecord.Verdict? {
+    private mutating func disposition(of column: Layout.Column, _ value: String) -> ImportRecord.Disposition? {
         if value.isEmpty { return nil }
         var fact: String { "\(column.heading.shown) is \(value.shown)" }
         switch column.role {
@@ -120,12 +121,13 @@ struct RecordReader {
             if statuses.count < 1_000 { statuses[value] = word }
             if word == .yes { return nil }
             if word == .no { return .leftOut(fact) }
-            let options = [true, false].map { Setting(status: value, counts: $0).typed }
+            let options = [true, false].map { Setting(status: value, isImported: $0).shellArguments }
             return .problem("\(fact): \(options[0]) imports such rows, \(options[1]) leaves them out")
-        case .cancelled: return value.saysNo ? nil : .leftOut(fact)
+        case .cancelled: return value.isNoOrZero ? nil : .leftOut(fact)
         case .quantity:
             if value == "1" || value.count(of: .passengers) == (column.heading.has(.companion) ? 0 : 1) { return nil }
-            let whole = "\(layout.setting(column, .ignored).typed) counts such a sale once, with its whole amount"
+            let whole =
+                "\(layout.setting(column, .ignored).shellArguments) counts such a sale once, with its whole amount"
             let advice = rules.purpose == .history ? whole : "give each passenger a row"
             return .problem("\(fact), but a row is one passenger: \(advice)")
         case .currency:
@@ -136,20 +138,20 @@ struct RecordReader {
     }
 
     /// What an earlier import has decided about a row of its report, and nobody has changed since.
-    private func reportVerdict(_ row: TableRow) -> ImportRecord.Verdict? {
+    private func dispositionFromReport(_ row: TableRow) -> ImportRecord.Disposition? {
         func cell(_ name: String) -> String { header.names.firstIndex(of: name).map { row[$0] } ?? "" }
         if cell("what_to_do") == ImportAdvice.decide { return .problem(cell("reason")) }
         let outcome = cell("outcome")
-        let isOut =
+        let isLeftOut =
             outcome == ImportReportFile.leftOut || outcome == ImportReportFile.duplicate && !rules.allowsDuplicates
-        return isOut ? .leftOut("'outcome' is \(outcome.shown)") : nil
+        return isLeftOut ? .leftOut("'outcome' is \(outcome.shown)") : nil
     }
 }
 
 extension Layout {
     /// What a value of a status column says. `--status` goes first.
     func status(_ value: String, in column: Column) -> StatusWord {
-        if let counts = rules.verdict(on: value) { return counts ? .yes : .no }
+        if let isImported = rules.importsRows(withStatus: value) { return isImported ? .yes : .no }
         // `Paid: no`. Below `Status`, a 0 or a 1 may be any code.
         if column.heading.has(.done, .payment), !column.heading.has(.undone), let flag = value.flag {
             return flag ? .yes : .no
@@ -162,6 +164,6 @@ extension Layout {
         guard text.contains(where: \.isLetter) else { return false }
         guard column < columns.count, columns[column].role?.field?.isContact == false else { return true }
         if columns[column].role?.field == .text { return false }
-        return rules.verdict(on: text) != nil || StatusWord.warns(text) || StatusWord(text) == .yes
+        return rules.importsRows(withStatus: text) != nil || StatusWord.hasWarningWord(text) || StatusWord(text) == .yes
     }
 }

@@ -5,7 +5,7 @@ enum StatusWord: Equatable {
     /// The row is not a booking, or no longer one.
     case no
     /// It is a status, but only the user knows whether such a row counts: `pending`, `partially refunded`.
-    case open
+    case ambiguous
     /// It has no word of a status.
     case unknown
 
@@ -20,7 +20,7 @@ enum StatusWord: Equatable {
         cancel cancell refund reembols devuelt anul void reject rechaz fail fall declin delet elimin expir venc caduc \
         withdrawn retir desisti revok chargeback
         """)
-    private static let openStems = stems(
+    private static let ambiguousStems = stems(
         """
         pend pendient wait waitlist esper standby suplent hold process proces unpaid unconfirm inactiv partial \
         partially parcial draft borrador baj noshow tentativ provisional cotiz abandon cancelacion cancellation
@@ -32,24 +32,24 @@ enum StatusWord: Equatable {
     init(_ value: String) {
         let stems = Set(value.words.map(Self.stem)).subtracting(Self.neutral)
         if stems.isDisjoint(with: Self.yesStems), stems.isDisjoint(with: Self.noStems),
-            stems.isDisjoint(with: Self.openStems)
+            stems.isDisjoint(with: Self.ambiguousStems)
         {
             self = .unknown
         } else if stems.isSubset(of: Self.yesStems) {
             // `Por pago` is still to be paid.
-            self = value.words.first == "por" ? .open : .yes
+            self = value.words.first == "por" ? .ambiguous : .yes
         } else {
-            self = stems.isSubset(of: Self.yesStems.union(Self.noStems)) ? .no : .open
+            self = stems.isSubset(of: Self.yesStems.union(Self.noStems)) ? .no : .ambiguous
         }
     }
 
     /// Whether a text has a word that speaks against its rows.
-    static func warns(_ text: String) -> Bool {
-        text.words.map(stem).contains { noStems.contains($0) || openStems.contains($0) }
+    static func hasWarningWord(_ text: String) -> Bool {
+        text.words.map(stem).contains { noStems.contains($0) || ambiguousStems.contains($0) }
     }
 
     /// Whether a value is nothing but a status that speaks against its row, unlike a note that mentions one.
-    static func isAgainst(_ value: String) -> Bool {
+    static func isExclusion(_ value: String) -> Bool {
         let words = value.words
         let rest = words.filter { !["no", "not", "sin", "on", "en", "de", "list", "lista"].contains($0) }
         let stems = Set(rest.map(stem)).subtracting(neutral)
@@ -62,7 +62,7 @@ enum StatusWord: Equatable {
     private static let waiting = stems("wait waitlist esper standby noshow unpaid cancelacion cancellation")
 
     /// A cheap test of the first letters, for columns of many different values.
-    static func mayBeAgainst(_ value: String) -> Bool { beginnings.contains(value.utf8.prefix(3).map { $0 | 0x20 }) }
+    static func mayBeExclusion(_ value: String) -> Bool { beginnings.contains(value.utf8.prefix(3).map { $0 | 0x20 }) }
 
     private static let beginnings = Set(
         noStems.union(waiting).union(["lista", "no "]).map { Array($0.utf8.prefix(3)) })

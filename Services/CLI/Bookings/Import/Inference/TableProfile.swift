@@ -10,7 +10,7 @@ struct ColumnProfile: Sendable {
     private(set) var counts: [String: Int] = [:]
     /// How many cells are filled.
     private(set) var filled = 0
-    private(set) var struck = 0
+    private(set) var strikethroughCount = 0
     /// Cells that a spreadsheet has as dates, and those of them whose day may be a month.
     private(set) var dates = 0
     private(set) var swappableDates = 0
@@ -25,32 +25,32 @@ struct ColumnProfile: Sendable {
     mutating func add(_ row: TableRow, _ column: Int) {
         // Names and addresses differ in each row. Cleaning and counting them would double the time of an import.
         let raw = row.cells[column]
-        let isDull = values.count >= Self.limit && raw.utf8.first != 0x20 && !Self.mayDecide(raw)
-        let value = isDull ? raw : row[column]
+        let skipsCounting = values.count >= Self.limit && raw.utf8.first != 0x20 && !Self.mayAffectImport(raw)
+        let value = skipsCounting ? raw : row[column]
         if value.isEmpty { return }
         filled += 1
         if let format = row.formats[column] {
-            if format.isStruck { struck += 1 }
+            if format.isStruck { strikethroughCount += 1 }
             if format.isDate { dates += 1 }
             if format.isDate, Int(value.dropFirst(8).prefix(2)) ?? 0 <= 12 { swappableDates += 1 }
         }
         if swappableDates > 0, !hasLaterTextDate { hasLaterTextDate = Self.isTextDate(value) }
         if row.literals[column] != nil { hasJSONNumbers = true }
         if !hasIntegerTexts { hasIntegerTexts = row.hasIntegerText(at: column) }
-        if isDull { return }
+        if skipsCounting { return }
         if let count = counts[value] {
             counts[value] = count + 1
-        } else if values.count < Self.limit || values.count < 2 * Self.limit && Self.mayDecide(value) {
+        } else if values.count < Self.limit || values.count < 2 * Self.limit && Self.mayAffectImport(value) {
             values.append(value)
             counts[value] = 1
             if repaired == nil, row.cells[column].repaired != row.cells[column] { repaired = value }
         }
     }
 
-    private static func mayDecide(_ value: String) -> Bool {
+    private static func mayAffectImport(_ value: String) -> Bool {
         guard value.utf8.count <= 30 else { return false }
         return value.utf8.count == 3 && ColumnUnit.foreignCurrency(in: value) != nil
-            || StatusWord.mayBeAgainst(value) && StatusWord.isAgainst(value)
+            || StatusWord.mayBeExclusion(value) && StatusWord.isExclusion(value)
     }
 
     private static func isTextDate(_ value: String) -> Bool {
@@ -95,7 +95,7 @@ struct TableProfile: Sendable {
     var width: Int { max(header.names.count, profiles.count) }
 
     /// A number that grows with each new column, value and caption.
-    var variety: Int { profiles.reduce(width) { $0 + $1.values.count } + captions.count { $0.rowsBelow > 0 } }
+    var distinctCount: Int { profiles.reduce(width) { $0 + $1.values.count } + captions.count { $0.rowsBelow > 0 } }
 
     subscript(column: Int) -> ColumnProfile { column < profiles.count ? profiles[column] : ColumnProfile() }
 

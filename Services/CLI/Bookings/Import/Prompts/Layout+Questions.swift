@@ -4,7 +4,7 @@ extension Layout {
     func questions(flights: Set<String>) -> [Question] {
         // JSON without any readable object has only rows with problems.
         if table.header.isJSON, columns.isEmpty { return [] }
-        if let problem = table.header.row?.problem { return [Question("\(headerPlace): \(problem)", [])] }
+        if let problem = table.header.row?.problem { return [Question("\(headerLocation): \(problem)", [])] }
         if let line = lineWithoutHeadings {
             let list = table.header.sheet.map { "the sheet \($0.shown)" } ?? "the file"
             return [Question("\(list) seems to have no headings: add a line with them above line \(line)", [])]
@@ -16,7 +16,7 @@ extension Layout {
             + unitQuestions + rowQuestions
     }
 
-    private var headerPlace: String {
+    private var headerLocation: String {
         let sheet = table.header.sheet.map { " of \($0.shown)" } ?? ""
         return table.header.row.map { "line \($0.line)\(sheet), the header" } ?? "the JSON objects"
     }
@@ -31,15 +31,15 @@ extension Layout {
             return choice
         }
         choices = choices.filter(\.isLikely) + choices.filter { !$0.isLikely }
-        var text = "\(headerPlace): there is no column \(fields.map(\.name).joined(separator: " or "))"
+        var text = "\(headerLocation): there is no column \(fields.map(\.name).joined(separator: " or "))"
         var hint = ""
         if choices.first?.isLikely != true {
             if !unused.isEmpty { hint = " among \(unused.map(\.heading.text).filter { !$0.isEmpty }.listed)" }
             hint += "; --columns 'NAME=\(field.name)' selects the column"
-        } else if unused.count(where: { $0.heading.settledRole?.field == field }) > 1 {
-            text = "\(headerPlace): the column \(field.name) appears twice"
+        } else if unused.count(where: { $0.heading.exactRole?.field == field }) > 1 {
+            text = "\(headerLocation): the column \(field.name) appears twice"
         }
-        let same = Choice("use one value for all rows", Setting(.set, field.name + "="), blank: "VALUE")
+        let same = Choice("use one value for all rows", Setting(.set, field.name + "="), placeholder: "VALUE")
         var question = Question(text, choices + [same])
         question.hint = hint
         return question
@@ -48,7 +48,7 @@ extension Layout {
     /// Whether a column may be a missing field, by a stem or by values that only this field has.
     private func isLikely(_ column: Column, _ field: ImportField) -> Bool {
         let heading = column.heading
-        if heading.settledRole?.field == field { return true }
+        if heading.exactRole?.field == field { return true }
         guard column.profile.fits(.field(field)) else { return false }
         switch field {
         case .email, .confirmedAt: return true
@@ -64,7 +64,7 @@ extension Layout {
     private func question(unused column: Column, _ flights: Set<String>) -> Question? {
         let name = column.heading.shown + (column.profile.filled > 0 ? " (\(column.profile.examples()))" : "")
         if let evidence = evidence(about: column, flights: flights) {
-            return Question("\(name) is not used, but \(evidence.why)", choices(for: column, evidence.roles))
+            return Question("\(name) is not used, but \(evidence.reason)", choices(for: column, evidence.roles))
         }
         guard rules.options.strict, column.role == nil, column.profile.filled > 0 || !column.heading.text.isEmpty
         else { return nil }
@@ -74,7 +74,7 @@ extension Layout {
     /// An order's number, as in a shop's column `Name`.
     private var namelessQuestion: Question? {
         let suspect = columns(of: .passengerName).first { column in
-            !column.isNamed && column.profile.mostly { !$0.contains(where: \.isLetter) }
+            !column.isMapped && column.profile.mostly { !$0.contains(where: \.isLetter) }
         }
         return suspect.map { column in
             let text = "\(column.heading.shown) (\(column.profile.examples())) has no names"
@@ -84,11 +84,11 @@ extension Layout {
 
     /// Surnames alone, while the first names may stand under an unknown heading.
     private var surnameQuestion: Question? {
-        guard let first = columns(of: .passengerName).first, !first.isNamed, first.role?.rank ?? 0 >= 3 else {
+        guard let first = columns(of: .passengerName).first, !first.isMapped, first.role?.rank ?? 0 >= 3 else {
             return nil
         }
         let role = ColumnRole.field(.passengerName)
-        let others = columns.filter { $0.isOpen && !$0.heading.isOthers && $0.profile.fits(role) }
+        let others = columns.filter { $0.isUnassigned && !$0.heading.isAboutOthers && $0.profile.fits(role) }
         if others.isEmpty { return nil }
         let surnames = setting(first, role).value
         let choices = others.map { column in
@@ -102,7 +102,9 @@ extension Layout {
 
     /// Without `--groups` the corrected report of groups would book their rows one by one.
     private var groupQuestion: Question? {
-        let column = columns.first { $0.isOpen && $0.heading.text == ImportField.groupID.name && $0.profile.filled > 0 }
+        let column = columns.first {
+            $0.isUnassigned && $0.heading.text == ImportField.groupID.name && $0.profile.filled > 0
+        }
         guard isReport, let column else { return nil }
         return Question(
             "the file is the report of a group import: add --groups to book each group as a whole",
@@ -123,7 +125,7 @@ extension Layout {
             let all = parts.contains { $0.index == column.index } ? parts : parts + [column]
             pairs = all.map { reference(to: $0) + "=" + role.name }
         } else if let field = role.field {
-            pairs += columns(of: field).filter { $0.isNamed && $0.index != column.index }.map {
+            pairs += columns(of: field).filter { $0.isMapped && $0.index != column.index }.map {
                 reference(to: $0) + "="
             }
         }

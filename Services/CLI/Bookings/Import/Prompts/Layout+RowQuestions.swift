@@ -8,50 +8,51 @@ extension Layout {
 
     private func statusQuestions(_ column: Column) -> [Question] {
         guard column.role == .status else { return [] }
-        let open = column.profile.values.filter { value in
-            [.open, .unknown].contains(status(value, in: column)) || mayMeanPaid(value, in: column)
+        let unclear = column.profile.values.filter { value in
+            [.ambiguous, .unknown].contains(status(value, in: column)) || mayMeanPaid(value, in: column)
         }
-        return open.map { value in
+        return unclear.map { value in
             let rows = (column.profile.counts[value] ?? 0).counted("row")
             let hint = mayMeanPaid(value, in: column) ? ", which may mean paid" : ""
             let whole = Choice("the column is not a status: ignore it", setting(column, .ignored))
             return Question(
-                "\(column.heading.shown) is \(value.shown) in \(rows)\(hint)", verdicts(on: value) + [whole],
-                stops: false)
+                "\(column.heading.shown) is \(value.shown) in \(rows)\(hint)", importChoices(for: value) + [whole],
+                isBlocking: false)
         }
     }
 
     /// In Colombia a payment that is `cancelado` has been made.
     func mayMeanPaid(_ value: String, in column: Column) -> Bool {
         column.heading.has(.payment) && ["cancelado", "cancelada"].contains(value.folded)
-            && rules.verdict(on: value) == nil
+            && rules.importsRows(withStatus: value) == nil
     }
 
     private var captionQuestions: [Question] {
         table.captions.compactMap { caption in
             guard caption.rowsBelow > 0, isCaption(caption.text, in: caption.column),
-                rules.verdict(on: caption.text) == nil, StatusWord.warns(caption.text) || rules.options.strict
+                rules.importsRows(withStatus: caption.text) == nil,
+                StatusWord.hasWarningWord(caption.text) || rules.options.strict
             else { return nil }
             let text = "line \(caption.line) says \(caption.text.shown) above \(caption.rowsBelow.counted("row"))"
-            return Question(text, verdicts(on: caption.text))
+            return Question(text, importChoices(for: caption.text))
         }
     }
 
-    private func verdicts(on word: String) -> [Choice] {
+    private func importChoices(for word: String) -> [Choice] {
         [
-            Choice("import such rows", Setting(status: word, counts: true)),
-            Choice("leave them out", Setting(status: word, counts: false)),
+            Choice("import such rows", Setting(status: word, isImported: true)),
+            Choice("leave them out", Setting(status: word, isImported: false)),
         ]
     }
 
     private var struckQuestion: Question? {
-        let column = columns.first { $0.role != nil && $0.role != .ignored && $0.profile.struck > 0 }
+        let column = columns.first { $0.role != nil && $0.role != .ignored && $0.profile.strikethroughCount > 0 }
         guard rules.options.struck == nil, let column else { return nil }
         let choices = [
             Choice("import such rows", Setting(.struck, "keep")), Choice("leave them out", Setting(.struck, "skip")),
         ]
-        let text = "\(column.heading.shown) is struck through in \(column.profile.struck.counted("row"))"
-        return Question(text, choices, stops: false)
+        let text = "\(column.heading.shown) is struck through in \(column.profile.strikethroughCount.counted("row"))"
+        return Question(text, choices, isBlocking: false)
     }
 
     private var orderQuestion: Question? {
@@ -63,7 +64,7 @@ extension Layout {
                     Choice("the day comes first: \(dayFirst)", Setting(.dates, "dmy")),
                     Choice("the month comes first: \(monthFirst)", Setting(.dates, "mdy")),
                 ]
-                return Question("\(column.heading.shown) has dates like \(value.shown)", choices, stops: false)
+                return Question("\(column.heading.shown) has dates like \(value.shown)", choices, isBlocking: false)
             }
         }
         return nil

@@ -17,7 +17,7 @@ extension Layout {
         let heading = column.heading
         let own = Installation.currency
         let leave = choices(for: column, [])
-        guard column.profile.saysSomething else { return nil }
+        guard column.profile.hasAffirmativeValue else { return nil }
         if let currency = heading.unit.foreignCurrency {
             return Question("\(heading.shown) is in \(currency): convert it to \(ColumnUnit.ownCurrency)", leave)
         }
@@ -37,7 +37,7 @@ extension Layout {
         if table.header.isJSON, column.profile.hasIntegerTexts {
             return Question("quoted numbers in JSON may be \(own.name) or hundredths", scales([.whole, .hundredths]))
         }
-        guard !column.isNamed else { return nil }
+        guard !column.isMapped else { return nil }
         // Only the contract's own names promise the contract's unit.
         if column.profile.hasJSONNumbers, heading.start != column.role?.name.folded {
             return Question("numbers in JSON may be \(own.name) or hundredths", scales([.whole, .hundredths]))
@@ -55,7 +55,7 @@ extension Layout {
         let choices = [
             LocalClock.ofImports.map { Choice("the times are in \($0.name)", Setting(.timeZone, $0.name)) }
                 ?? Choice("the times are Colombian time", Setting(.timeZone, "UTC-5")),
-            Choice("the times are in another zone, such as UTC+1", Setting(.timeZone, ""), blank: "ZONE"),
+            Choice("the times are in another zone, such as UTC+1", Setting(.timeZone, ""), placeholder: "ZONE"),
         ]
         return Question("the text in brackets in \(heading.shown) may name a time zone", choices)
     }
@@ -66,19 +66,19 @@ extension Layout {
     }
 
     private func ratingQuestion(_ column: Column) -> Question? {
-        guard rules.bestRating == nil else { return nil }
+        guard rules.maxRating == nil else { return nil }
         // `8` and `8/10`
         let numbers = column.profile.values.flatMap { $0.split(separator: "/") }.compactMap {
             String($0).cleaned.count(of: .age)
         }
-        let stated = column.heading.unit.best.flatMap { (3...100).contains($0) ? $0 : nil }
-        let best = stated ?? (numbers.contains { $0 > 10 } ? 100 : numbers.contains { $0 > 5 } ? 10 : 5)
-        guard best != 5 else { return nil }
+        let stated = column.heading.unit.maxRating.flatMap { (3...100).contains($0) ? $0 : nil }
+        let maxRating = stated ?? (numbers.contains { $0 > 10 } ? 100 : numbers.contains { $0 > 5 } ? 10 : 5)
+        guard maxRating != 5 else { return nil }
         let scales = [
-            Choice("convert them to five stars, rounding up", Setting(.outOf, String(best))),
+            Choice("convert them to five stars, rounding up", Setting(.outOf, String(maxRating))),
             Choice("5 is the highest rating, and higher ratings are invalid", Setting(.outOf, "5")),
         ]
-        let text = "\(column.heading.shown) (\(column.profile.examples())) seems to go up to \(best), not to 5"
+        let text = "\(column.heading.shown) (\(column.profile.examples())) seems to go up to \(maxRating), not to 5"
         return Question(text, scales + choices(for: column, []))
     }
 }

@@ -21,7 +21,7 @@ struct ListDialogue {
             guard let answer = read("Type a number, or press Enter to stop:") else { throw .declined }
             guard let number = Int(answer), (1...question.choices.count).contains(number) else { continue }
             let choice = question.choices[number - 1]
-            guard let text = choice.blank == nil ? "" : read("Type the value:") else { continue }
+            guard let text = choice.placeholder == nil ? "" : read("Type the value:") else { continue }
             do {
                 var changed = rules
                 for setting in choice.settings(filledWith: text) { try changed.apply(setting) }
@@ -44,7 +44,7 @@ struct ListDialogue {
             guard let number = Int(answer) else { throw .declined }
             guard let layout = layouts.first(where: { number > 0 && number <= $0.columns.count }) else { continue }
             let column = layout.columns[number - 1]
-            let roles = (rules.fields.map { ColumnRole.field($0) } + ColumnRole.deciding).filter(rules.takes)
+            let roles = (rules.fields.map { ColumnRole.field($0) } + ColumnRole.filters).filter(rules.supports)
             try ask(Question("What is \(column.heading.shown)?", layout.choices(for: column, roles)), &rules)
             return false
         }
@@ -54,7 +54,7 @@ struct ListDialogue {
     func showOptions() {
         guard !settings.isEmpty else { return }
         output.line("These options give the same answers next time:")
-        output.line("  " + output.styled(settings.map(\.typed).joined(separator: " "), .cyan))
+        output.line("  " + output.styled(settings.map(\.shellArguments).joined(separator: " "), .cyan))
     }
 
     /// The next line that the person types; nil for an empty one, and at the end of the input.

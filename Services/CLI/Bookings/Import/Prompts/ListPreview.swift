@@ -4,7 +4,7 @@ import CarameloLanguages
 /// Shows on a terminal how a list is understood.
 enum ListPreview {
     /// Shows each column with its role and some of its values, and what is left out.
-    static func show(_ list: JudgedList, named name: String) {
+    static func show(_ list: InferredList, named name: String) {
         let output = Output.error
         for layout in list.layouts {
             let sheet = layout.table.header.sheet.map { ", sheet \($0.shown)" } ?? ""

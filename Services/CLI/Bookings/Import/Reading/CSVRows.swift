@@ -20,7 +20,7 @@ struct CSVRows: TextFormat {
         start += bytes
         let best = candidates(isLast: isLast).max { $0.fit < $1.fit }
         guard let best,
-            isLast || best.fit.isComplete || best.rows.count >= TableHeader.searched
+            isLast || best.fit.isComplete || best.rows.count >= TableHeader.maxSearchedRows
                 || start.count > Contract.maximumBodySize
         else { return SheetRows() }
         scanner = best.scanner
@@ -42,7 +42,7 @@ struct CSVRows: TextFormat {
         return separators.map { separator in
             var scanner = CSVScanner(separator: separator, line: line)
             let rows = scanner.take(text, isLast: isLast)
-            let fit = rows.prefix(TableHeader.searched).map { HeaderFit($0.cells, rules) }.max()
+            let fit = rows.prefix(TableHeader.maxSearchedRows).map { HeaderFit($0.cells, rules) }.max()
             return (scanner, rows, fit ?? HeaderFit([], rules))
         }
     }

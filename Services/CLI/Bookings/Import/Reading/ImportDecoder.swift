@@ -26,7 +26,7 @@ struct ImportDecoder {
         var bytes = rest + piece
         rest = []
         if isAtStart { try start(&bytes) }
-        if case .ascii = encoding { try decide(&bytes, isLast: isLast) }
+        if case .ascii = encoding { try detectEncoding(&bytes, isLast: isLast) }
         if case .other(let converter) = encoding {
             let text = converter.convert(bytes[...], isLast: isLast)
             rest = Array(bytes.suffix(text.left))
@@ -57,7 +57,7 @@ struct ImportDecoder {
     }
 
     /// Detects the encoding from the first non-ASCII characters.
-    private mutating func decide(_ bytes: inout [UInt8], isLast: Bool) throws(ImportFailure) {
+    private mutating func detectEncoding(_ bytes: inout [UInt8], isLast: Bool) throws(ImportFailure) {
         guard let first = bytes.firstIndex(where: { $0 >= 0x80 }) else { return }
         let others = String(decoding: bytes[first...], as: UTF8.self).unicodeScalars.filter { !$0.isASCII }
         // A replacement character that stands in the file is valid UTF-8.

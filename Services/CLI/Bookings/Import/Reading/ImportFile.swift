@@ -5,7 +5,7 @@ import Glibc
 /// Reads a file piece by piece, or standard input for `-`.
 ///
 /// A list is read several times: it is judged before its first row is sent. What comes from a pipe is kept in memory
-/// for that, until ``stopKeeping()``.
+/// for that, until ``stopBuffering()``.
 ///
 /// It is `Sendable` only to be handed to the task that reads it.
 final class ImportFile: @unchecked Sendable {
@@ -26,19 +26,19 @@ final class ImportFile: @unchecked Sendable {
     private let size: Int?
     private var offset = 0
     /// How much was read, from 0 to 1; nil where the size is not known, as in a pipe.
-    var share: Double? { size.map { $0 == 0 ? 1 : min(1, Double(offset) / Double($0)) } }
+    var fractionRead: Double? { size.map { $0 == 0 ? 1 : min(1, Double(offset) / Double($0)) } }
     /// Where a regular file began: standard input may have been read in part.
-    private let origin: Int
+    private let startOffset: Int
     /// The pieces that ``next()`` returns before it reads on, the next one last.
-    private var ahead: [[UInt8]] = []
+    private var replayPieces: [[UInt8]] = []
     /// All that has come from a pipe; nil for a regular file, and once it is not needed any more.
-    private var kept: [[UInt8]]?
+    private var pipeBuffer: [[UInt8]]?
     private var waited = Duration.zero
     /// Prints a line with notes about the file.
-    var printNotes: (String) -> Void = { Output.error.line($0) }
+    var writeNoteLine: (String) -> Void = { Output.error.line($0) }
 
     /// Whether enough of a pipe was seen to judge it. Its writer may never end.
-    var hasShownEnough: Bool { size == nil && (offset >= Self.previewSize || waited >= Self.previewWait) }
+    var isPreviewComplete: Bool { size == nil && (offset >= Self.previewSize || waited >= Self.previewWait) }
 
     /// - Parameter report: the file of `--report`, which is checked before any question is asked.
     /// - Throws: status 66 when it can't be opened, and 64 or 73 for the report.
@@ -50,8 +50,8 @@ final class ImportFile: @unchecked Sendable {
         let isRegular = fstat(descriptor, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
         size = isRegular ? Int(status.st_size) : nil
         self.path = isRegular ? path == "-" ? "/dev/stdin" : path : nil
-        origin = isRegular ? lseek(descriptor, 0, SEEK_CUR) : 0
-        kept = isRegular ? nil : []
+        startOffset = isRegular ? lseek(descriptor, 0, SEEK_CUR) : 0
+        pipeBuffer = isRegular ? nil : []
         if size ?? 0 > Self.maxTextSize { throw Self.tooLarge(Self.maxTextSize) }
         guard let report else { return }
         if isSame(as: report) {
@@ -63,23 +63,23 @@ final class ImportFile: @unchecked Sendable {
     deinit { if descriptor > STDERR_FILENO { close(descriptor) } }
 
     /// Prints notes about the file in one line.
-    func say(_ notes: [String]) {
+    func printNotes(_ notes: [String]) {
         guard !notes.isEmpty else { return }
         // A progress bar may be in this line.
         let start = Output.error.isTerminal ? "\r\u{1b}[K" : ""
-        printNotes("\(start)bookings: \(name.printable): \(notes.joined(separator: "; ").printable)")
+        writeNoteLine("\(start)bookings: \(name.printable): \(notes.joined(separator: "; ").printable)")
     }
 
     /// Goes back to the start.
     func rewind() {
-        ahead = (kept ?? []).reversed()
+        replayPieces = (pipeBuffer ?? []).reversed()
         guard size != nil else { return }
-        lseek(descriptor, origin, SEEK_SET)
+        lseek(descriptor, startOffset, SEEK_SET)
         offset = 0
     }
 
     /// Declares the current reading to be the last one.
-    func stopKeeping() { kept = nil }
+    func stopBuffering() { pipeBuffer = nil }
 
     /// The first bytes, at least four if the file has them. ``next()`` returns them again.
     func peek() async throws(ImportFailure) -> [UInt8] {
@@ -89,24 +89,24 @@ final class ImportFile: @unchecked Sendable {
             if more.isEmpty { break }
             start += more
         }
-        ahead.append(start)
+        replayPieces.append(start)
         return start
     }
 
     /// The next piece; an empty one is the end. It is nil while a pipe that has shown enough stays silent.
     /// - Throws: status 66 when it can't be read, 65 when it is too large.
     func next() async throws(ImportFailure) -> [UInt8]? {
-        if let piece = ahead.popLast() { return piece }
+        if let piece = replayPieces.popLast() { return piece }
         // read() would block one of the few threads that run all tasks.
         var poller = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
         while poll(&poller, 1, 0) == 0 {
             guard (try? await Task.sleep(for: Self.pollInterval)) != nil else { return [] }
             waited += Self.pollInterval
-            if kept != nil, hasShownEnough { return nil }
+            if pipeBuffer != nil, isPreviewComplete { return nil }
         }
         let piece = try read()
         if offset > Self.maxTextSize { throw Self.tooLarge(Self.maxTextSize) }
-        kept?.append(piece)
+        pipeBuffer?.append(piece)
         return piece
     }
 

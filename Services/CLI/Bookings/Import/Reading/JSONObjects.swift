@@ -16,7 +16,7 @@ struct JSONObjects {
     private var current = Text()
     /// The open braces of the current object.
     private var depth = 0
-    private var isText = false
+    private var isInString = false
     private var isEscaped = false
 
     /// - Parameters:
@@ -50,7 +50,7 @@ struct JSONObjects {
         for byte in text {
             if depth > 0 || byte == UInt8(ascii: "{") {
                 keep(CollectionOfOne(byte))
-                count(byte)
+                trackNesting(byte)
                 if depth == 0 { end(&objects) }
             } else if byte > 0x20, !"[],".utf8.contains(byte) {
                 throw ImportFailure("line \(line): the JSON value is not a list of objects")
@@ -74,19 +74,19 @@ struct JSONObjects {
         limit = maxSize
     }
 
-    private mutating func count(_ byte: UInt8) {
-        if isText {
+    private mutating func trackNesting(_ byte: UInt8) {
+        if isInString {
             if isEscaped {
                 isEscaped = false
             } else if byte == UInt8(ascii: "\\") {
                 isEscaped = true
             } else {
-                isText = byte != UInt8(ascii: "\"")
+                isInString = byte != UInt8(ascii: "\"")
             }
             return
         }
         switch byte {
-        case UInt8(ascii: "\""): isText = true
+        case UInt8(ascii: "\""): isInString = true
         case UInt8(ascii: "{"): depth += 1
         case UInt8(ascii: "}"): depth -= 1
         default: break

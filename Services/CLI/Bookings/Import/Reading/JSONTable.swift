@@ -35,7 +35,7 @@ struct JSONTable {
         }
         guard !lists.isEmpty, !isRow(members) else { return nil }
         let around = members.filter { $0.value.string != nil }
-        note(lists, leftOut: members.filter { member in !(lists + around).contains { $0.name == member.name } })
+        recordNotes(lists, leftOut: members.filter { member in !(lists + around).contains { $0.name == member.name } })
         var rows: [TableRow] = []
         var lines = LineCounter(text)
         for list in lists {
@@ -58,7 +58,7 @@ struct JSONTable {
         return row
     }
 
-    private mutating func note(_ lists: [Member], leftOut: [Member]) {
+    private mutating func recordNotes(_ lists: [Member], leftOut: [Member]) {
         guard notes.isEmpty else { return }
         notes.append("the rows are read from \(lists.map(\.name).listed)")
         if !leftOut.isEmpty { notes.append("ignored keys: \(leftOut.map(\.name).listed)") }

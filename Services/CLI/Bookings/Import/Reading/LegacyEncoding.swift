@@ -35,9 +35,9 @@ enum LegacyEncoding {
 
     /// The encoding in which a word with the byte 0x92 makes sense; nil if it does in both.
     private static func vote(of word: ArraySlice<UInt8>, in bytes: [UInt8]) -> LegacyEncoding? {
-        guard let place = word.firstIndex(of: apostrophe) else { return nil }
-        let before = String(decoding: word[..<place], as: UTF8.self)
-        let after = String(decoding: word[(place + 1)...], as: UTF8.self)
+        guard let index = word.firstIndex(of: apostrophe) else { return nil }
+        let before = String(decoding: word[..<index], as: UTF8.self)
+        let after = String(decoding: word[(index + 1)...], as: UTF8.self)
         // `O’Brien`, or a quotation mark.
         guard after.first?.isLowercase == true, !before.isEmpty else { return .windows }
         if ["t", "d", "m", "ll", "re", "ve"].contains(after) { return .windows }

@@ -5,7 +5,7 @@ protocol RowSource: AnyObject {
     /// What had to be guessed, for the user to check.
     var notes: [String] { get }
     /// How much was read, from 0 to 1; nil where the size is not known.
-    var share: Double? { get }
+    var fractionRead: Double? { get }
     /// The separator for `--report`.
     var separator: UInt8 { get }
     /// The next rows, which may be none yet; nil at the end.
@@ -21,7 +21,7 @@ extension ImportFile {
         rewind()
         let start = try await peek()
         if start.isEmpty { throw .empty }
-        if let problem = Self.foreign(start) { throw ImportFailure(problem) }
+        if let problem = Self.unsupportedFormat(start) { throw ImportFailure(problem) }
         if start.starts(with: "PK\u{3}\u{4}".utf8) || rules.options.format == .xlsx {
             return try WorkbookRows(path: workbookPath(), rules)
         }
@@ -33,7 +33,7 @@ extension ImportFile {
     }
 
     /// Why a file of another kind can't be read, by its first bytes.
-    private static func foreign(_ start: [UInt8]) -> String? {
+    private static func unsupportedFormat(_ start: [UInt8]) -> String? {
         let kinds: [([UInt8], String)] = [
             (
                 [0xD0, 0xCF, 0x11, 0xE0],

@@ -3,7 +3,7 @@ import CarameloWorkbook
 /// The headings of a table, and what stands above them.
 struct TableHeader: Sendable, Equatable {
     /// The headings must be within this many rows.
-    static let searched = 20
+    static let maxSearchedRows = 20
 
     /// Nil in a text file.
     let sheet: String?
@@ -55,9 +55,9 @@ struct TableReader {
 
     /// Takes the first row that names all required fields. If there is none, it takes the one that comes closest.
     private mutating func findHeader(of sheet: String?, isLast: Bool) {
-        let fits = start.prefix(TableHeader.searched).map { HeaderFit($0.cells, rules) }
+        let fits = start.prefix(TableHeader.maxSearchedRows).map { HeaderFit($0.cells, rules) }
         let complete = fits.firstIndex { $0.isComplete && $0.hasExportedNames } ?? fits.firstIndex(where: \.isComplete)
-        guard complete != nil || isLast || fits.count == TableHeader.searched,
+        guard complete != nil || isLast || fits.count == TableHeader.maxSearchedRows,
             var index = complete ?? fits.indices.max(by: { fits[$0] < fits[$1] })
         else { return }
         // Headings of two rows: the lower one has the merged cells of the upper one, and the finer headings.

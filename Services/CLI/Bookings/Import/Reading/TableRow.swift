@@ -22,7 +22,7 @@ struct TableRow: Sendable, Equatable {
     subscript(column: Int) -> String {
         guard column < cells.count else { return "" }
         let text = cells[column].repaired.cleaned
-        return text.isNothing ? "" : text
+        return text.isPlaceholder ? "" : text
     }
 
     /// Whether a cell is a text of digits other than zero. Many programs write large integers as texts in JSON.

@@ -18,7 +18,7 @@ final class TextRows: RowSource {
     private var isAtEnd = false
 
     var notes: [String] { decoder.notes + format.notes }
-    var share: Double? { file.share }
+    var fractionRead: Double? { file.fractionRead }
     var separator: UInt8 { format.separator }
 
     init(_ file: ImportFile, _ decoder: ImportDecoder, _ format: any TextFormat) {

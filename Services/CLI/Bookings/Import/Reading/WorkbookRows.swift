@@ -1,7 +1,7 @@
 import CarameloWorkbook
 
 /// A sheet that is not read.
-struct LeftSheet: Sendable, Equatable {
+struct SkippedSheet: Sendable, Equatable {
     let name: String
     /// How many rows it has: below its headings if it is a list.
     let rows: Int
@@ -24,11 +24,12 @@ final class WorkbookRows: RowSource {
 
     /// Spreadsheets in locales with a decimal comma don't split at commas.
     let separator = UInt8(ascii: ";")
-    var share: Double? { min(1, (Double(current) + workbook.share) / Double(chosen.count)) }
+    var fractionRead: Double? { min(1, (Double(current) + workbook.share) / Double(chosen.count)) }
 
     init(path: String, _ rules: ListRules) throws(ImportFailure) {
         let named = rules.options.sheets
-        let workbook = try Self.reading { () throws(WorkbookError) in try Workbook(path: path, sheet: named.first) }
+        let workbook = try Self.mappingErrors { () throws(WorkbookError) in try Workbook(path: path, sheet: named.first)
+        }
         self.workbook = workbook
         self.rules = rules
         chosen = named.isEmpty ? [workbook.sheet] : named.distinct
@@ -37,7 +38,7 @@ final class WorkbookRows: RowSource {
     func next() throws(ImportFailure) -> SheetRows? {
         guard current < chosen.count else { return nil }
         let sheet = chosen[current]
-        let rows = try Self.reading { () throws(WorkbookError) in
+        let rows = try Self.mappingErrors { () throws(WorkbookError) in
             if workbook.sheet != sheet { try workbook.open(sheet) }
             return try workbook.next()
         }
@@ -49,32 +50,32 @@ final class WorkbookRows: RowSource {
     }
 
     /// Counts the rows of the other sheets, and leaves out empty ones. Nothing else can be read afterwards.
-    func leftSheets() throws(ImportFailure) -> [LeftSheet] {
-        var sheets: [LeftSheet] = []
+    func skippedSheets() throws(ImportFailure) -> [SkippedSheet] {
+        var sheets: [SkippedSheet] = []
         for name in workbook.visibleSheets + workbook.hiddenSheets where !chosen.contains(name) {
-            let sheet = try Self.reading { () throws(WorkbookError) in try count(name) }
+            let sheet = try Self.mappingErrors { () throws(WorkbookError) in try count(name) }
             if sheet.rows > 0 { sheets.append(sheet) }
         }
         return sheets
     }
 
-    private func count(_ name: String) throws(WorkbookError) -> LeftSheet {
+    private func count(_ name: String) throws(WorkbookError) -> SkippedSheet {
         try workbook.open(name)
         var start: [Workbook.Row] = []
         var count = 0
         while case let rows = try workbook.next(), !rows.isEmpty {
-            start += rows.prefix(TableHeader.searched - start.count)
+            start += rows.prefix(TableHeader.maxSearchedRows - start.count)
             count += rows.count
         }
         let fits = start.map { HeaderFit($0.cells, rules) }
         let header = fits.firstIndex(where: \.isPlausible)
-        return LeftSheet(
+        return SkippedSheet(
             name: name, rows: count - (header.map { $0 + 1 } ?? 0),
             isList: header != nil && workbook.visibleSheets.contains(name),
             hasExportedNames: fits.contains(where: \.hasExportedNames))
     }
 
-    private static func reading<Value>(_ body: () throws(WorkbookError) -> Value) throws(ImportFailure) -> Value {
+    private static func mappingErrors<Value>(_ body: () throws(WorkbookError) -> Value) throws(ImportFailure) -> Value {
         do { return try body() } catch { throw ImportFailure(error.message, status: error.isLocal ? 74 : 65) }
     }
 }

@@ -22,9 +22,9 @@ struct ImportReport: Sendable {
         var bookedBefore: Bool?
         var ignored: [String]?
 
-        init(_ place: RowPlace, _ requestID: String?, _ status: String, problem: String? = nil) {
-            line = place.line
-            sheet = place.sheet
+        init(_ location: RowLocation, _ requestID: String?, _ status: String, problem: String? = nil) {
+            line = location.line
+            sheet = location.sheet
             self.requestID = requestID
             self.status = status
             self.problem = problem
@@ -61,7 +61,7 @@ struct ImportReport: Sendable {
     mutating func add(
         _ row: ImportRow, _ status: String, _ problem: String? = nil, advice: String = "", isRejected: Bool = false
     ) {
-        var printed = Row(row.place, row.request.requestID, status, problem: problem)
+        var printed = Row(row.location, row.request.requestID, status, problem: problem)
         if !row.ignored.isEmpty { printed.ignored = row.ignored }
         print(printed)
         file?.add(row, status, problem ?? "", advice, isRejected: isRejected)
@@ -70,25 +70,25 @@ struct ImportReport: Sendable {
     /// Reports a row that is not sent, with its values as the file has them.
     mutating func add(_ record: ImportRecord, _ status: String, _ reason: String, advice: String) {
         let id = record.values.text(.requestID)
-        if record.verdict.isRow { print(Row(record.place, id.isEmpty ? nil : id, status, problem: reason)) }
-        if status == "problem" { problems.add(record.place, reason) }
-        file?.add(record.place, status, reason, advice, record.values)
+        if record.disposition.isRow { print(Row(record.location, id.isEmpty ? nil : id, status, problem: reason)) }
+        if status == "problem" { problems.add(record.location, reason) }
+        file?.add(record.location, status, reason, advice, record.values)
     }
 
-    mutating func addDuplicate(_ row: ImportRow, _ why: String) {
-        duplicates.add(row.place, "\(row.request.passengerName.shown) is \(why)")
-        add(row, ImportReportFile.duplicate, why, advice: ImportAdvice.duplicate)
+    mutating func addDuplicate(_ row: ImportRow, _ reason: String) {
+        duplicates.add(row.location, "\(row.request.passengerName.shown) is \(reason)")
+        add(row, ImportReportFile.duplicate, reason, advice: ImportAdvice.duplicate)
     }
 
     mutating func addUnanswered(_ row: ImportRow) {
-        unanswered.add(row.place, "request \(row.request.requestID)")
+        unanswered.add(row.location, "request \(row.request.requestID)")
         add(row, "no_outcome", advice: ImportAdvice.again)
     }
 
-    mutating func addNewborn(_ row: ImportRow) { newborns.add(row.place, row.request.passengerName.shown) }
+    mutating func addNewborn(_ row: ImportRow) { newborns.add(row.location, row.request.passengerName.shown) }
 
     mutating func addIgnoredValues(_ row: ImportRow) {
-        ignoredValues.add(row.place, row.ignored.joined(separator: ", "))
+        ignoredValues.add(row.location, row.ignored.joined(separator: ", "))
     }
 
     /// Reports a row whose id belongs to another request, which has this outcome.
@@ -97,7 +97,8 @@ struct ImportReport: Sendable {
         let advice =
             isRejected ? "the other request was rejected: --rejected requests this row" : ImportAdvice.anotherID
         refusals.add(
-            row.place, "request_id \(row.request.requestID) was used for another request: nothing was booked; \(advice)"
+            row.location,
+            "request_id \(row.request.requestID) was used for another request: nothing was booked; \(advice)"
         )
         add(
             row, "refused", "request_id belongs to another request",
@@ -108,7 +109,7 @@ struct ImportReport: Sendable {
     /// - Parameter cause: what explains it better than the reply.
     mutating func addRefused(_ row: ImportRow, _ reply: CommandReply, because cause: String? = nil) {
         if let cause {
-            refusals.add(row.place, cause)
+            refusals.add(row.location, cause)
             return add(row, "refused", cause, advice: "import the new rows of the group without the others")
         }
         let isReused = reply.code == .requestIDReused
@@ -117,13 +118,13 @@ struct ImportReport: Sendable {
             isReused
             ? "request_id \(row.request.requestID) belongs to another booking"
             : problems.isEmpty ? reply.detail ?? "no reason was given" : problems
-        refusals.add(row.place, reason)
+        refusals.add(row.location, reason)
         add(row, "refused", reason, advice: isReused ? ImportAdvice.anotherID : ImportAdvice.correct)
     }
 
     /// - Parameter isBefore: whether it was decided before this import.
     mutating func add(_ row: ImportRow, _ outcome: BookingOutcome, before isBefore: Bool) {
-        var printed = Row(row.place, outcome.requestID, outcome.status.rawValue)
+        var printed = Row(row.location, outcome.requestID, outcome.status.rawValue)
         printed.reason = outcome.rawReason
         if !row.ignored.isEmpty { printed.ignored = row.ignored }
         printed.bookingNumber = outcome.bookingNumber
@@ -138,10 +139,10 @@ struct ImportReport: Sendable {
         case .rejected:
             let code = outcome.rawReason ?? "rejected"
             let reason = Self.sentence(code, row.request)
-            refusals.add(row.place, reason)
+            refusals.add(row.location, reason)
             file?.add(booked, "rejected", reason, ImportAdvice.rejected(code), isRejected: true)
         case .cancelled:
-            refusals.add(row.place, "the booking has since been cancelled")
+            refusals.add(row.location, "the booking has since been cancelled")
             file?.add(booked, "cancelled", "the booking has since been cancelled")
         }
     }

@@ -24,7 +24,7 @@ struct ImportReportFile: Sendable {
     // nonisolated(unsafe) because a FILE is not Sendable. Only the actor ImportState uses it.
     nonisolated(unsafe) private let file: UnsafeMutablePointer<FILE>
     private var hasHeader = false
-    private var leftSheets: [LeftSheet] = []
+    private var skippedSheets: [SkippedSheet] = []
     /// The serial number of the next row to write, and the rows after it that are known already.
     private var next = 0
     private var waiting: [Int: [UInt8]] = [:]
@@ -34,10 +34,10 @@ struct ImportReportFile: Sendable {
     init(_ path: String, fields: [ImportField]) throws(ImportFailure) {
         guard let file = fopen(path, "wxe") else {
             let isThere = errno == EEXIST
-            let why =
+            let reason =
                 isThere
                 ? "the file already exists: choose another name, or remove the file" : String(cString: strerror(errno))
-            throw ImportFailure("--report \(path): \(why)", status: 73)
+            throw ImportFailure("--report \(path): \(reason)", status: 73)
         }
         self.path = path
         self.file = file
@@ -45,13 +45,13 @@ struct ImportReportFile: Sendable {
     }
 
     /// A report with the fields and the separator of a list.
-    init(_ path: String, of list: JudgedList) throws(ImportFailure) {
+    init(_ path: String, of list: InferredList) throws(ImportFailure) {
         let fields = list.rules.fields.filter { field in
             !field.isContact || list.rules.defaults[field] != nil || list.layouts.contains { $0.has(field) }
         }
         try self.init(path, fields: fields)
-        separator = list.survey.separator
-        leftSheets = list.survey.leftSheets
+        separator = list.profile.separator
+        skippedSheets = list.profile.skippedSheets
     }
 
     /// - Parameter isRejected: whether the row may be requested again.
@@ -74,16 +74,17 @@ struct ImportReportFile: Sendable {
         values[.phone] = request.phone.map { .text($0) }
         values[.language] = request.language.map { .text($0) }
         values[.groupID] = row.groupID.map { .text($0) }
-        row.past?.write(to: &values)
-        add(row.place, outcome, reason, advice, values)
+        row.pastSale?.write(to: &values)
+        add(row.location, outcome, reason, advice, values)
     }
 
-    mutating func add(_ place: RowPlace, _ outcome: String, _ reason: String, _ advice: String, _ values: ImportValues)
-    {
-        let line = (place.sheet.map { $0 + "!" } ?? "") + String(place.line)
+    mutating func add(
+        _ location: RowLocation, _ outcome: String, _ reason: String, _ advice: String, _ values: ImportValues
+    ) {
+        let line = (location.sheet.map { $0 + "!" } ?? "") + String(location.line)
         let row = row([line, outcome, reason, advice] + fields.map(values.text))
-        if place.serial < next { return write(row) }
-        waiting[place.serial] = row
+        if location.serial < next { return write(row) }
+        waiting[location.serial] = row
         while let row = waiting.removeValue(forKey: next) {
             write(row)
             next += 1
@@ -93,8 +94,8 @@ struct ImportReportFile: Sendable {
 
     mutating func finish() {
         writeWaiting()
-        for sheet in leftSheets {
-            let advice = sheet.isList ? "import it with \(Setting(.sheet, sheet.name).typed)" : ""
+        for sheet in skippedSheets {
+            let advice = sheet.isList ? "import it with \(Setting(.sheet, sheet.name).shellArguments)" : ""
             write(row([sheet.name + "!", Self.leftOut, sheet.sentence, advice] + fields.map { _ in "" }))
         }
         write([])

@@ -11,7 +11,7 @@ actor ImportState {
     private(set) var tally = ImportTally()
     private var report: ImportReport
     /// How much of the file was read, from 0 to 1; nil where its size is not known.
-    private(set) var read: Double?
+    private(set) var fractionRead: Double?
     /// Whether outcomes are awaited.
     private let isWaiting: Bool
     /// Outcomes from before this time belong to an earlier import.
@@ -30,9 +30,9 @@ actor ImportState {
     }
 
     /// Counts what the list has besides its rows.
-    func begin(_ list: JudgedList) { tally.omissions = Omissions(list) }
+    func begin(_ list: InferredList) { tally.skippedContent = SkippedContent(list) }
 
-    func openReport(_ path: String, of list: JudgedList) throws(ImportFailure) {
+    func openReport(_ path: String, of list: InferredList) throws(ImportFailure) {
         report.file = try ImportReportFile(path, of: list)
     }
 
@@ -41,7 +41,7 @@ actor ImportState {
 
     // MARK: Reading
 
-    func noteReading(_ share: Double?) { read = share }
+    func recordProgress(_ fractionRead: Double?) { self.fractionRead = fractionRead }
 
     /// Counts rows, and returns those that can be sent.
     func take(_ items: [ImportItem]) -> [ImportRow] {
@@ -52,45 +52,45 @@ actor ImportState {
             case .row(let row):
                 rows.append(row)
                 tally.add(row)
-                if row.hasDoubtfulAge { report.addNewborn(row) }
+                if row.hasPossiblyUnknownAge { report.addNewborn(row) }
                 if !row.ignored.isEmpty { report.addIgnoredValues(row) }
             case .repeated(let row, let firstLine):
                 tally.repeated += 1
                 report.add(row, "repeated", "the same as line \(firstLine)")
-            case .duplicate(let row, let firstLine): hold(row, "equal to line \(firstLine)")
+            case .duplicate(let row, let firstLine): holdBack(row, "equal to line \(firstLine)")
             case .problem(let record, let problem):
                 tally.problems += 1
                 report.add(record, "problem", problem, advice: ImportAdvice.correct)
-            case .withheld(let record): withhold(record)
+            case .excluded(let record): exclude(record)
             }
         }
         return rows
     }
 
-    private func withhold(_ record: ImportRecord) {
-        guard let entry = record.verdict.entry else { return }
+    private func exclude(_ record: ImportRecord) {
+        guard let entry = record.disposition.reportEntry else { return }
         if entry.outcome == "problem" { tally.problems += 1 }
-        if !record.verdict.isRow { tally.rows -= 1 }
-        tally.omissions.add(record)
+        if !record.disposition.isRow { tally.rows -= 1 }
+        tally.skippedContent.add(record)
         report.add(record, entry.outcome, entry.reason, advice: entry.advice)
     }
 
     /// Records a row that is held back as a possible duplicate.
-    func hold(_ row: ImportRow, _ why: String) {
+    func holdBack(_ row: ImportRow, _ reason: String) {
         tally.duplicates += 1
-        report.addDuplicate(row, why)
+        report.addDuplicate(row, reason)
     }
 
     /// Notes the valid rows of a dry run.
     func valid(_ rows: [ImportRow]) {
         tally.valid += rows.count
-        tally.validSum += rows.reduce(0) { $0 + ($1.past?.price.total ?? 0) }
+        tally.validSum += rows.reduce(0) { $0 + ($1.pastSale?.price.total ?? 0) }
         for row in rows { report.add(row, "valid") }
     }
 
-    func skip(_ row: ImportRow, _ why: ImportTally.Skipped) {
-        tally.skipped[why, default: 0] += 1
-        report.add(row, "skipped", why.sentence)
+    func skip(_ row: ImportRow, _ reason: ImportTally.Skipped) {
+        tally.skipped[reason, default: 0] += 1
+        report.add(row, "skipped", reason.sentence)
     }
 
     // MARK: Sending
@@ -129,7 +129,7 @@ actor ImportState {
 
     func giveUp() {
         tally.unanswered += waiting.count
-        for row in waiting.values.sorted(by: { $0.place.serial < $1.place.serial }) { report.addUnanswered(row) }
+        for row in waiting.values.sorted(by: { $0.location.serial < $1.location.serial }) { report.addUnanswered(row) }
         waiting = [:]
         lookups = []
     }
@@ -139,7 +139,7 @@ actor ImportState {
         tally.sent += 1
         guard case .failed(let reply) = answer else {
             tally.recorded += 1
-            tally.collected += row.past?.price.total ?? 0
+            tally.collected += row.pastSale?.price.total ?? 0
             return report.add(row, "recorded")
         }
         if reply.code == .requestIDReused { tally.reused += 1 } else { tally.problems += 1 }
@@ -159,7 +159,7 @@ actor ImportState {
 
     /// Settles a row with an outcome from an event or a query. Most events belong to other publishers and are ignored.
     /// - Parameter requestID: the row's id, if the outcome belongs to a retry of the row.
-    func settle(_ outcome: BookingOutcome, of requestID: String? = nil) {
+    func recordOutcome(_ outcome: BookingOutcome, of requestID: String? = nil) {
         guard let row = waiting.removeValue(forKey: requestID ?? outcome.requestID) else { return }
         lastProgress = .now
         isStalled = false
@@ -176,7 +176,7 @@ actor ImportState {
     func refuse(_ row: ImportRow, _ outcome: BookingOutcome) {
         // Earlier releases did not normalise blanks, so their request for the same row may differ.
         let isSpelledOtherwise = outcome.passengerName != row.request.passengerName
-        if isSpelledOtherwise, row.request.isBooked(in: outcome) { return settle(outcome) }
+        if isSpelledOtherwise, row.request.isBooked(in: outcome) { return recordOutcome(outcome) }
         guard waiting.removeValue(forKey: row.request.requestID) != nil else { return }
         lastProgress = .now
         tally.reused += 1
@@ -209,11 +209,11 @@ actor ImportState {
         }
         report.file?.finish()
         // Scripts read the rows from the JSON, which has no other lines.
-        if report.isJSON { tally.omissions.showLists(to: .error) } else { showLists(to: .standard) }
+        if report.isJSON { tally.skippedContent.showLists(to: .error) } else { showLists(to: .standard) }
     }
 
     func showLists(to output: Output) {
-        tally.omissions.showLists(to: output)
+        tally.skippedContent.showLists(to: output)
         report.show(to: output)
     }
 }

@@ -43,17 +43,17 @@ struct ImportSummary {
             "?", .yellow, tally.duplicates,
             "not sent: equal to other rows or similar to earlier bookings; --doubles books them as well")
         line("?", .yellow, tally.unanswered, "without an outcome yet: import the same file again to see the outcomes")
-        for why in ImportTally.Skipped.allCases {
-            line("·", .dim, tally.skipped[why] ?? 0, "not requested again: \(why.sentence)")
+        for reason in ImportTally.Skipped.allCases {
+            line("·", .dim, tally.skipped[reason] ?? 0, "not requested again: \(reason.sentence)")
         }
-        for sentence in tally.omissions.sentences { output.line(output.styled("· ", .dim) + sentence) }
+        for sentence in tally.skippedContent.summaryLines { output.line(output.styled("· ", .dim) + sentence) }
         line("·", .dim, tally.before, "of these rows already had an outcome: nothing is booked twice")
         let unknown = tally.newborns > 0 ? ", \(NumberFormat.count(tally.newborns)) of them aged 0" : ""
         line(
             "·", .dim, tally.infants,
             "\(tally.infants == 1 ? "passenger is" : "passengers are") younger than 12\(unknown)")
         if isWaiting, end != .complete {
-            line("?", .yellow, tally.sent - tally.settled - tally.unanswered, "sent and still pending")
+            line("?", .yellow, tally.sent - tally.decided - tally.unanswered, "sent and still pending")
         }
         if tally.rejections > 0 {
             output.line("To request only the rejected rows again, remove the cause and add --rejected to the command.")
@@ -93,8 +93,8 @@ extension ImportSummary: Encodable {
             (.problems, tally.problems), (.repeated, tally.repeated), (.doubles, tally.duplicates),
             (.unanswered, tally.unanswered),
             (.skipped, tally.skipped.values.reduce(0, +)), (.infants, tally.infants),
-            (.leftOut, tally.omissions.rows), (.otherLines, tally.omissions.lines),
-            (.otherSheets, tally.omissions.sheets.count),
+            (.leftOut, tally.skippedContent.leftOutRows), (.otherLines, tally.skippedContent.otherLines),
+            (.otherSheets, tally.skippedContent.sheets.count),
         ]
         for (key, count) in counts { try container.encode(count, forKey: key) }
         try container.encode(tally.currency.code, forKey: .currency)

@@ -18,7 +18,7 @@ struct ImportTally: Sendable {
 
     /// All rows of the list, with those that are left out.
     var rows = 0
-    var omissions = Omissions()
+    var skippedContent = SkippedContent()
     /// Rows that could be sent, in a dry run, and with `--history` the sum of their prices.
     var valid = 0
     var validSum = 0
@@ -54,15 +54,16 @@ struct ImportTally: Sendable {
 
     var rejections: Int { rejected.values.reduce(0, +) }
     /// Rows with an outcome.
-    var settled: Int { confirmed + recorded + rejections + cancelled + reused }
+    var decided: Int { confirmed + recorded + rejections + cancelled + reused }
     /// Rows that need nothing more.
     var handled: Int {
-        settled + valid + problems + repeated + duplicates + unanswered + omissions.rows + skipped.values.reduce(0, +)
+        decided + valid + problems + repeated + duplicates + unanswered + skippedContent.leftOutRows
+            + skipped.values.reduce(0, +)
     }
 
     mutating func add(_ row: ImportRow) {
         if row.request.passengerAge < 12 { infants += 1 }
-        if row.hasDoubtfulAge { newborns += 1 }
+        if row.hasPossiblyUnknownAge { newborns += 1 }
     }
 
     /// The currency of ``collected``.
@@ -89,5 +90,5 @@ struct ImportTally: Sendable {
 
 extension ImportRow {
     /// Whether the age is 0, which some programs write for an unknown one.
-    var hasDoubtfulAge: Bool { request.passengerAge == 0 && !hasBirthday }
+    var hasPossiblyUnknownAge: Bool { request.passengerAge == 0 && !hasBirthDate }
 }

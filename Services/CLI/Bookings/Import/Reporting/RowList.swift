@@ -5,20 +5,20 @@ import CarameloLanguages
 struct RowList: Sendable {
     private static let limit = 20
 
-    private var rows: [(place: RowPlace, text: String)] = []
+    private var rows: [(location: RowLocation, text: String)] = []
     private var count = 0
 
     /// Adds a row. Its text is only made when it is shown.
-    mutating func add(_ place: RowPlace, _ text: @autoclosure () -> String) {
+    mutating func add(_ location: RowLocation, _ text: @autoclosure () -> String) {
         count += 1
-        if rows.count < Self.limit { rows.append((place, text())) }
+        if rows.count < Self.limit { rows.append((location, text())) }
     }
 
     func show(_ title: String, to output: Output) {
         guard count > 0 else { return }
         output.line(output.styled(title, .bold))
-        for (place, text) in rows.sorted(by: { $0.place.serial < $1.place.serial }) {
-            output.line("  " + "\(place.shown): \(text)".printable)
+        for (location, text) in rows.sorted(by: { $0.location.serial < $1.location.serial }) {
+            output.line("  " + "\(location.shown): \(text)".printable)
         }
         if count > rows.count {
             output.line("  and \(NumberFormat.count(count - rows.count)) more; --report lists all rows")

@@ -15,7 +15,7 @@ final class ImportOutcomes: Sendable {
     private let client: BookingClient
     private let state: ImportState
     private let scope: PublisherScope?
-    private let hasRemarked = Atomic(false)
+    private let hasWarned = Atomic(false)
 
     /// - Parameter scope: the publisher of `--publisher`.
     init(client: BookingClient, state: ImportState, scope: PublisherScope?) {
@@ -27,7 +27,7 @@ final class ImportOutcomes: Sendable {
     /// Consumes outcome events until the task is cancelled.
     func listen(_ events: OutcomeStream) async {
         for await event in events {
-            if let outcome = try? event.outcome() { await state.settle(outcome) }
+            if let outcome = try? event.outcome() { await state.recordOutcome(outcome) }
         }
     }
 
@@ -36,16 +36,16 @@ final class ImportOutcomes: Sendable {
     /// It starts with few concurrent queries, so that slow services don't get slower. It doubles the number while most
     /// rows turn out to be decided, as after an interruption.
     func lookUp() async {
-        let few = 8
-        var concurrency = few
+        let minConcurrency = 8
+        var concurrency = minConcurrency
         while !Task.isCancelled {
             let rows = await state.takeDue(concurrency)
             let found = await withTaskGroup { group in
                 for row in rows { group.addTask { await self.lookUp(row) } }
                 return await group.reduce(0) { $0 + ($1 ? 1 : 0) }
             }
-            concurrency = found * 2 > rows.count ? min(concurrency * 2, Self.maxConcurrentQueries) : few
-            if concurrency == few { try? await Task.sleep(for: .milliseconds(200)) }
+            concurrency = found * 2 > rows.count ? min(concurrency * 2, Self.maxConcurrentQueries) : minConcurrency
+            if concurrency == minConcurrency { try? await Task.sleep(for: .milliseconds(200)) }
         }
     }
 
@@ -57,11 +57,11 @@ final class ImportOutcomes: Sendable {
             return false
         }
         // Such outcomes never arrive as events.
-        if let remark = scope?.remark(on: outcome), !hasRemarked.exchange(true, ordering: .relaxed) {
+        if let remark = scope?.remark(on: outcome), !hasWarned.exchange(true, ordering: .relaxed) {
             Output.error.line(remark)
         }
         if !row.hasOwnID || outcome.requestID != row.request.requestID {
-            await state.settle(outcome, of: row.request.requestID)
+            await state.recordOutcome(outcome, of: row.request.requestID)
             return true
         }
         // Another request may have used this id. Outcomes omit the flight, so only the services can tell. Send the
@@ -69,7 +69,7 @@ final class ImportOutcomes: Sendable {
         let reply = try? await client.ask(
             RoutingKey.bookingRequest, row.request, as: BookingStatus.self, timeout: Self.timeout)
         switch reply {
-        case .answered(.decided(let outcome)): await state.settle(outcome)
+        case .answered(.decided(let outcome)): await state.recordOutcome(outcome)
         case .failed(let reply) where reply.code == .requestIDReused: await state.refuse(row, outcome)
         default: await state.lookUpLater(row)
         }

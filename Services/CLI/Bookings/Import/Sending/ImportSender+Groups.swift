@@ -41,8 +41,8 @@ extension ImportSender {
     /// - Returns: the refusal; nil if the group is stored.
     private func request(_ rows: [ImportRow], as id: String) async throws(ClientError) -> CommandReply? {
         let group = ImportGroup(groupID: id, requests: rows.map(\.request))
-        let answer = try await client.requestGroup(JSON.encode(group), timeout: timeout)
-        return if case .failed(let reply) = try Answer<GroupAnswer>(answer) { reply } else { nil }
+        let replyBody = try await client.requestGroup(JSON.encode(group), timeout: timeout)
+        return if case .failed(let reply) = try Answer<GroupAnswer>(replyBody) { reply } else { nil }
     }
 
     private func finish(_ rows: [ImportRow], _ refusal: CommandReply?) async {

@@ -20,7 +20,7 @@ struct ImportSender {
     /// Whether the rows were rejected before.
     let isRetry: Bool
     /// The rows of a group so far: the next row may belong to it, too.
-    private var companions: [ImportRow] = []
+    private var currentGroup: [ImportRow] = []
     private var start = ContinuousClock.now
     private var count = 0
     private var inFlight = 0
@@ -37,18 +37,18 @@ struct ImportSender {
     /// Sends rows. The last batches may still be in flight when it returns: see ``finish(in:)``.
     mutating func send(_ rows: [ImportRow], in group: inout Batches) async throws(ImportFailure) {
         for row in rows where row.groupID != nil {
-            if companions.first?.isInGroup(of: row) != true { try await sendCompanions(in: &group) }
-            companions.append(row)
+            if currentGroup.first?.isInGroup(of: row) != true { try await sendCurrentGroup(in: &group) }
+            currentGroup.append(row)
         }
         try await sendSingly(rows.filter { $0.groupID == nil }, in: &group)
     }
 
-    private mutating func sendCompanions(in group: inout Batches) async throws(ImportFailure) {
-        let rows = companions
-        companions = []
+    private mutating func sendCurrentGroup(in group: inout Batches) async throws(ImportFailure) {
+        let rows = currentGroup
+        currentGroup = []
         // A single row is an ordinary request, as in earlier releases, so that a repeated import finds its booking.
         if rows.count < 2 { return try await sendSingly(rows, in: &group) }
-        try await awaitTurn(in: &group)
+        try await waitForCapacity(in: &group)
         count += rows.count
         inFlight += 1
         group.addTask { [self] in await sendGroup(rows) }
@@ -61,7 +61,7 @@ struct ImportSender {
         while !rest.isEmpty {
             let batch = Array(rest.prefix(size))
             rest = rest.dropFirst(size)
-            try await awaitTurn(in: &group)
+            try await waitForCapacity(in: &group)
             count += batch.count
             inFlight += 1
             if isHistory {
@@ -87,12 +87,12 @@ struct ImportSender {
 
     /// Waits until the broker has confirmed everything.
     mutating func finish(in group: inout Batches) async throws(ImportFailure) {
-        try await sendCompanions(in: &group)
+        try await sendCurrentGroup(in: &group)
         while inFlight > 0 { try await finishOne(in: &group) }
     }
 
     /// Waits until the rate limit, the batches in flight and the pending outcomes allow another batch.
-    private mutating func awaitTurn(in group: inout Batches) async throws(ImportFailure) {
+    private mutating func waitForCapacity(in group: inout Batches) async throws(ImportFailure) {
         while inFlight >= Self.maxBatchesInFlight { try await finishOne(in: &group) }
         while await state.isFull {
             try await Self.sleep(.milliseconds(10))

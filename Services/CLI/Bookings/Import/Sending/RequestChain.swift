@@ -60,12 +60,12 @@ extension RequestChain {
             chains += try await Self.chains(
                 of: rows[start...].prefix(ImportOutcomes.maxConcurrentQueries), client, timeout: timeout)
         }
-        let group = { (row: ImportRow) in [row.place.sheet, row.groupID] }
+        let group = { (row: ImportRow) in [row.location.sheet, row.groupID] }
         let rejectedGroups = Set(zip(rows, chains).filter { $0.groupID != nil && $1.isRejected }.map { group($0.0) })
         var chosen: [ImportRow] = []
         for (row, chain) in zip(rows, chains) {
-            if let why = chain.skipped, !(chain.isUnknown && rejectedGroups.contains(group(row))) {
-                await state.skip(row, why)
+            if let reason = chain.skipped, !(chain.isUnknown && rejectedGroups.contains(group(row))) {
+                await state.skip(row, reason)
             } else {
                 chosen.append(row.renamed(chain.nextID))
             }

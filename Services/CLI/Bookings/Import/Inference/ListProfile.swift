@@ -1,7 +1,7 @@
 /// The first reading of a file: what its tables hold, before anything is sent.
-struct ListSurvey: Sendable {
+struct ListProfile: Sendable {
     private(set) var tables: [TableProfile] = []
-    private(set) var leftSheets: [LeftSheet] = []
+    private(set) var skippedSheets: [SkippedSheet] = []
     /// What had to be guessed.
     private(set) var notes: [String] = []
     /// False for a pipe that is long or slow. Its later rows are judged as they come.
@@ -9,7 +9,7 @@ struct ListSurvey: Sendable {
     private(set) var separator = UInt8(ascii: ",")
 
     /// - Parameter isPatient: whether to wait for the end of a pipe in any case.
-    init(_ file: ImportFile, _ rules: ListRules, isPatient: Bool) async throws(ImportFailure) {
+    init(_ file: ImportFile, _ rules: ListRules, readsWholePipe: Bool) async throws(ImportFailure) {
         var reader = try await TableReader(file, rules)
         var hasRows = false
         while let found = try await reader.next() {
@@ -18,14 +18,14 @@ struct ListSurvey: Sendable {
             }
             tables[tables.count - 1].add(found)
             hasRows = hasRows || !found.rows.isEmpty
-            if file.hasShownEnough, !isPatient, hasRows, !found.isLast {
+            if file.isPreviewComplete, !readsWholePipe, hasRows, !found.isLast {
                 isComplete = false
                 break
             }
         }
         notes = reader.source.notes
         separator = reader.source.separator
-        leftSheets = try (reader.source as? WorkbookRows)?.leftSheets() ?? []
-        if tables.isEmpty, leftSheets.isEmpty { throw .empty }
+        skippedSheets = try (reader.source as? WorkbookRows)?.skippedSheets() ?? []
+        if tables.isEmpty, skippedSheets.isEmpty { throw .empty }
     }
 }

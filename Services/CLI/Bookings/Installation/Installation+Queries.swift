@@ -5,13 +5,13 @@ import CarameloContract
 
 extension QueryClient {
     /// Asks for the installation's currency and time zone, unless they are known. A command can do without an answer.
-    func learnInstallation() async {
+    func fetchInstallation() async {
         let installation = Installation.current
-        if installation.isKnown || installation.isUnanswered { return }
+        if installation.isKnown || installation.hasQueryFailed { return }
         let reply = await ask(
             RoutingKey.queryDestinations, DestinationsQuery(after: ""), as: DestinationList.self,
             servedFrom: QueueName.intakeQueries)
-        if case .success(let list) = reply { installation.adopt(list) } else { installation.recordMissingAnswer() }
+        if case .success(let list) = reply { installation.adopt(list) } else { installation.recordMissingReply() }
     }
 
     /// All destinations; nil if a page is missing. The replies also describe the installation.
@@ -20,7 +20,7 @@ extension QueryClient {
         var after: String? = ""
         while let cursor = after {
             guard let page = await read(DestinationsQuery(after: cursor)) else {
-                Installation.current.recordMissingAnswer()
+                Installation.current.recordMissingReply()
                 return nil
             }
             Installation.current.adopt(page)
@@ -44,7 +44,8 @@ extension Broker {
     ///   - advice: how to write the value so that it needs no answer.
     /// - Throws: status 2 if booking-intake does not answer.
     func requireDestinations(for missing: String, advice: String) async throws -> [Destination] {
-        if let found = try await value({ client throws(ClientError) in try await requiredDestinations(by: client) }) {
+        if let found = try await withClient({ client throws(ClientError) in try await requiredDestinations(by: client) }
+        ) {
             return found
         }
         Output.error.line("bookings: booking-intake has not answered, so \(missing) is unknown. Nothing was sent.")
@@ -54,11 +55,11 @@ extension Broker {
 
     /// For a dry run, which also works without a broker: asks briefly, and otherwise assumes `CURRENCY` or its default.
     /// - Returns: whether the installation has answered.
-    func learnInstallationIfReachable() async -> Bool {
+    func fetchInstallationIfReachable() async -> Bool {
         if let addresses = try? BrokerAddresses.find(option: options.url) {
             let client = BookingClient(addresses: addresses, name: name)
             if (try? await client.connect(timeout: .seconds(1))) != nil {
-                await lookups(on: client).learnInstallation()
+                await lookups(on: client).fetchInstallation()
             }
             await client.close()
         }

@@ -1,7 +1,7 @@
 import CarameloTime
 
 /// What the user is told about a list, and asked.
-extension JudgedList {
+extension InferredList {
     /// All that is open, in the order in which it is asked.
     func questions(flights: Set<String>) -> [Question] {
         let ofTables = layouts.flatMap { $0.questions(flights: flights) }.distinct
@@ -10,7 +10,7 @@ extension JudgedList {
     }
 
     private func sheetQuestion(hasTable: Bool) -> Question? {
-        let lists = survey.leftSheets.filter { $0.isList || rules.options.strict || layouts.isEmpty }
+        let lists = profile.skippedSheets.filter { $0.isList || rules.options.strict || layouts.isEmpty }
         guard rules.options.sheets.isEmpty, !lists.isEmpty else { return nil }
         let first = layouts.compactMap(\.table.header.sheet)
         var all = Choice("read all these sheets")
@@ -20,16 +20,20 @@ extension JudgedList {
         return Question(
             "only the first sheet is read, but the workbook also has \(names)",
             (all.settings.count > 1 ? [all] : []) + single,
-            stops: rules.options.strict || !hasTable)
+            isBlocking: rules.options.strict || !hasTable)
     }
 
     /// What had to be guessed, and what is left out before any row is read.
-    var remarks: [String] { (survey.notes + layouts.flatMap(\.remarks)).distinct + survey.leftSheets.map(\.sentence) }
+    var remarks: [String] {
+        (profile.notes + layouts.flatMap(\.remarks)).distinct + profile.skippedSheets.map(\.sentence)
+    }
 
     /// The same with the meaning of each column, for a script's standard error.
     var notes: [String] {
         var notes = layouts.flatMap(\.columnNotes).distinct + remarks
-        if survey.leftSheets.contains(where: \.isList) { notes.append("to read other sheets, pass --sheet for each") }
+        if profile.skippedSheets.contains(where: \.isList) {
+            notes.append("to read other sheets, pass --sheet for each")
+        }
         return notes
     }
 }
@@ -43,7 +47,7 @@ extension Layout {
         let unused = columns.filter { $0.role == nil && ($0.profile.filled > 0 || !$0.heading.text.isEmpty) }
         if !unused.isEmpty { notes.append("ignored: " + unused.map(\.heading.shown).joined(separator: ", ")) }
         if !has(.requestID), let number = unused.first(where: { $0.heading.isBookingNumber && $0.profile.filled > 0 }) {
-            let option = setting(number, .field(.requestID)).typed
+            let option = setting(number, .field(.requestID)).shellArguments
             notes.append(
                 "if \(number.heading.shown) is the booking's own number, \(option) lets later imports recognize corrected rows"
             )
@@ -61,7 +65,7 @@ extension Layout {
             }
             guard column.role == .status else { continue }
             for value in column.profile.values where mayMeanPaid(value, in: column) {
-                let option = Setting(status: value, counts: true).typed
+                let option = Setting(status: value, isImported: true).shellArguments
                 remarks.append("rows with \(value.shown) are left out; if it means paid, add \(option)")
             }
         }

@@ -3,7 +3,7 @@ import CarameloLanguages
 import CarameloTime
 
 /// An origin or a destination, in whose time a departure or an arrival is read and shown.
-struct Place: Sendable {
+struct Airport: Sendable {
     var name: String?
     /// The name of the place's own time zone. A place without a zone has the installation's.
     var zone: String?
@@ -41,42 +41,42 @@ struct Place: Sendable {
 }
 
 /// The two places of a flight. The departure and the end of the sale are in the origin's time.
-struct FlightPlaces: Sendable {
-    var origin = Place()
-    var destination = Place()
+struct FlightAirports: Sendable {
+    var origin = Airport()
+    var destination = Airport()
 }
 
 extension Flight {
-    var places: FlightPlaces {
-        FlightPlaces(
-            origin: Place(name: origin, zone: originTimeZone),
-            destination: Place(name: destination, zone: destinationTimeZone))
+    var airports: FlightAirports {
+        FlightAirports(
+            origin: Airport(name: origin, zone: originTimeZone),
+            destination: Airport(name: destination, zone: destinationTimeZone))
     }
 }
 
 extension BookingOutcome {
-    var places: FlightPlaces {
-        FlightPlaces(
-            origin: Place(name: origin, zone: originTimeZone),
-            destination: Place(name: destination, zone: destinationTimeZone))
+    var airports: FlightAirports {
+        FlightAirports(
+            origin: Airport(name: origin, zone: originTimeZone),
+            destination: Airport(name: destination, zone: destinationTimeZone))
     }
 }
 
 /// The time zones of the registered destinations. An origin has the zone of the destination with the same name.
-struct PlaceZones {
+struct AirportZones {
     private var zones: [String: String] = [:]
 
     init(_ destinations: [Destination]) {
         for destination in destinations { zones[destination.destination] = destination.timeZone }
     }
 
-    func places(from origin: String?, to destination: String?) -> FlightPlaces {
-        func place(_ name: String?) -> Place {
+    func airports(from origin: String?, to destination: String?) -> FlightAirports {
+        func airport(_ name: String?) -> Airport {
             let zone = name.flatMap { zones[$0] }
-            return Place(name: name, zone: zone, lacksZone: zone == nil && !zones.isEmpty)
+            return Airport(name: name, zone: zone, lacksZone: zone == nil && !zones.isEmpty)
         }
-        return FlightPlaces(origin: place(origin), destination: place(destination))
+        return FlightAirports(origin: airport(origin), destination: airport(destination))
     }
 
-    func places(of terms: SaleTerms) -> FlightPlaces { places(from: terms.origin, to: terms.destination) }
+    func airports(of terms: SaleTerms) -> FlightAirports { airports(from: terms.origin, to: terms.destination) }
 }

@@ -7,7 +7,7 @@ import CarameloLanguages
 extension QueryClient {
     /// The booking that a text names although it is not its id: by its number, or by its id as pasted from a mail.
     func booking(mistakenFor text: String) async -> BookingSummary? {
-        let meant = PastedText.essence(of: text)
+        let meant = PastedText.searchTerm(of: text)
         if let number = Int(meant), number > 0 {
             let found = await read(FindQuery(text: "\(number)"))?.bookings ?? []
             if let booking = found.first(where: { $0.number == number && $0.id != text }) {
@@ -18,7 +18,7 @@ extension QueryClient {
     }
 }
 
-extension Consent {
+extension ConfirmationPrompt {
     /// Warns if the id for a command is another booking's number, and asks.
     func check(id: String, before action: String, _ broker: Broker) async throws {
         // Scripts pay for the queries only where a number is possible.

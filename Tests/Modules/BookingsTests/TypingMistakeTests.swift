@@ -4,7 +4,7 @@ import Testing
 @testable import CarameloBookings
 
 @Suite("What clerks type and paste")
-struct SlipTests {
+struct TypingMistakeTests {
     private static let id = "1bc8932c-8d2b-4a7e-9c41-5b6f0e2d56a9"
 
     @Test(arguments: [
@@ -17,23 +17,23 @@ struct SlipTests {
         ("m.o'neil@example.com.", "m.o'neil@example.com"), ("Pasajero: Marta  Ñáñez", "Marta Ñáñez"),
         ("J. Pérez", "J. Pérez"), ("“Marta Ruiz”", "Marta Ruiz"), ("...", "..."), ("", ""),
     ])
-    func pasted(text: String, essence: String) { #expect(PastedText.essence(of: text) == essence) }
+    func pasted(text: String, searchTerm: String) { #expect(PastedText.searchTerm(of: text) == searchTerm) }
 
-    private static let places = ["Bogotá", "Cali", "Cartagena", "San Andrés", "Santa Marta"]
+    private static let airports = ["Bogotá", "Cali", "Cartagena", "San Andrés", "Santa Marta"]
 
     @Test(arguments: [
         ("cali", "Cali"), ("Calli", "Cali"), ("Cail", "Cali"), ("bogota", "Bogotá"), ("SanAndres", "San Andrés"),
         ("Cartajena", "Cartagena"), ("Cartagena de Indias", "Cartagena"), ("Santa Martha ", "Santa Marta"),
     ])
-    func near(name: String, meant: String) { #expect(NearDestination.of(name, among: Self.places) == meant) }
+    func near(name: String, meant: String) { #expect(NearDestination.of(name, among: Self.airports) == meant) }
 
     @Test(arguments: ["Cali", "Bogota\u{301}", "Pasto", "San Gil", "California", "", "?"])
-    func notNear(name: String) { #expect(NearDestination.of(name, among: Self.places) == nil) }
+    func notNear(name: String) { #expect(NearDestination.of(name, among: Self.airports) == nil) }
 
     @Test("a search goes on through empty pages for a while, and less long once it has something")
     func search() {
-        var search = Search(FindQuery(text: "marta"), isExhaustive: false)
-        var exhaustive = Search(FindQuery(text: "marta"), isExhaustive: true)
+        var search = PagedSearch(FindQuery(text: "marta"), isExhaustive: false)
+        var exhaustive = PagedSearch(FindQuery(text: "marta"), isExhaustive: true)
         search.add(FoundBookings(bookings: [], next: "900"))
         #expect(search.continues(after: .seconds(9)) && !search.continues(after: .seconds(11)))
         let page = FoundBookings(bookings: [.pending(requestID: "a", bookingNumber: 850)], next: "800")

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CarameloContract
 
-extension Consent {
+extension ConfirmationPrompt {
     /// Warns if mail is unlikely to reach a new address, and asks.
     func check(address: String, _ broker: Broker) throws(ExitCode) {
         guard let warning = Self.warning(aboutAddress: address) else { return }

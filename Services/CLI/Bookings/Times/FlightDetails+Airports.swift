@@ -22,14 +22,14 @@ extension FlightDetails {
     }
 
     /// Names each place without a zone at which a local time is read.
-    func zoneWarnings(departs: String?, at places: FlightPlaces, among registered: [Destination]) -> [String] {
+    func zoneWarnings(departs: String?, at airports: FlightAirports, among registered: [Destination]) -> [String] {
         func isLocal(_ text: String?) -> Bool { text.map { TypedTime($0, in: nil) } == .needsZone }
         let arrival = arrives.map { DayMark($0)?.time ?? $0 }
         // booking-intake refuses an unknown destination.
-        let isRegistered = registered.contains { $0.destination == places.destination.name }
+        let isRegistered = registered.contains { $0.destination == airports.destination.name }
         let warnings = [
-            isLocal(departs) || isLocal(saleEnds) ? places.origin.zoneWarning : nil,
-            isLocal(arrival) && isRegistered ? places.destination.zoneWarning : nil,
+            isLocal(departs) || isLocal(saleEnds) ? airports.origin.zoneWarning : nil,
+            isLocal(arrival) && isRegistered ? airports.destination.zoneWarning : nil,
         ]
         return warnings.compactMap { $0.map { $0 + "." } }.distinct
     }
@@ -40,7 +40,7 @@ extension Broker {
     fileprivate func reasonToKeep(_ origin: String) async throws -> String? {
         var query = FlightsQuery()
         query.origin = origin
-        let found = try await value { await queries(on: $0).read(query) }
+        let found = try await withClient { await queries(on: $0).read(query) }
         guard let found else { return "the spelling of the stored flights could not be looked up" }
         return found.flights.isEmpty ? nil : "other flights have that spelling"
     }

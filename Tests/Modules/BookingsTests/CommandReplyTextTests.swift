@@ -4,7 +4,7 @@ import Testing
 @testable import CarameloBookings
 
 @Suite("A command's reply in words")
-struct SentenceTests {
+struct CommandReplyTextTests {
     @Test("says what was not done")
     func remarks() {
         #expect(CommandReply.done.remarks.isEmpty)

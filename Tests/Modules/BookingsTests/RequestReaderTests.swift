@@ -3,7 +3,7 @@ import Testing
 
 @testable import CarameloBookings
 
-@Suite struct ReadingTests {
+@Suite struct RequestReaderTests {
     /// A row with one field as a file has it; the others are right.
     private func read(
         _ field: ImportField, _ text: String, order: ImportDate.Order? = nil
@@ -14,7 +14,7 @@ import Testing
         values[.email] = .text("a@x.co")
         values[.destination] = .text("Cali")
         values[field] = .text(text)
-        switch try RequestReader.read(values, id: "-", known: ImportLookup(), order: order) {
+        switch try RequestReader.read(values, id: "-", lookup: ImportLookup(), order: order) {
         case .request(let request, _): return (request, nil)
         case .problems(let problem): return (nil, problem)
         }

@@ -4,7 +4,7 @@ import CarameloContract
 import CarameloLanguages
 
 /// What an import would send: the count and the sum, and the rows that it would not send.
-struct ImportRehearsal {
+struct ImportEstimate {
     private struct Trip: Hashable {
         let destination: String
         let hasPet: Bool
@@ -17,12 +17,12 @@ struct ImportRehearsal {
     private let state = ImportState(isJSON: false, isWaiting: false)
     private var trips: [Trip: Int] = [:]
 
-    init(_ list: JudgedList) async { await state.begin(list) }
+    init(_ list: InferredList) async { await state.begin(list) }
 
     mutating func add(_ items: [ImportItem]) async {
         let rows = await state.take(items)
         await state.valid(rows)
-        for row in rows where row.past == nil {
+        for row in rows where row.pastSale == nil {
             let request = row.request
             let trip = Trip(
                 destination: request.destination, hasPet: request.hasPet, hasPromotion: request.hasPromotion,
@@ -42,7 +42,7 @@ struct ImportRehearsal {
         output.line(output.styled(start + (tally.valid > 0 ? ": \(sum)" : ""), .bold))
         let held = tally.problems + tally.duplicates + tally.repeated
         if held > 0 { output.line("· \(NumberFormat.count(held)) not sent") }
-        for sentence in tally.omissions.sentences { output.line("· " + sentence) }
+        for sentence in tally.skippedContent.summaryLines { output.line("· " + sentence) }
         return tally.valid
     }
 

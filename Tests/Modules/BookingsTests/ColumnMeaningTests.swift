@@ -4,7 +4,7 @@ import Testing
 @testable import CarameloBookings
 
 /// What can change the meaning of a row is used, or named.
-@Suite struct MeaningTests {
+@Suite struct ColumnMeaningTests {
     @Test(arguments: [
         "Nombres;Primer apellido;Segundo apellido", "Nombre;Apellido 1;Apellido 2", "nombre1;1er apellido;2do apellido",
         "First;Last;Segundo apellido", "Attendee first name;Attendee last name;Second last name",
@@ -30,9 +30,9 @@ import Testing
     func status(heading: String) async throws {
         let text = SampleList.text(with: heading, ["Paid", "Refunded", "On hold"])
         let found = try await SampleList(text)
-        #expect(found.rows.map(\.place.line) == [2] && found.leftOut == [3])
+        #expect(found.rows.map(\.location.line) == [2] && found.leftOut == [3])
         #expect(found.problems[4]?.contains("--status 'On hold=yes'") == true)
-        #expect(try await SampleList(text, "--status", "on hold=yes").rows.map(\.place.line) == [2, 4])
+        #expect(try await SampleList(text, "--status", "on hold=yes").rows.map(\.location.line) == [2, 4])
         #expect(try await SampleList(text, "--columns", heading + "=").rows.count == 3)
     }
 
@@ -44,7 +44,10 @@ import Testing
             ),
             (.yes, "pagos,completo,attending,Asistió,issued,active,Sí,successful,exitosa,settled,wc-completed"),
             (.no, "Canceled,CANCELADAS,Pago rechazado,Cancelled by customer,voided,devuelta,fallido,expired,vencida"),
-            (.open, "processing,Pago pendiente,partially refunded,No confirmado,unpaid,Not attending,To be confirmed"),
+            (
+                .ambiguous,
+                "processing,Pago pendiente,partially refunded,No confirmado,unpaid,Not attending,To be confirmed"
+            ),
             (.unknown, "Por pagar,Por confirmar,Antioquia,0"),
         ]
         for (expected, list) in words {
@@ -63,7 +66,7 @@ import Testing
     @Test(arguments: ["Cantidad", "num_pasajeros", "No. of seats", "Adults"])
     func severalPassengers(heading: String) async throws {
         let found = try await SampleList(SampleList.text(with: heading, ["1.00", "3.00", "2 adultos", "dos"]))
-        #expect(found.rows.map(\.place.line) == [2] && Set(found.problems.keys) == [3, 4, 5])
+        #expect(found.rows.map(\.location.line) == [2] && Set(found.problems.keys) == [3, 4, 5])
     }
 
     @Test(arguments: [("COP", true), ("$", true), ("Pesos colombianos", true), ("USD", false), ("€", false)])

@@ -4,7 +4,7 @@ import CarameloLanguages
 import Glibc
 
 /// The option of commands that warn of a likely slip. A person is asked; a script gets the warning and goes on.
-struct Consent: ParsableArguments {
+struct ConfirmationPrompt: ParsableArguments {
     @Flag(help: "Don't ask for confirmation on a terminal.")
     var yes = false
 
@@ -31,13 +31,13 @@ struct Consent: ParsableArguments {
     /// Asks whether to go on, if a person can answer.
     /// - Throws: status 1 unless the person agrees.
     static func ask(_ question: String, if canAsk: Bool) throws(ExitCode) {
-        guard canAsk, !isAffirmed(question) else { return }
+        guard canAsk, !askYesOrNo(question) else { return }
         Output.error.line("Nothing was sent.")
         throw ExitCode(1)
     }
 
     /// Asks on the terminal. The default answer is no.
-    static func isAffirmed(_ question: String) -> Bool {
+    static func askYesOrNo(_ question: String) -> Bool {
         Output.error.write(question.printable + " [y/N] ")
         guard let answer = readLine() else {
             Output.error.line()
