@@ -10,9 +10,9 @@ enum Lookup: Sendable {
     /// The outcome is no longer stored: PostgreSQL was restored to an earlier time.
     case lost
     /// The broker or booking-intake has refused the query. Waiting would not help.
-    case unknown
+    case refused
     /// booking-intake has not replied for this long.
-    case silent(for: Duration)
+    case unavailable(for: Duration)
 }
 
 /// The queries and messages that notifier sends, apart from its dispositions. notifier stores nothing itself.
@@ -60,9 +60,9 @@ final class RemoteIntake: Intake {
         return switch await queries.ask(query) {
         case .success(.decided(let booking)): .found(booking)
         case .success(.pending): .lost
-        case .failure(.rejected(let reply)): reply.code == .notFound ? .lost : .unknown
-        case .failure(.unanswered(.refused)): .unknown
-        case .failure: .silent(for: Task.isCancelled ? .zero : breaker.outageDuration())
+        case .failure(.rejected(let reply)): reply.code == .notFound ? .lost : .refused
+        case .failure(.unanswered(.refused)): .refused
+        case .failure: .unavailable(for: Task.isCancelled ? .zero : breaker.outageDuration())
         }
     }
 

@@ -26,24 +26,24 @@ struct Notification: Sendable {
     /// When it was found to be true; nil if it has not been checked.
     var checkedAt: Timestamp?
     /// Whether its event was outdated, so that it tells the present state instead.
-    var isRenewed = false
+    var isUpdated = false
     /// The news of each booking, if this is a mail about a trip.
     var members: [Notification] = []
     /// The other bookings of that trip.
-    var rest = TripRest()
+    var others = OtherBookings()
     /// Why the event needs no mail; nil if it needs a mail.
-    var omission: String?
+    var skipReason: String?
 
     private static let adultAge = 18
 
     /// Nil if the request had an invalid address.
     var email: String? { booking.email }
     /// The passenger's name, sanitised for mails; nil if the request had an invalid one.
-    var name: String? { booking.passengerName?.asMailedName }
+    var name: String? { booking.passengerName?.sanitizedName }
     /// A child's mail is read by somebody else.
     var isForChild: Bool { booking.passengerAge.map { $0 < Self.adultAge } ?? false }
     /// The latest time at which it is known to have been true.
-    var trueAt: Timestamp { checkedAt ?? occurredAt }
+    var validAt: Timestamp { checkedAt ?? occurredAt }
 
     /// Whether it confirms the booking. A corrected address gets a confirmation, because it has none yet.
     var isConfirmation: Bool {
@@ -70,7 +70,7 @@ extension Notification {
             if requested.departsAt != outcome.departsAt { notification.before.departsAt = requested.departsAt }
         }
         if outcome.status == .confirmed, let held = outcome.heldDepartsAt { notification.before.departsAt = held }
-        if outcome.refusal == .priceChanged { notification.omission = "the shop reports a changed price" }
+        if outcome.refusal == .priceChanged { notification.skipReason = "the shop reports a changed price" }
         return notification
     }
 
@@ -82,7 +82,7 @@ extension Notification {
             before: change.before)
         notification.before.language = nil
         if !change.changed.isEmpty, change.changed.allSatisfy(["phone", "language"].contains) {
-            notification.omission = "only the phone number or the language has changed"
+            notification.skipReason = "only the phone number or the language has changed"
         }
         return notification
     }

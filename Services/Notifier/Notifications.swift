@@ -11,13 +11,13 @@ struct Notifications: Sendable {
     let reports: MailReporter
     let followUps: FollowUps
     let intake: any Intake
-    let mailed = RecentIDs(limit: 20_000)
+    let mailedIDs = RecentIDs(limit: 20_000)
     let lastMails = LastMails()
     let backlog = MailBacklog()
     let retryQueues: RetryQueues
     private let logger: Logger
     private let currencyMismatch: CurrencyMismatch
-    let skipped = SkippedDepartures()
+    let skippedDepartures = SkippedDepartures()
 
     init(mail: MailSettings?, intake: any Intake, retrySchedule: RetrySchedule, currency: Currency, logger: Logger) {
         let reports = MailReporter(intake)
@@ -35,9 +35,9 @@ struct Notifications: Sendable {
     /// may take 20.
     private static let maxWait = Duration.seconds(300)
     /// A booking's first mail is not checked before it is sent, if it is younger than this.
-    private static let freshSeconds = 1
+    private static let freshMailSeconds = 1
     /// While booking-intake is silent, mails that are older than this wait for it.
-    private static let uncheckedSeconds = 60
+    private static let maxUncheckedSeconds = 60
     /// After so long a silence all mails go out unchecked.
     private static let maxOutage = Duration.seconds(900)
 
@@ -58,21 +58,23 @@ struct Notifications: Sendable {
         // Rejections and welcome mails have no currency.
         if let code = notification.booking.currency { currencyMismatch.check(code) }
         guard let mailer, notification.email != nil else {
-            return done(notification, mail: mailer == nil ? "off" : "no address")
+            return logAndAcknowledge(notification, mail: mailer == nil ? "off" : "no address")
         }
-        if let omission = notification.omission { return done(notification, mail: "left out: " + omission) }
-        backlog.noteMail()
+        if let skipReason = notification.skipReason {
+            return logAndAcknowledge(notification, mail: "left out: " + skipReason)
+        }
+        backlog.recordMail()
         if delivery.mayBeBundled || (notification.kind == .resent && delivery.priority == .high) {
             return .done([delivery.unbundled(to: notification.queue)])
         }
         if delivery.wait > Self.maxWait { return delivery.requeued }
-        if delivery.priority == .low, await !backlog.waitUntilGone() { return delivery.requeued }
+        if delivery.priority == .low, await !backlog.waitUntilDrained() { return delivery.requeued }
         if let disposition = await mailer.postponeIfPaused(notification, of: delivery) { return disposition }
         if let disposition = try await mailTrip(of: notification, delivery, by: mailer) { return disposition }
-        await lastMails.turns.begin(notification)
-        defer { lastMails.turns.end(notification) }
-        if mailed.contains(notification.id) { return .done() }
-        return try await checkAndSend(skipped.applied(to: notification), of: delivery, by: mailer)
+        await lastMails.serializer.begin(notification)
+        defer { lastMails.serializer.end(notification) }
+        if mailedIDs.contains(notification.id) { return .done() }
+        return try await checkAndSend(skippedDepartures.applied(to: notification), of: delivery, by: mailer)
     }
 
     private func checkAndSend(_ notification: Notification, of delivery: Delivery, by mailer: Mailer) async throws
@@ -80,7 +82,7 @@ struct Notifications: Sendable {
     {
         guard needsCheck(notification, delivery) else { return try await send(notification, of: delivery, by: mailer) }
 
-        let askedAt = Timestamp.now
+        let queriedAt = Timestamp.now
         switch await cancelWhenGracefulShutdown({ await intake.booking(notification.booking.requestID) }) {
         case .found(let booking):
             if booking.isReplaced, notification.tripKey == nil {
@@ -91,38 +93,38 @@ struct Notifications: Sendable {
             }
             // A redelivered mail may have gone out after those that have outdated it. So none of them replaces it.
             let isInDoubt = delivery.mayHaveBeenSent
-            guard let present = notification.checked(against: booking, at: askedAt, isInDoubt: isInDoubt) else {
+            guard let current = notification.checked(against: booking, at: queriedAt, isInDoubt: isInDoubt) else {
                 let isLateWelcome = notification.kind == .welcome && booking.status == .cancelled
-                let why =
+                let reason =
                     isLateWelcome ? "the booking is cancelled" : "the address was corrected, or has been erased"
-                return done(notification, mail: "left out: " + why)
+                return logAndAcknowledge(notification, mail: "left out: " + reason)
             }
-            if !isInDoubt { noteSkippedDeparture(of: notification, present: present) }
-            if mailed.contains(present.id) || (!isInDoubt && lastMails.covers(present, since: present.occurredAt)) {
-                return done(notification, mail: "left out: another mail already has the current state")
+            if !isInDoubt { recordSkippedDeparture(of: notification, current: current) }
+            if mailedIDs.contains(current.id) || (!isInDoubt && lastMails.covers(current, since: current.occurredAt)) {
+                return logAndAcknowledge(notification, mail: "left out: another mail already has the current state")
             }
-            return try await send(present, for: notification.id, of: delivery, by: mailer)
+            return try await send(current, for: notification.id, of: delivery, by: mailer)
         case .lost:
-            return done(notification, mail: "left out: the database has lost this outcome")
-        case .silent where Task.isShuttingDownGracefully:
+            return logAndAcknowledge(notification, mail: "left out: the database has lost this outcome")
+        case .unavailable where Task.isShuttingDownGracefully:
             return .requeue
-        case .silent(let time) where time < Self.maxOutage && notification.isOlder(than: Self.uncheckedSeconds):
+        case .unavailable(let time) where time < Self.maxOutage && notification.isOlder(than: Self.maxUncheckedSeconds):
             return .retryForDays("booking-intake has not confirmed that this mail is still current")
-        case .silent, .unknown:
+        case .unavailable, .refused:
             return try await send(notification, of: delivery, by: mailer)
         }
     }
 
     /// Remembers an event's departure if the mail announces a later event's departure instead.
-    func noteSkippedDeparture(of event: Notification, present: Notification) {
-        if present.booking.departsAt != event.booking.departsAt, lastMails.skip(event) {
-            skipped.insert(event, replacedBy: .now)
+    func recordSkippedDeparture(of event: Notification, current: Notification) {
+        if current.booking.departsAt != event.booking.departsAt, lastMails.recordSkip(event) {
+            skippedDepartures.insert(event, replacedBy: .now)
         }
     }
 
     private func needsCheck(_ notification: Notification, _ delivery: Delivery) -> Bool {
         if delivery.isRepeat || delivery.mayHaveBeenSent { return true }
-        if notification.isOlder(than: Self.freshSeconds) { return true }
+        if notification.isOlder(than: Self.freshMailSeconds) { return true }
         if notification.kind == .welcome { return false }
         let booking = notification.booking
         // Events that 0.3 or earlier has queued or stored lack the departure.
@@ -137,29 +139,30 @@ struct Notifications: Sendable {
     ) async throws -> Disposition {
         guard let notification = notification.members.isEmpty ? notification.withoutPastDeparture() : notification
         else {
-            skipped.insert(notification)
-            return done(notification, mail: "left out: the new departure is in the past")
+            skippedDepartures.insert(notification)
+            return logAndAcknowledge(notification, mail: "left out: the new departure is in the past")
         }
         let sequences = notification.parts.map(lastMails.calendarSequence)
         switch try await mailer.send(notification, of: delivery, sequences: sequences) {
         case .sent:
-            if let eventID { mailed.insert(eventID) }
+            if let eventID { mailedIDs.insert(eventID) }
             for (part, sequence) in zip(notification.parts, sequences) {
-                mailed.insert(part.id)
-                lastMails.note(part, sequence: sequence)
+                mailedIDs.insert(part.id)
+                lastMails.record(part, sequence: sequence)
             }
             if notification.kind != .welcome {
                 lastMails.checkLater(notification.bookings, ofMail: notification.id)
             }
-            return done(notification, mail: notification.isRenewed ? "sent with the booking's current state" : "sent")
+            return logAndAcknowledge(
+                notification, mail: notification.isUpdated ? "sent with the booking's current state" : "sent")
         case .dropped:
-            return done(notification, mail: "dropped: too many wait for this address")
+            return logAndAcknowledge(notification, mail: "dropped: too many wait for this address")
         case .notSent:
             return delivery.requeued
         case .inDoubt(let disposition):
             for part in notification.parts { lastMails.forget(part) }
             return disposition
-        case .cutOff(let failure):
+        case .serverLost(let failure):
             for part in notification.parts { lastMails.forget(part) }
             throw failure
         case .failed(let disposition), .postponed(let disposition):
@@ -167,7 +170,7 @@ struct Notifications: Sendable {
         }
     }
 
-    func done(_ notification: Notification, mail: String) -> Disposition {
+    func logAndAcknowledge(_ notification: Notification, mail: String) -> Disposition {
         for part in notification.parts {
             logger.info(part.message, metadata: part.metadata.merging(["mail": "\(mail)"]) { $1 })
         }

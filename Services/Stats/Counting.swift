@@ -10,7 +10,7 @@ struct Counting: Sendable {
     let clock: LocalClock
     let currency: InstallationCurrency
     /// Whether all delays are cut to a tenth (`FAST_RETRY`).
-    let isFast: Bool
+    let usesFastRetry: Bool
     let logger: Logger
 
     /// Events are counted in large batches: in a batch of 200, an event takes Redis a third of the time.
@@ -22,37 +22,37 @@ struct Counting: Sendable {
 
     /// Step 4 of a booking: counts outcomes and candies. A batch is one atomic step.
     private func count(_ batch: [ReceivedEvent<DeltaSet>]) async throws -> [Disposition] {
-        let foreign = try await projection.apply(batch.map(\.message))
-        if foreign > 0 {
+        let skippedCount = try await projection.apply(batch.map(\.message))
+        if skippedCount > 0 {
             // If the database has their currency, its next checkpoint causes a rebuild that counts them.
             logger.warning(
                 "events are not counted, because the statistics are in another currency",
-                metadata: ["events": "\(foreign)"])
+                metadata: ["events": "\(skippedCount)"])
         }
         return batch.map { _ in .done() }
     }
 
     /// Checkpoints are handled one at a time, which mostly keeps them in order.
     var checkpoints: Subscription {
-        let handlers = [Handler(\.figuresSettled, settled), Handler(\.figuresCheckpoint, compare)]
+        let handlers = [Handler(\.figuresSettled, handleSettled), Handler(\.figuresCheckpoint, reconcile)]
         return Subscription(QueueName.checkpoints, handlers: handlers, batchLimit: 1)
     }
 
     /// Only booking-intake's own checkpoint tells the currency: candy-accounting 0.5 forwards it without that field.
-    private func settled(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
-        currency.learn(checkpoint.message.currency)
-        return try await compare(checkpoint)
+    private func handleSettled(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
+        currency.record(checkpoint.message.currency)
+        return try await reconcile(checkpoint)
     }
 
-    /// Handles `figures.settled` and `figures.checkpoint`. Reconciles Redis with what is settled in PostgreSQL, and
+    /// Handles `figures.handleSettled` and `figures.checkpoint`. Reconciles Redis with what is settled in PostgreSQL, and
     /// asks booking-intake to replay the missing bookings.
-    private func compare(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
-        let (rebuild, reason, missing, lostAt) = try await projection.compare(
+    private func reconcile(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
+        let (rebuild, reason, missing, lostAt) = try await projection.reconcile(
             checkpoint.message,
             // The events of bookings that have just been settled may still be in flight.
-            quietPeriod: .seconds(isFast ? 1 : 10),
+            quietPeriod: .seconds(usesFastRetry ? 1 : 10),
             // Longer than any transaction of booking-intake.
-            stallTimeout: .seconds(isFast ? 6 : 60))
+            stallTimeout: .seconds(usesFastRetry ? 6 : 60))
         Gauge(label: "caramelo.missing_parts").record(missing)
         Gauge(label: "caramelo.database.went_back.seconds").record(lostAt)
         guard let rebuild else { return .done() }

@@ -44,22 +44,22 @@ struct DeltaSet: Sendable {
 /// An event in the form that `Scripts/count.lua` reads, or the sum of several confirmations.
 struct Delta: Sendable {
     /// The number of script arguments per delta.
-    static let width = 21
+    static let argumentCount = 21
 
     /// The grouping key: kind, chunk, destination, day of the booking, day of the event, and publisher.
-    private let names: [String]
+    private let groupingKey: [String]
     /// The booking numbers.
     private var bookings: [Int]
     /// Amount, tax, discount, pets, infants, promotions, points, bonus, first bookings and candies. Then, for the
     /// chunk's checksums: the price, the time of the confirmation and the time of the event.
-    private var numbers: [Int]
+    private var values: [Int]
     /// Why a booking was rejected. It is empty for a reason of a later release, so the counters stay few.
     private var reason = ""
 
     /// The arguments for the script.
     var arguments: [String] {
-        let places = bookings.map { "\($0 % SettledChunk.size)" }.joined(separator: " ")
-        return names + [places] + numbers.map(String.init) + [reason]
+        let offsets = bookings.map { "\($0 % SettledChunk.size)" }.joined(separator: " ")
+        return groupingKey + [offsets] + values.map(String.init) + [reason]
     }
 
     /// An outcome or a cancellation; a cancellation changes the day of its confirmation.
@@ -68,13 +68,13 @@ struct Delta: Sendable {
         // A backfilled booking registers its customer, but earns no points.
         let bonus = outcome.firstBooking == true && loyalty > 0 ? Loyalty.firstBookingBonus : 0
         let settledAt = outcome.confirmedAt ?? outcome.occurredAt
-        names = [
+        groupingKey = [
             outcome.status.rawValue, Self.chunk(outcome.bookingNumber), outcome.destination ?? "",
             clock.day(of: settledAt).description, clock.day(of: outcome.occurredAt).description,
             outcome.publisher ?? "",
         ]
         bookings = [outcome.bookingNumber]
-        numbers = [
+        values = [
             outcome.totalPrice ?? 0, (outcome.tax ?? 0) + (outcome.petTax ?? 0), outcome.discount ?? 0,
             outcome.hasPet == true ? 1 : 0, outcome.passengerAge.map(Infant.isInfant) == true ? 1 : 0,
             outcome.hasPromotion == true ? 1 : 0, loyalty - bonus, bonus, outcome.firstBooking == true ? 1 : 0, 0,
@@ -90,17 +90,17 @@ struct Delta: Sendable {
     /// The candies of a booking, on the day of its confirmation.
     init(_ candies: CandyAccounted, _ clock: LocalClock) {
         let day = clock.day(of: candies.confirmedAt).description
-        names = ["candies", Self.chunk(candies.bookingNumber), candies.destination, day, day, ""]
+        groupingKey = ["candies", Self.chunk(candies.bookingNumber), candies.destination, day, day, ""]
         bookings = [candies.bookingNumber]
-        numbers = [candies.cost, 0, 0, 0, 0, 0, 0, 0, 0, candies.count, 0, 0, 0]
+        values = [candies.cost, 0, 0, 0, 0, 0, 0, 0, 0, candies.count, 0, 0, 0]
     }
 
     /// Marks a part of a rebuild as completely counted, and the empty parts before it.
     /// - Parameter kind: `bookings` or `candies`.
     init(endOf part: Int, skipped: Int? = nil, _ kind: String) {
-        names = ["part", "\(part)", kind, "", "", ""]
+        groupingKey = ["part", "\(part)", kind, "", "", ""]
         bookings = []
-        numbers = [1 + (skipped ?? 0)] + Array(repeating: 0, count: 12)
+        values = [1 + (skipped ?? 0)] + Array(repeating: 0, count: 12)
     }
 
     private static func chunk(_ number: Int) -> String { "\(number / SettledChunk.size)" }
@@ -114,21 +114,21 @@ extension Delta {
         var grouped: Set<Int> = []
         for delta in deltas {
             // A batch may contain duplicates.
-            guard delta.names[0] == BookingOutcome.Status.confirmed.rawValue,
-                grouped.insert(delta.bookings[0]).inserted, groups[delta.names]?.add(delta) != false
+            guard delta.groupingKey[0] == BookingOutcome.Status.confirmed.rawValue,
+                grouped.insert(delta.bookings[0]).inserted, groups[delta.groupingKey]?.add(delta) != false
             else {
                 others.append(delta)
                 continue
             }
-            if groups[delta.names] == nil { groups[delta.names] = delta }
+            if groups[delta.groupingKey] == nil { groups[delta.groupingKey] = delta }
         }
         return groups.values + others
     }
 
     /// - Returns: false if the sum would be too large. Lua's numbers are exact only up to 2^53.
     private mutating func add(_ other: Delta) -> Bool {
-        guard numbers[0] + other.numbers[0] <= 4 * Contract.amounts.upperBound else { return false }
-        for index in numbers.indices { numbers[index] += other.numbers[index] }
+        guard values[0] + other.values[0] <= 4 * Contract.amounts.upperBound else { return false }
+        for index in values.indices { values[index] += other.values[index] }
         bookings += other.bookings
         return true
     }

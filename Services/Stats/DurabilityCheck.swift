@@ -5,7 +5,7 @@ import Logging
 /// Checks that Redis persists its data and evicts no keys.
 struct DurabilityCheck: Sendable {
     /// The required settings, each with its field in INFO. Hosted Redis often refuses CONFIG.
-    private static let wanted = [
+    private static let requirements = [
         (setting: "appendonly", value: "yes", section: "persistence", field: "aof_enabled:1"),
         (setting: "maxmemory-policy", value: "noeviction", section: "memory", field: "maxmemory_policy:noeviction"),
     ]
@@ -24,21 +24,22 @@ struct DurabilityCheck: Sendable {
     /// Warns of each setting that risks data loss or can't be read.
     func check() async {
         let redis = RedisConnection(address: address)
-        for wanted in Self.wanted {
+        for requirement in Self.requirements {
             do throws(RedisError) {
-                let isRight =
-                    if let value = try await configured(wanted.setting, redis) { value == wanted.value } else {
-                        try await redis.command("INFO", wanted.section).string?
-                            .split(whereSeparator: \.isNewline).contains { $0 == wanted.field } == true
+                let isSatisfied =
+                    if let value = try await configured(requirement.setting, redis) { value == requirement.value } else
+                    {
+                        try await redis.command("INFO", requirement.section).string?
+                            .split(whereSeparator: \.isNewline).contains { $0 == requirement.field } == true
                     }
-                if isRight { continue }
+                if isSatisfied { continue }
                 logger.warning(
                     "Redis may lose the statistics, which are then rebuilt",
-                    metadata: ["wanted": "\(wanted.setting) \(wanted.value)"])
+                    metadata: ["wanted": "\(requirement.setting) \(requirement.value)"])
             } catch {
                 logger.warning(
                     "cannot read the persistence settings of Redis",
-                    metadata: ["wanted": "\(wanted.setting) \(wanted.value)", "error": "\(error)"])
+                    metadata: ["wanted": "\(requirement.setting) \(requirement.value)", "error": "\(error)"])
             }
         }
     }

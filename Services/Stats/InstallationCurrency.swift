@@ -12,7 +12,7 @@ final class InstallationCurrency: Sendable {
 
     /// Takes the currency from a message of booking-intake, and logs if `CURRENCY` differs.
     /// - Parameter code: nil in a message of a release up to 0.5.
-    func learn(_ code: String?) {
+    func record(_ code: String?) {
         guard let currency = Currency(Currency(known: code).code) else { return }
         latest.withLock { $0 = currency }
         mismatch.check(code)
@@ -25,7 +25,7 @@ final class InstallationCurrency: Sendable {
         if let known = latest.withLock({ $0 }) { return known }
         let reply = try? await client.ask(
             HealthReporter.bookingIntake.routingKey, HealthQuery(), as: ServiceHealth.self, timeout: .seconds(3))
-        if case .answered(let health) = reply { learn(health.currency) }
+        if case .answered(let health) = reply { record(health.currency) }
         return latest.withLock { $0 }
     }
 }

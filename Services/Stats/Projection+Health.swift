@@ -5,10 +5,10 @@ extension Projection {
     /// Asks Redis for the state of the statistics, for `query.health.stats`.
     /// - Throws: if Redis is unavailable or refuses the script.
     func check(_ health: inout ServiceHealth) async throws {
-        let state = try await checkingAvailability { try await reading.evaluate(Scripts.state) }.elements ?? []
+        let state = try await checkingAvailability { try await readConnection.evaluate(Scripts.state) }.elements ?? []
         let values = state.map(\.string)
-        let isWhole = values.count == 5 && values[0] != nil && values[1] == nil && (values[4] ?? "0") == "0"
-        let note = isWhole ? nil : "the statistics are being rebuilt"
+        let isComplete = values.count == 5 && values[0] != nil && values[1] == nil && (values[4] ?? "0") == "0"
+        let note = isComplete ? nil : "the statistics are being rebuilt"
         health.dependencies.append(ServiceHealth.Dependency("Redis", problem: nil, note: note))
     }
 }

@@ -10,28 +10,29 @@ extension Projection {
         let spans = [query.days.map(Span.spans) ?? [.all]] + periods.map { [.period] + Span.spans($0) }
         let filters = [query.publisher ?? "", query.destination ?? "", listsPublishers ? "1" : "0"]
         let arguments = filters + spans.joined().flatMap { [$0.kind, $0.first, $0.last] }
-        let parts =
-            try await checkingAvailability { try await reading.evaluate(Scripts.report, arguments) }.elements ?? []
-        if parts.isEmpty {
+        let values =
+            try await checkingAvailability { try await readConnection.evaluate(Scripts.report, arguments) }.elements
+            ?? []
+        if values.isEmpty {
             throw CommandReply.failed(
                 .unavailable, "only the first \(Scripts.maxPublishers) publishers have separate statistics")
         }
         var report = Report()
         report.begin(byDates: query.days != nil)
-        report.currency = (Self.currency(parts.dropFirst(3).first) ?? configuredCurrency).code
-        var rest = parts.dropFirst(4)
+        report.currency = (Self.currency(values.dropFirst(3).first) ?? configuredCurrency).code
+        var rest = values.dropFirst(4)
         while let name = rest.first?.string, let statistics = rest.dropFirst().first {
             report.add(Self.statistics(statistics), of: name)
             rest = rest.dropFirst(2)
         }
         report.sortDestinations()
         report.addUncountedReasons()
-        report.publishers = Self.publishers(parts.dropFirst(2).first?.elements ?? [])
+        report.publishers = Self.publishers(values.dropFirst(2).first?.elements ?? [])
         if query.isUnfiltered {
-            report.customers = parts.count > 1 ? parts[1].int ?? 0 : 0
+            report.customers = values.count > 1 ? values[1].int ?? 0 : 0
             report.preferredDestination = report.destinations.first?.destination
         }
-        report.rebuilding = parts.first?.int == 1 ? true : nil
+        report.rebuilding = values.first?.int == 1 ? true : nil
         guard query.by != nil else { return report }
         report.periods = periods.enumerated().map { index, days in
             var period = Report()
@@ -39,8 +40,8 @@ extension Projection {
             period.to = days.upperBound
             period.begin(byDates: true)
             // The periods are missing if Redis has just lost all its data.
-            let place = rest.startIndex + 2 * index + 1
-            if rest.indices.contains(place) { period.add(Self.statistics(rest[place]), of: nil) }
+            let position = rest.startIndex + 2 * index + 1
+            if rest.indices.contains(position) { period.add(Self.statistics(rest[position]), of: nil) }
             return period
         }
         return report
@@ -48,17 +49,17 @@ extension Projection {
 
     /// The currency of the amounts in Redis; nil while the statistics are empty and no checkpoint has named it.
     func storedCurrency() async throws -> Currency? {
-        Self.currency(try await checkingAvailability { try await reading.evaluate(Scripts.currency) })
+        Self.currency(try await checkingAvailability { try await readConnection.evaluate(Scripts.currency) })
     }
 
     private static func currency(_ reply: RedisReply?) -> Currency? { reply?.string.flatMap(Currency.init(_:)) }
 
     /// The publishers that have bookings, by bookings, most first, then by name; nil if there are none.
-    private static func publishers(_ parts: [RedisReply]) -> [Report.PublisherLine]? {
+    private static func publishers(_ values: [RedisReply]) -> [Report.PublisherLine]? {
         var lines: [Report.PublisherLine] = []
-        for index in stride(from: 0, to: parts.count - 1, by: 2) {
-            let sales = statistics(parts[index + 1])
-            guard let name = parts[index].string, let bookings = sales["bookings"], bookings > 0 else { continue }
+        for index in stride(from: 0, to: values.count - 1, by: 2) {
+            let sales = statistics(values[index + 1])
+            guard let name = values[index].string, let bookings = sales["bookings"], bookings > 0 else { continue }
             lines.append(Report.PublisherLine(publisher: name, bookings: bookings, collected: sales["collected"] ?? 0))
         }
         lines.sort { ($1.bookings, $0.publisher) < ($0.bookings, $1.publisher) }

@@ -15,9 +15,9 @@ final class Projection: Sendable {
         }
     }
 
-    private let counting: RedisConnection
+    private let writeConnection: RedisConnection
     /// Another connection, so that reports don't wait for a backlog.
-    let reading: RedisConnection
+    let readConnection: RedisConnection
     /// Labels the zeros of empty statistics. Counted amounts always have the currency that is stored with them.
     let configuredCurrency: Currency
     /// The highest version that Redis has reported. If it reports a lower one, it has lost data.
@@ -46,19 +46,19 @@ final class Projection: Sendable {
         configuredCurrency = currency
         zone = "\(timeZone) \(Self.format)"
         claim = Locked(Claim(startedAt: isChild ? 0 : Int(Timestamp.now.milliseconds)))
-        counting = RedisConnection(address: address)
-        reading = RedisConnection(address: address)
+        writeConnection = RedisConnection(address: address)
+        readConnection = RedisConnection(address: address)
     }
 
     /// The thread on which counting waits for Redis.
-    var thread: any TaskExecutor { counting.thread }
+    var thread: any TaskExecutor { writeConnection.thread }
 
     /// Reads which generation is in force, and begins one if Redis is empty.
     /// - Throws: ``DependencyUnavailable`` unless Redis answers; ``ClusterNotSupported`` for a cluster.
     func prepare() async throws {
         do {
             // Redis may have room for only one of the connections.
-            for redis in [counting, reading] {
+            for redis in [writeConnection, readConnection] {
                 _ = try await checkingAvailability { try await redis.evaluate(Scripts.probe) }
             }
         } catch let refusal as RedisError {
@@ -71,19 +71,19 @@ final class Projection: Sendable {
     /// Counts messages, ignoring duplicates. It takes one script call, or a few during a rebuild.
     /// - Returns: how many messages were left out, because the statistics are in another currency.
     func apply(_ messages: [DeltaSet]) async throws -> Int {
-        var foreign = 0
+        var skippedCount = 0
         var slice: [DeltaSet] = []
         var size = 0
         for message in messages {
             if size + message.deltas.count > Self.maxDeltasPerCall, size > 0 {
-                foreign += try await applySlice(slice)
+                skippedCount += try await applySlice(slice)
                 slice = []
                 size = 0
             }
             slice.append(message)
             size += message.deltas.count
         }
-        return foreign + (try await applySlice(slice))
+        return skippedCount + (try await applySlice(slice))
     }
 
     /// The script writes nothing if the generation has changed, for example while this process was frozen. The messages
@@ -120,7 +120,7 @@ final class Projection: Sendable {
     ///   - stallTimeout: a rebuild that makes no progress for this long is requested again.
     /// - Returns: the rebuild to request and its reason, if one is needed; the number of missing parts; and when
     ///   PostgreSQL was last found to lack something that was counted, in seconds since 1970, or 0.
-    func compare(
+    func reconcile(
         _ checkpoint: FiguresCheckpoint, quietPeriod: Duration, stallTimeout: Duration
     ) async throws -> (rebuild: RebuildRequest?, reason: String, missing: Int, lostAt: Int) {
         let seen = latest.withLock { $0 }
@@ -139,22 +139,22 @@ final class Projection: Sendable {
             ]
         }
         let texts = [gaps, checkpoint.currency.flatMap(Currency.init(_:))?.code ?? ""]
-        let parts = try await evaluate(Scripts.checkpoint, numbers.map { "\($0)" } + texts + chunks.map { "\($0)" })
-        let version = Self.version(parts)
+        let values = try await evaluate(Scripts.checkpoint, numbers.map { "\($0)" } + texts + chunks.map { "\($0)" })
+        let version = Self.version(values)
         latest.withLock { $0 = max($0, version) }
-        if parts.count > 3, parts[3].int == 1 { try await sweep() }
-        let missing = parts.count > 2 ? parts[2].int ?? 0 : 0
-        let lostAt = (parts.count > 4 ? parts[4].int ?? 0 : 0) / 1000
-        guard parts.count > 7, let first = parts[5].int, let last = parts[6].int else {
+        if values.count > 3, values[3].int == 1 { try await sweep() }
+        let missing = values.count > 2 ? values[2].int ?? 0 : 0
+        let lostAt = (values.count > 4 ? values[4].int ?? 0 : 0) / 1000
+        guard values.count > 7, let first = values[5].int, let last = values[6].int else {
             return (nil, "", missing, lostAt)
         }
         let rebuild = RebuildRequest(generation: version.generation, first: first, last: last)
-        return (rebuild, parts[7].string ?? "", missing, lostAt)
+        return (rebuild, values[7].string ?? "", missing, lostAt)
     }
 
     /// Deletes the keys of earlier generations in small steps, so that Redis is never blocked for long.
     private func sweep() async throws {
-        while try await checkingAvailability({ try await reading.evaluate(Scripts.sweep) }).int == 1 {}
+        while try await checkingAvailability({ try await readConnection.evaluate(Scripts.sweep) }).int == 1 {}
     }
 
     /// Counts messages, if `generation` is current.
@@ -164,14 +164,14 @@ final class Projection: Sendable {
         let currencies = Set(messages.compactMap(\.currency?.code)).sorted().joined(separator: " ")
         let startedAt = claim.withLock(\.startedAt)
         let caller = ["\(generation)", zone, "\(startedAt)", currencies]
-        var parts = try await evaluate(Scripts.count, caller + Delta.grouped(deltas).flatMap(\.arguments))
+        var values = try await evaluate(Scripts.count, caller + Delta.grouped(deltas).flatMap(\.arguments))
         // A group contains a duplicate, so the events must be sent ungrouped.
-        if parts.count == 3, parts[2].string == "" {
-            parts = try await evaluate(Scripts.count, caller + deltas.flatMap(\.arguments))
+        if values.count == 3, values[2].string == "" {
+            values = try await evaluate(Scripts.count, caller + deltas.flatMap(\.arguments))
         }
-        if parts.count > 3 { throw CurrencyConflict(stored: Currency(known: parts[3].string)) }
-        let version = Self.version(parts)
-        guard parts.count > 2 else { return version }
+        if values.count > 3 { throw CurrencyConflict(stored: Currency(known: values[3].string)) }
+        let version = Self.version(values)
+        guard values.count > 2 else { return version }
         claim.withLock { claim in
             guard let refusal = claim.refusal, refusal.version == version else {
                 claim.refusal = (version, .now)
@@ -181,16 +181,16 @@ final class Projection: Sendable {
             // replica that restarted during a rollout. Renew our claim.
             if startedAt > 0, .now - refusal.at > .seconds(60) { claim.startedAt = Int(Timestamp.now.milliseconds) }
         }
-        throw DependencyUnavailable("the report", TimeZoneConflict(parts[2].string ?? "", than: zone))
+        throw DependencyUnavailable("the report", TimeZoneConflict(values[2].string ?? "", than: zone))
     }
 
     private func evaluate(_ script: RedisScript, _ arguments: [String]) async throws -> [RedisReply] {
-        try await checkingAvailability { try await counting.evaluate(script, arguments) }.elements ?? []
+        try await checkingAvailability { try await writeConnection.evaluate(script, arguments) }.elements ?? []
     }
 
-    private static func version(_ parts: [RedisReply]) -> Version {
-        guard parts.count > 1 else { return Version() }
-        return Version(generation: parts[0].int ?? 0, batches: parts[1].int ?? 0)
+    private static func version(_ values: [RedisReply]) -> Version {
+        guard values.count > 1 else { return Version() }
+        return Version(generation: values[0].int ?? 0, batches: values[1].int ?? 0)
     }
 
     func checkingAvailability(_ body: () async throws -> RedisReply) async throws -> RedisReply {

@@ -19,7 +19,7 @@ struct Rebuild: AsyncParsableCommand {
     var noWait = false
 
     func run() async throws {
-        try await reporting {
+        try await withErrorReporting {
             let redis = RedisConnection(address: try RedisAddress(of: Settings()))
             _ = try await redis.evaluate(Scripts.renew, ["0", "", "1", "stats rebuild"])
             if noWait {

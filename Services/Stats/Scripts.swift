@@ -76,7 +76,7 @@ enum Scripts {
     /// Prefixes a script with constants from Swift and the functions of `control.lua`.
     private static func script(_ lua: String) -> RedisScript {
         let constants = """
-            local DELTA_WIDTH, MAX_PUBLISHERS = \(Delta.width), \(maxPublishers)
+            local DELTA_WIDTH, MAX_PUBLISHERS = \(Delta.argumentCount), \(maxPublishers)
             local TEST_PREFIX, REASON_PREFIX = '\(Contract.testPrefix)', '\(reasonPrefix)'
             local DEFAULT_CURRENCY = '\(Currency.cop)'
             local PART_SIZE, PARTS_OF_CHUNK = \(RebuildRequest.partSize), \(RebuildRequest.partsOfChunk)

@@ -33,7 +33,7 @@ struct Stats: AsyncParsableCommand {
             let commentQueries = QueryClient.forComments(service)
             let pages = try Pages(forecasts, currency, commentQueries, service)
             let counting = Counting(
-                projection: projection, clock: clock, currency: currency, isFast: service.settings.fastRetry,
+                projection: projection, clock: clock, currency: currency, usesFastRetry: service.settings.fastRetry,
                 logger: service.logger)
             let queries = [
                 Handler(\.queryReport) { try await report($0, projection, commentQueries) },

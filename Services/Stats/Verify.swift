@@ -28,15 +28,15 @@ struct Verify: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await reporting {
+        try await withErrorReporting {
             let redis = RedisConnection(address: try RedisAddress(of: Settings()))
             let client = BookingClient(addresses: try BrokerAddresses.find(), name: "stats-verify")
-            let end = ContinuousClock.now + .seconds(seconds)
+            let deadline = ContinuousClock.now + .seconds(seconds)
             var comparison = Comparison()
             var chunk = 0
             while chunk == 0 || chunk * SettledChunk.size <= comparison.lastBooking {
-                let found = try await look(at: chunk, redis, client)
-                if found.pair.isEqual || ContinuousClock.now > end {
+                let found = try await compare(at: chunk, redis, client)
+                if found.pair.isEqual || ContinuousClock.now > deadline {
                     comparison.add((found.pair, found.lastBooking))
                     chunk = max(chunk + 1, found.nextChunk ?? 0)
                 } else {
@@ -49,7 +49,7 @@ struct Verify: AsyncParsableCommand {
         }
     }
 
-    private func look(
+    private func compare(
         at chunk: Int, _ redis: RedisConnection, _ client: BookingClient
     ) async throws -> (pair: Comparison.Pair, lastBooking: Int, nextChunk: Int?) {
         let reply = try await client.ask(
@@ -99,21 +99,21 @@ struct Comparison {
                         settled: pair.settled, counted: pair.counted, children: pair.children,
                         withCandies: pair.withCandies))
             }
-            return line(Whole(equal: differences.isEmpty, chunks: chunks, settled: settled))
+            return line(Totals(equal: differences.isEmpty, chunks: chunks, settled: settled))
         }
-        let whole = "\(NumberFormat.count(settled, "settled booking")) in \(NumberFormat.count(chunks, "chunk"))"
-        if differences.isEmpty { return Output.standard.line("equal: \(whole)") }
-        Output.standard.line("different: \(differences.count) of \(whole)")
+        let summary = "\(NumberFormat.count(settled, "settled booking")) in \(NumberFormat.count(chunks, "chunk"))"
+        if differences.isEmpty { return Output.standard.line("equal: \(summary)") }
+        Output.standard.line("different: \(differences.count) of \(summary)")
         var table = Table([
             .number("chunk"), .text("where"), .number("confirmed"), .number("rejected"), .number("cancelled"),
             .number("prices"), .number("times"), .number("candies"),
         ])
         for pair in differences {
-            for (place, sums, candies) in [
+            for (store, sums, candies) in [
                 ("PostgreSQL", pair.settled, pair.children), ("Redis", pair.counted, pair.withCandies),
             ] {
                 table.add([
-                    "\(sums.chunk)", "\(place)", "\(sums.confirmed)", "\(sums.rejected)", "\(sums.cancelled)",
+                    "\(sums.chunk)", "\(store)", "\(sums.confirmed)", "\(sums.rejected)", "\(sums.cancelled)",
                     "\(sums.prices)", "\(sums.times)", "\(candies)",
                 ])
             }
@@ -139,7 +139,7 @@ struct Comparison {
         }
     }
 
-    private struct Whole: Encodable {
+    private struct Totals: Encodable {
         let equal: Bool
         let chunks: Int
         let settled: Int
@@ -147,18 +147,18 @@ struct Comparison {
 }
 
 /// Runs a subcommand's `body`, and turns its errors into a line for people and an exit status.
-func reporting(_ body: () async throws -> Void) async throws {
-    func end(_ error: any Error, _ status: Int32) -> ExitCode {
+func withErrorReporting(_ body: () async throws -> Void) async throws {
+    func fail(_ error: any Error, _ status: Int32) -> ExitCode {
         Output.error.line("stats: \(error)")
         return ExitCode(status)
     }
     do {
         try await body()
     } catch let error as ClientError {
-        throw end(error, error.exitCode)
+        throw fail(error, error.exitCode)
     } catch let error as ConfigurationError {
-        throw end(error, 78)
+        throw fail(error, 78)
     } catch let error as RedisError {
-        throw end(error, 69)
+        throw fail(error, 69)
     }
 }

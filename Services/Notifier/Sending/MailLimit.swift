@@ -51,10 +51,10 @@ final class MailLimit: Sendable {
 
 extension Notification {
     /// How the hourly limit treats a mail.
-    enum Rank { case unlimited, neverDropped, droppable }
+    enum LimitPolicy { case unlimited, neverDropped, droppable }
 
     /// What the airline causes has no limit. Only a booking's first mails are dropped, which leaves no untrue one last.
-    var rank: Rank {
+    var limitPolicy: LimitPolicy {
         if isCausedByAirline { return .unlimited }
         // Publishers cause this rejection too, as often as they ask for a cancelled flight.
         if booking.reason == .flightCancelled { return .neverDropped }

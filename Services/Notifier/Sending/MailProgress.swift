@@ -25,7 +25,7 @@ struct MailProgress {
     /// By the hash of the address.
     private var failures: [Int: Failure] = [:]
     private var nextProbe: Instant?
-    private var refusesEverybody = false
+    private var refusesAllRecipients = false
     private var throttling: Throttling?
 
     /// How long mails may fail or hang before that is a problem.
@@ -56,13 +56,13 @@ struct MailProgress {
         if let index = attempts.firstIndex(of: start) { attempts.remove(at: index) }
     }
 
-    mutating func noteSuccess(now: Instant = .now) {
+    mutating func recordSuccess(now: Instant = .now) {
         lastSuccess = now
         throttling = nil
         reset()
     }
 
-    mutating func noteThrottling(of address: String, affectsAll: Bool, now: Instant = .now) {
+    mutating func recordThrottling(of address: String, affectsAll: Bool, now: Instant = .now) {
         var series = ongoingThrottling(now: now) ?? Throttling(start: now, latest: now)
         series.latest = now
         if !series.affectsAll { series.addresses.insert(address.lowercased().hashValue) }
@@ -72,7 +72,7 @@ struct MailProgress {
 
     /// - Parameter firstAttempt: when the mail was first tried. If another mail has succeeded since, the failure is
     ///   specific to this mail and does not count.
-    mutating func noteFailure(
+    mutating func recordFailure(
         of address: String, _ scope: FailureScope, _ reason: String, firstAttempt: Instant,
         lifetime: Duration = failureLifetime, now: Instant = .now
     ) {
@@ -94,9 +94,9 @@ struct MailProgress {
     }
 
     /// - Parameter isAccepted: `nil` if the server did not reply.
-    mutating func noteProbe(isAccepted: Bool?, now: Instant = .now) {
-        if refusesEverybody, isAccepted == true { return reset() }
-        if isAccepted == false { refusesEverybody = true }
+    mutating func recordProbe(isAccepted: Bool?, now: Instant = .now) {
+        if refusesAllRecipients, isAccepted == true { return reset() }
+        if isAccepted == false { refusesAllRecipients = true }
         nextProbe = isAccepted == true ? nil : now + Self.probeInterval
     }
 
@@ -105,7 +105,7 @@ struct MailProgress {
         let current = failures.values.filter { $0.expiry > now }
         for scope in FailureScope.allCases {
             let similar = current.filter { $0.scope == scope }
-            guard refusesEverybody || similar.count >= Self.threshold(scope),
+            guard refusesAllRecipients || similar.count >= Self.threshold(scope),
                 let last = similar.max(by: { $0.expiry < $1.expiry }), now - last.firstAttempt >= Self.gracePeriod
             else { continue }
             return "every mail fails: \(last.reason)"
@@ -128,6 +128,6 @@ struct MailProgress {
     private mutating func reset() {
         failures = [:]
         nextProbe = nil
-        refusesEverybody = false
+        refusesAllRecipients = false
     }
 }

@@ -5,12 +5,12 @@ import CarameloLocking
 /// lost if the buffer is full, or the process dies.
 final class MailReporter: Sendable {
     /// The reason of a mail that is tried again.
-    static let putOff = "put_off"
+    static let deferredReason = "put_off"
 
     private let intake: any Intake
     /// The reports of each mail. They stay in one message if they fit, so that no replica sees a trip as partly mailed.
     private let waiting = Locked<[[MailReport]]>([])
-    private let putOffIDs = RecentIDs(limit: 20_000)
+    private let deferredIDs = RecentIDs(limit: 20_000)
 
     private static let capacity = 20_000
 
@@ -19,9 +19,9 @@ final class MailReporter: Sendable {
     /// - Parameter reason: why the mail was not sent; nil if it was.
     func add(_ notification: Notification, reason: String?) {
         guard notification.kind != .welcome else { return }
-        if reason == Self.putOff {
-            if putOffIDs.contains(notification.id) { return }
-            putOffIDs.insert(notification.id)
+        if reason == Self.deferredReason {
+            if deferredIDs.contains(notification.id) { return }
+            deferredIDs.insert(notification.id)
         }
         let reports = notification.parts.map { part in
             MailReport(

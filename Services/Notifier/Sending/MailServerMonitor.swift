@@ -10,12 +10,12 @@ final class MailServerMonitor: Sendable {
     struct State: Sendable {
         var problem: String?
         var note: String?
-        let seenAt = ContinuousClock.now
+        let observedAt = ContinuousClock.now
     }
 
     private let client: SMTPClient
     private let sender: MailAddress
-    private let seen = Locked(State())
+    private let lastState = Locked(State())
     private let progress = Locked(MailProgress())
     private let throttled = Counter(label: "caramelo.throttled.mails")
 
@@ -31,14 +31,14 @@ final class MailServerMonitor: Sendable {
     /// - Throws: ``DependencyUnavailable``.
     func connect() async throws {
         do { try await client.check() } catch { throw unavailable(error) }
-        seen.withLock { $0 = State(note: $0.note) }
+        lastState.withLock { $0 = State(note: $0.note) }
     }
 
     /// Tells whether mails can be sent, without asking a server that has taken the last one.
     /// - Throws: ``DependencyUnavailable``.
     func probe() async throws {
         do { try await client.probe() } catch { throw unavailable(error) }
-        seen.withLock { if $0.problem != nil { $0 = State(note: $0.note) } }
+        lastState.withLock { if $0.problem != nil { $0 = State(note: $0.note) } }
     }
 
     /// Asks whether the server accepts any recipient, if mails have only failed for a while. Cancel it only at shutdown.
@@ -49,7 +49,7 @@ final class MailServerMonitor: Sendable {
         } onCancel: {
             client.endWithin(Mailer.shutdownTimeout)
         }
-        progress.withLock { $0.noteProbe(isAccepted: isAccepted, now: now) }
+        progress.withLock { $0.recordProbe(isAccepted: isAccepted, now: now) }
     }
 
     /// Why the server accepts no mails; `nil` unless all recent mails have failed.
@@ -61,8 +61,8 @@ final class MailServerMonitor: Sendable {
         if let problem = stall(now: now) {
             return State(problem: problem + (throttling.map { "; " + $0 } ?? ""))
         }
-        if seen.withLock({ .now - $0.seenAt > Self.stateLifetime }) { try? await connect() }
-        return seen.withLock { State(problem: $0.problem, note: throttling ?? $0.note) }
+        if lastState.withLock({ .now - $0.observedAt > Self.stateLifetime }) { try? await connect() }
+        return lastState.withLock { State(problem: $0.problem, note: throttling ?? $0.note) }
     }
 
     /// Sends a mail and records the result.
@@ -76,13 +76,14 @@ final class MailServerMonitor: Sendable {
             let result = try await client.send(
                 mail, priority: delivery.priority, wasThrottled: delivery.wasThrottled,
                 allowedWait: delivery.allowedWait)
-            note(result, address: address, firstAttempt: start - retryAge)
+            record(result, address: address, firstAttempt: start - retryAge)
             return result
         } catch {
             // A server may pass every check and still close the connection during each mail.
             let reason = error.description.withMaskedAddresses
             progress.withLock {
-                $0.noteFailure(of: address, .server, reason, firstAttempt: start, lifetime: MailProgress.outageLifetime)
+                $0.recordFailure(
+                    of: address, .server, reason, firstAttempt: start, lifetime: MailProgress.outageLifetime)
             }
             throw error
         }
@@ -90,25 +91,25 @@ final class MailServerMonitor: Sendable {
 
     /// Records that the server is unavailable.
     func unavailable(_ error: any Error) -> DependencyUnavailable {
-        seen.withLock { $0 = State(problem: "\(error)".withMaskedAddresses) }
+        lastState.withLock { $0 = State(problem: "\(error)".withMaskedAddresses) }
         return DependencyUnavailable(Mailer.serverName, error)
     }
 
-    private func note(_ result: SMTPResult, address: String, firstAttempt: ContinuousClock.Instant) {
+    private func record(_ result: SMTPResult, address: String, firstAttempt: ContinuousClock.Instant) {
         func fail(_ scope: FailureScope, _ reply: String) {
             let reason = reply.withMaskedAddresses
-            progress.withLock { $0.noteFailure(of: address, scope, reason, firstAttempt: firstAttempt) }
+            progress.withLock { $0.recordFailure(of: address, scope, reason, firstAttempt: firstAttempt) }
         }
         switch result {
         case .sent:
-            seen.withLock { $0 = State() }
-            progress.withLock { $0.noteSuccess() }
+            lastState.withLock { $0 = State() }
+            progress.withLock { $0.recordSuccess() }
         case .throttled(_, let affectsAll):
             throttled.increment()
-            seen.withLock { $0 = State() }
-            progress.withLock { $0.noteThrottling(of: address, affectsAll: affectsAll) }
+            lastState.withLock { $0 = State() }
+            progress.withLock { $0.recordThrottling(of: address, affectsAll: affectsAll) }
         case .putOff(let reply):
-            seen.withLock { $0 = State(note: "it deferred the last mail: \(reply.withMaskedAddresses)") }
+            lastState.withLock { $0 = State(note: "it deferred the last mail: \(reply.withMaskedAddresses)") }
             fail(FailureScope(deferral: reply), reply)
         case .refused(.recipient(let reply)): fail(.mailbox, reply)
         case .refused(.content(let reply)): fail(.unknown, reply)

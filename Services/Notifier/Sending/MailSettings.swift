@@ -76,7 +76,7 @@ struct MailSettings: Sendable {
         var mail = Mail(
             from: sender, to: Mailbox(name: notification.addressee.name ?? "", address: address), subject: text.subject,
             text: text.text, html: text.html, language: text.language, id: notification.id,
-            date: Int(notification.trueAt.unixSeconds))
+            date: Int(notification.validAt.unixSeconds))
         mail.replyTo = style.replyTo
         let entries = zip(notification.parts, sequences).compactMap { part, sequence -> CalendarEntry? in
             // The passenger still takes this flight.

@@ -15,7 +15,7 @@ final class Mailer: Sendable {
         /// The server may have taken the mail.
         case inDoubt(Disposition)
         /// The same, and the server has gone since.
-        case cutOff(DependencyUnavailable)
+        case serverLost(DependencyUnavailable)
         case failed(Disposition)
     }
 
@@ -32,7 +32,7 @@ final class Mailer: Sendable {
     /// How long mails in flight may take at shutdown. The service must stop within 8 s.
     static let shutdownTimeout = Duration.seconds(4)
     /// A mail that is throttled for so long appears as deferred in its booking's history.
-    private static let reportedWait = Duration.seconds(60)
+    private static let deferralReportDelay = Duration.seconds(60)
     /// A mail that the server still throttles after so long is given up, like a deferred mail.
     private static let maxWait = Duration.seconds(5 * 86_400)
 
@@ -61,29 +61,29 @@ final class Mailer: Sendable {
             return refused(
                 notification, "recipient_refused", "the e-mail address can't be used in SMTP without quoting")
         }
-        let rank = notification.rank
+        let limitPolicy = notification.limitPolicy
         let hasFailed = delivery.attempts > 0
-        let mustWait = hasFailed || delivery.wasThrottled || rank == .neverDropped
-        switch rank == .unlimited ? .send : limit.admit(email, mustWait: mustWait) {
+        let mustWait = hasFailed || delivery.wasThrottled || limitPolicy == .neverDropped
+        switch limitPolicy == .unlimited ? .send : limit.admit(email, mustWait: mustWait) {
         case .send: break
         case .wait:
             delayed.increment()
-            return putOff(notification, "the address has reached its limit of \(limit.maxPerHour) mails per hour")
+            return deferred(notification, "the address has reached its limit of \(limit.maxPerHour) mails per hour")
         case .drop:
             dropped.increment()
             reports.add(notification, reason: "dropped")
             return .dropped
         }
         var isSent = false
-        defer { if !isSent, rank != .unlimited { limit.release(email) } }
+        defer { if !isSent, limitPolicy != .unlimited { limit.release(email) } }
         do {
             let mail = settings.mail(notification, to: address, sequences: sequences)
             let age = max(0, Timestamp.now.milliseconds - notification.occurredAt.milliseconds)
             let result = try await transmit(mail, of: delivery, retryAge: hasFailed ? .milliseconds(age) : .zero)
             isSent = result == .sent
-            return judge(result, of: notification, delivery)
+            return classify(result, of: notification, delivery)
         } catch let failure as SMTPUnavailable where failure.mayHaveArrived {
-            return .cutOff(monitor.unavailable(failure))
+            return .serverLost(monitor.unavailable(failure))
         } catch {
             throw monitor.unavailable(error)
         }
@@ -99,7 +99,7 @@ final class Mailer: Sendable {
     }
 
     /// The details of dispositions are logged and stored, so addresses in them are masked.
-    private func judge(_ result: SMTPResult, of notification: Notification, _ delivery: Delivery) -> Result {
+    private func classify(_ result: SMTPResult, of notification: Notification, _ delivery: Delivery) -> Result {
         switch result {
         case .sent:
             reports.add(notification, reason: nil)
@@ -108,26 +108,26 @@ final class Mailer: Sendable {
         case .withheld: return .postponed(retryQueues.postpone(delivery, for: .throttling))
         case .throttled(let reply, _):
             let wait = delivery.timeWaited(for: .throttling) ?? .zero
-            if wait > Self.reportedWait { reports.add(notification, reason: MailReporter.putOff) }
+            if wait > Self.deferralReportDelay { reports.add(notification, reason: MailReporter.deferredReason) }
             if wait < Self.maxWait { return .postponed(retryQueues.postpone(delivery, for: .throttling)) }
             return .failed(.deadLetter(reason: DeadLetterReason.exhausted, detail: reply.withMaskedAddresses))
         case .putOff(let reply):
-            return putOff(notification, "the mail server deferred the mail: \(reply.withMaskedAddresses)")
+            return deferred(notification, "the mail server deferred the mail: \(reply.withMaskedAddresses)")
         // Each retry may deliver a duplicate, so use the short retry schedule.
-        case .unanswered(let why):
-            reports.add(notification, reason: MailReporter.putOff)
+        case .unanswered(let reason):
+            reports.add(notification, reason: MailReporter.deferredReason)
             return .inDoubt(
                 .retry(
-                    "the mail was transmitted, but the mail server did not confirm it: \(why.withMaskedAddresses)"))
+                    "the mail was transmitted, but the mail server did not confirm it: \(reason.withMaskedAddresses)"))
         case .interrupted: return .inDoubt(.requeue)
         case .refused(.recipient(let reply)): return refused(notification, "recipient_refused", reply)
         case .refused(.content(let reply)): return refused(notification, "mail_refused", reply)
         }
     }
 
-    private func putOff(_ notification: Notification, _ why: String) -> Result {
-        reports.add(notification, reason: MailReporter.putOff)
-        return .failed(.retryForDays(why))
+    private func deferred(_ notification: Notification, _ reason: String) -> Result {
+        reports.add(notification, reason: MailReporter.deferredReason)
+        return .failed(.retryForDays(reason))
     }
 
     private func refused(_ notification: Notification, _ reason: String, _ reply: String) -> Result {

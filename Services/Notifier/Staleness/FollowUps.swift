@@ -28,7 +28,7 @@ struct FollowUps: Sendable {
     private let intake: any Intake
 
     /// The number of queries at a time.
-    private static let width = 16
+    private static let maxConcurrentChecks = 16
 
     init(_ lastMails: LastMails, intake: any Intake) {
         self.lastMails = lastMails
@@ -37,42 +37,42 @@ struct FollowUps: Sendable {
 
     /// One round. Mails that can't be compared now stay for the next.
     func check() async {
-        var rest = lastMails.unconfirmed[...]
+        var rest = lastMails.pendingChecks[...]
         while !rest.isEmpty {
-            let mails = rest.prefix(Self.width)
-            rest = rest.dropFirst(Self.width)
-            let isAnswered = await withTaskGroup(of: Bool.self) { group in
+            let mails = rest.prefix(Self.maxConcurrentChecks)
+            rest = rest.dropFirst(Self.maxConcurrentChecks)
+            let hasSucceeded = await withTaskGroup(of: Bool.self) { group in
                 for mail in mails { group.addTask { await check(mail) } }
                 return await group.allSatisfy { $0 }
             }
-            guard isAnswered else { return }
+            guard hasSucceeded else { return }
         }
     }
 
     /// Checks the bookings of one mail. The first outdated booking causes the follow-up, which shows its whole trip.
     /// - Returns: false if booking-intake or the broker is unavailable.
-    private func check(_ mail: [LastMails.Unconfirmed]) async -> Bool {
+    private func check(_ mail: [LastMails.PendingCheck]) async -> Bool {
         for shown in mail {
             let lookup = await intake.booking(shown.booking.requestID)
-            if case .silent = lookup { return false }
+            if case .unavailable = lookup { return false }
             guard case .found(let booking) = lookup, let followUp = Self.followUp(of: shown, booking) else { continue }
             guard lastMails.isLast(shown) else { return true }
             guard await intake.publish(followUp) else { return false }
             break
         }
-        for shown in mail { lastMails.confirm(shown) }
+        for shown in mail { lastMails.completeCheck(shown) }
         return true
     }
 
     /// Nil if the mail is true, or went to an address that is no longer the passenger's.
-    private static func followUp(of mail: LastMails.Unconfirmed, _ booking: BookingOutcome) -> FollowUp? {
+    private static func followUp(of mail: LastMails.PendingCheck, _ booking: BookingOutcome) -> FollowUp? {
         guard booking.email == mail.booking.email else { return nil }
         var sent = Notification.outcome(mail.booking)
         // The passenger already knows of a move before the confirmation.
         sent.before = BookingChanged.Before()
-        guard let present = sent.checked(against: booking, at: .now), present.isRenewed else { return nil }
+        guard let current = sent.checked(against: booking, at: .now), current.isUpdated else { return nil }
         return FollowUp(
             id: "\(booking.requestID).follow-up.\(mail.sentAt.milliseconds)", sentAt: mail.sentAt,
-            booking: present.booking, before: present.before)
+            booking: current.booking, before: current.before)
     }
 }

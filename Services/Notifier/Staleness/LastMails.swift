@@ -4,7 +4,7 @@ import CarameloLocking
 /// What this replica has last mailed about each recent booking. Welcomes don't count.
 final class LastMails: Sendable {
     /// What a mail has said of a booking. It may have been outdated by the time that the mail server took the mail.
-    struct Unconfirmed: Sendable {
+    struct PendingCheck: Sendable {
         /// The same for all bookings of a mail.
         let mailID: String
         let booking: BookingOutcome
@@ -12,13 +12,13 @@ final class LastMails: Sendable {
     }
 
     /// What a mail tells beyond the booking's values.
-    private enum Point { case confirmation, earlierDeparture, cancelledFlight }
+    private enum Highlight { case confirmation, earlierDeparture, cancelledFlight }
 
-    private struct Last {
+    private struct LastMail {
         /// Nil if the mail has proved misleading, so that it covers no other.
         var fingerprint: UInt64?
-        let trueAt: Timestamp
-        let points: Set<Point>
+        let validAt: Timestamp
+        let highlights: Set<Highlight>
         let sequence: Int
         let departure: Timestamp?
         /// The former departure, if the mail has warned of an earlier one.
@@ -27,15 +27,15 @@ final class LastMails: Sendable {
 
     /// All by request id.
     private struct State {
-        var recent: [String: Last] = [:]
+        var recent: [String: LastMail] = [:]
         /// Replaced by `recent` when that is full.
-        var older: [String: Last] = [:]
-        var unconfirmed: [String: Unconfirmed] = [:]
+        var older: [String: LastMail] = [:]
+        var pendingChecks: [String: PendingCheck] = [:]
 
-        func last(_ requestID: String) -> Last? { recent[requestID] ?? older[requestID] }
+        func last(_ requestID: String) -> LastMail? { recent[requestID] ?? older[requestID] }
     }
 
-    let turns = MailTurns()
+    let serializer = MailSerializer()
     private let state = Locked(State())
 
     private static let capacity = 10_000
@@ -46,14 +46,14 @@ final class LastMails: Sendable {
     func covers(_ notification: Notification, since time: Timestamp) -> Bool {
         guard notification.kind != .welcome, notification.kind != .resent else { return false }
         guard let last = state.withLock({ $0.last(notification.booking.requestID) }) else { return false }
-        return last.fingerprint == notification.booking.fingerprint && last.trueAt >= time
-            && last.points.isSuperset(of: Self.points(of: notification))
+        return last.fingerprint == notification.booking.fingerprint && last.validAt >= time
+            && last.highlights.isSuperset(of: Self.highlights(of: notification))
     }
 
     /// Records that the departure of a rescheduling is outdated. If the mail of the next change has overtaken it and
     /// warned of a departure earlier than this one, that mail must not remain the last.
     /// - Returns: false if the last mail has announced this departure.
-    func skip(_ notification: Notification) -> Bool {
+    func recordSkip(_ notification: Notification) -> Bool {
         let booking = notification.booking
         return state.withLock { state in
             guard var last = state.last(booking.requestID) else { return true }
@@ -72,35 +72,35 @@ final class LastMails: Sendable {
     }
 
     /// Records a mail that the server has taken.
-    func note(_ notification: Notification, sequence: Int) {
+    func record(_ notification: Notification, sequence: Int) {
         guard notification.kind != .welcome else { return }
         let booking = notification.booking
         let fingerprint = booking.fingerprint
         state.withLock { state in
-            var points = Self.points(of: notification)
+            var highlights = Self.highlights(of: notification)
             if let last = state.last(booking.requestID), last.fingerprint == fingerprint {
-                points.formUnion(last.points)
+                highlights.formUnion(last.highlights)
             }
             if state.recent.count >= Self.capacity {
                 state.older = state.recent
                 state.recent = [:]
             }
-            state.recent[booking.requestID] = Last(
-                fingerprint: fingerprint, trueAt: notification.trueAt, points: points, sequence: sequence,
+            state.recent[booking.requestID] = LastMail(
+                fingerprint: fingerprint, validAt: notification.validAt, highlights: highlights, sequence: sequence,
                 departure: booking.departsAt,
                 earlierThan: notification.secondsEarlier == nil ? nil : notification.before.departsAt)
         }
     }
 
-    /// Adds the bookings that a mail has shown to ``unconfirmed``.
+    /// Adds the bookings that a mail has shown to ``pendingChecks``.
     func checkLater(_ bookings: [BookingOutcome], ofMail id: String) {
         let now = Timestamp.now
         state.withLock { state in
             for booking in bookings {
                 // Rejections and cancellations are final.
-                let isKept = booking.status == .confirmed && state.unconfirmed.count < Self.capacity
-                state.unconfirmed[booking.requestID] =
-                    isKept ? Unconfirmed(mailID: id, booking: booking, sentAt: now) : nil
+                let isKept = booking.status == .confirmed && state.pendingChecks.count < Self.capacity
+                state.pendingChecks[booking.requestID] =
+                    isKept ? PendingCheck(mailID: id, booking: booking, sentAt: now) : nil
             }
         }
     }
@@ -114,41 +114,41 @@ final class LastMails: Sendable {
     }
 
     /// The mails that have not been compared with their bookings since they were sent, each with its bookings.
-    var unconfirmed: [[Unconfirmed]] {
-        let all = state.withLock { Array($0.unconfirmed.values) }
+    var pendingChecks: [[PendingCheck]] {
+        let all = state.withLock { Array($0.pendingChecks.values) }
         return Dictionary(grouping: all, by: \.mailID).values.map { mail in
             mail.sorted { $0.booking.bookingNumber < $1.booking.bookingNumber }
         }
     }
 
     /// Whether no later mail about its booking is sent or under way.
-    func isLast(_ mail: Unconfirmed) -> Bool {
+    func isLast(_ mail: PendingCheck) -> Bool {
         let requestID = mail.booking.requestID
-        return state.withLock { $0.unconfirmed[requestID]?.sentAt == mail.sentAt } && turns.isIdle(requestID)
+        return state.withLock { $0.pendingChecks[requestID]?.sentAt == mail.sentAt } && serializer.isIdle(requestID)
     }
 
-    /// Takes the bookings of a mail out of ``unconfirmed``.
-    func confirm(_ bookings: [BookingOutcome], ofMail id: String) {
+    /// Takes the bookings of a mail out of ``pendingChecks``.
+    func completeCheck(_ bookings: [BookingOutcome], ofMail id: String) {
         state.withLock { state in
-            for booking in bookings where state.unconfirmed[booking.requestID]?.mailID == id {
-                state.unconfirmed[booking.requestID] = nil
+            for booking in bookings where state.pendingChecks[booking.requestID]?.mailID == id {
+                state.pendingChecks[booking.requestID] = nil
             }
         }
     }
 
-    /// Takes a booking out of ``unconfirmed``.
-    func confirm(_ mail: Unconfirmed) {
+    /// Takes a booking out of ``pendingChecks``.
+    func completeCheck(_ mail: PendingCheck) {
         let requestID = mail.booking.requestID
         state.withLock { state in
-            if state.unconfirmed[requestID]?.sentAt == mail.sentAt { state.unconfirmed[requestID] = nil }
+            if state.pendingChecks[requestID]?.sentAt == mail.sentAt { state.pendingChecks[requestID] = nil }
         }
     }
 
-    private static func points(of notification: Notification) -> Set<Point> {
-        var points: Set<Point> = []
-        if notification.isConfirmation { points.insert(.confirmation) }
-        if notification.secondsEarlier != nil { points.insert(.earlierDeparture) }
-        if notification.isRebooking { points.insert(.cancelledFlight) }
-        return points
+    private static func highlights(of notification: Notification) -> Set<Highlight> {
+        var highlights: Set<Highlight> = []
+        if notification.isConfirmation { highlights.insert(.confirmation) }
+        if notification.secondsEarlier != nil { highlights.insert(.earlierDeparture) }
+        if notification.isRebooking { highlights.insert(.cancelledFlight) }
+        return highlights
     }
 }

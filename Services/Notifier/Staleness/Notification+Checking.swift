@@ -6,37 +6,37 @@ extension Notification {
     ///   - present: the reply to `query.booking`.
     ///   - isInDoubt: whether the outdated mail may have been sent.
     /// - Returns: nil if nobody is to get it any more.
-    func checked(against present: BookingOutcome, at time: Timestamp, isInDoubt: Bool = false) -> Notification? {
-        guard let address = present.email, !address.isEmpty else { return nil }
+    func checked(against current: BookingOutcome, at time: Timestamp, isInDoubt: Bool = false) -> Notification? {
+        guard let address = current.email, !address.isEmpty else { return nil }
         var checked = self
         checked.checkedAt = time
-        checked.booking.language = present.language ?? booking.language
+        checked.booking.language = current.language ?? booking.language
         if kind == .welcome {
-            checked.booking.passengerName = present.passengerName
+            checked.booking.passengerName = current.passengerName
             // Thanks for a booking must not follow the news that it is cancelled.
-            let isCancelled = present.status == .cancelled && !present.isReplaced
+            let isCancelled = current.status == .cancelled && !current.isReplaced
             return !isCancelled && address.lowercased() == email?.lowercased() ? checked : nil
         }
-        var present = present.withKnownDestination
-        present.language = checked.booking.language
+        var current = current.withKnownDestination
+        current.language = checked.booking.language
         // No mail shows the phone number, so follow-ups must not carry it.
-        present.phone = nil
+        current.phone = nil
         // Events that 0.3 or earlier has queued or stored lack the departure.
-        if present.flightID == booking.flightID {
-            checked.booking.departsAt = booking.departsAt ?? present.departsAt
-            present.departsAt = present.departsAt ?? booking.departsAt
+        if current.flightID == booking.flightID {
+            checked.booking.departsAt = booking.departsAt ?? current.departsAt
+            current.departsAt = current.departsAt ?? booking.departsAt
             // booking-intake 0.5 replies without time zones.
-            if present.origin == booking.origin {
-                present.originTimeZone = present.originTimeZone ?? booking.originTimeZone
+            if current.origin == booking.origin {
+                current.originTimeZone = current.originTimeZone ?? booking.originTimeZone
             }
-            present.destinationTimeZone = present.destinationTimeZone ?? booking.destinationTimeZone
+            current.destinationTimeZone = current.destinationTimeZone ?? booking.destinationTimeZone
             // These change without an event, and most events have no time zones.
-            checked.booking.origin = present.origin
-            checked.booking.arrivesAt = present.arrivesAt
-            checked.booking.originTimeZone = present.originTimeZone
-            checked.booking.destinationTimeZone = present.destinationTimeZone
+            checked.booking.origin = current.origin
+            checked.booking.arrivesAt = current.arrivesAt
+            checked.booking.originTimeZone = current.originTimeZone
+            checked.booking.destinationTimeZone = current.destinationTimeZone
         }
-        return checked.booking.fingerprint == present.fingerprint ? checked : checked.renewed(present, isInDoubt)
+        return checked.booking.fingerprint == current.fingerprint ? checked : checked.updated(current, isInDoubt)
     }
 
     /// The notification without the news of another departure, if that departure is in the past.
@@ -48,35 +48,35 @@ extension Notification {
         return isConfirmation || rest.before != BookingChanged.Before() ? rest : nil
     }
 
-    private func renewed(_ present: BookingOutcome, _ isInDoubt: Bool) -> Notification {
-        var renewed = self
-        renewed.isRenewed = true
-        renewed.booking = present
+    private func updated(_ current: BookingOutcome, _ isInDoubt: Bool) -> Notification {
+        var updated = self
+        updated.isUpdated = true
+        updated.booking = current
         // A resent booking has no points if they belong to a former address.
-        renewed.booking.loyaltyPoints = booking.loyaltyPoints
-        let hash = ContentHash(of: [Array(id.utf8), Array(String(present.fingerprint).utf8)])
-        renewed.id = "\(present.requestID).renewed.\(String(hash.bits, radix: 16))"
-        if present.status == .confirmed {
-            renewed.before = formerValues(differingFrom: present)
-            return renewed
+        updated.booking.loyaltyPoints = booking.loyaltyPoints
+        let hash = ContentHash(of: [Array(id.utf8), Array(String(current.fingerprint).utf8)])
+        updated.id = "\(current.requestID).renewed.\(String(hash.bits, radix: 16))"
+        if current.status == .confirmed {
+            updated.before = formerValues(differingFrom: current)
+            return updated
         }
-        renewed.before = BookingChanged.Before()
-        if isRepetition { return renewed }
+        updated.before = BookingChanged.Before()
+        if isRepetition { return updated }
         // It is now the mail of the cancellation, which is sent once.
-        renewed.kind = .outcome
-        if !isInDoubt { renewed.id = present.eventID }
-        return renewed
+        updated.kind = .outcome
+        if !isInDoubt { updated.id = current.eventID }
+        return updated
     }
 
     /// What the passenger knew before this mail, where that is no longer so.
-    private func formerValues(differingFrom present: BookingOutcome) -> BookingChanged.Before {
+    private func formerValues(differingFrom current: BookingOutcome) -> BookingChanged.Before {
         func former<Value: Equatable>(_ known: Value?, now: Value?) -> Value? { known == now ? nil : known }
         var values = BookingChanged.Before()
-        values.passengerName = former(before.passengerName ?? booking.passengerName, now: present.passengerName)
-        values.email = before.email ?? former(booking.email, now: present.email)
+        values.passengerName = former(before.passengerName ?? booking.passengerName, now: current.passengerName)
+        values.email = before.email ?? former(booking.email, now: current.email)
         // An empty id stands for no flight.
-        values.flightID = former(before.flightID ?? booking.flightID ?? "", now: present.flightID ?? "")
-        values.departsAt = former(before.departsAt ?? booking.departsAt, now: present.departsAt)
+        values.flightID = former(before.flightID ?? booking.flightID ?? "", now: current.flightID ?? "")
+        values.departsAt = former(before.departsAt ?? booking.departsAt, now: current.departsAt)
         return values
     }
 }

@@ -30,7 +30,7 @@ enum Detail: CaseIterable {
         case .number: return "\(booking.bookingNumber)"
         case .passenger: return notification.name.map { style.wording.passenger($0, age: booking.passengerAge) }
         // A corrected address may be another person's.
-        case .formerPassenger: return before.email == nil ? before.passengerName?.asMailedName : nil
+        case .formerPassenger: return before.email == nil ? before.passengerName?.sanitizedName : nil
         case .origin: return booking.origin
         case .destination: return booking.destination
         case .flight: return booking.flightID
@@ -52,7 +52,7 @@ enum Detail: CaseIterable {
         case .rejectedAt: return decided(RoutingKey.bookingRejected)
         case .cancelledAt: return booking.isReplaced ? nil : decided(RoutingKey.bookingCancelled)
         case .replacedTotal, .difference: return nil
-        case .request: return booking.requestID.isHarmlessID ? booking.requestID : nil
+        case .request: return booking.requestID.isSafeID ? booking.requestID : nil
         }
     }
 }

@@ -8,10 +8,10 @@ extension English: TripWording {
         return "\(booking(first.bookingNumber))\(to(first)) and \(others) more: \(state)"
     }
 
-    func sentence(_ news: News, _ first: BookingOutcome, count: Int) -> String? {
+    func sentence(_ notice: Notice, _ first: BookingOutcome, count: Int) -> String? {
         let to = to(first)
         let flight = first.flightID.map { " \($0)" } ?? ""
-        return switch news {
+        return switch notice {
         case .confirmed: "Your \(count) bookings are confirmed. Have a good trip!"
         case .rejected: "We could not confirm your \(count) bookings. \(cause(first))"
         case .cancelled:

@@ -33,10 +33,10 @@ struct English: Wording {
         }
     }
 
-    func sentence(_ news: News, _ booking: BookingOutcome) -> String {
+    func sentence(_ notice: Notice, _ booking: BookingOutcome) -> String {
         let to = to(booking)
         let flight = booking.flightID.map { " \($0)" } ?? ""
-        return switch news {
+        return switch notice {
         case .welcome:
             "Thank you for your first booking: you are now part of our loyalty programme and earn points with every "
                 + "trip."
@@ -156,9 +156,9 @@ struct English: Wording {
 
     func time(_ time: WallTime) -> String { "\(dateAndHour(time)) (\(time.zone))" }
 
-    func departure(_ time: WallTime, place: String?) -> String {
+    func departure(_ time: WallTime, location: String?) -> String {
         let weekday = Words(language: .english).long(time.day).prefix { $0 != "," }
-        return "\(weekday), \(dateAndHour(time))\(place.map { ", \($0) time" } ?? "") (\(time.zone))"
+        return "\(weekday), \(dateAndHour(time))\(location.map { ", \($0) time" } ?? "") (\(time.zone))"
     }
 
     private func dateAndHour(_ time: WallTime) -> String {

@@ -68,11 +68,11 @@ struct MailStyle: Sendable {
 
     /// A time with its weekday and the place whose clocks show it. If the place's zone is unknown, the time is in the
     /// configured zone and names that zone's city, so that it is still true.
-    private func flightTime(_ time: Timestamp, at place: String?, in zone: String?) -> String {
-        guard let place, let local = zone.flatMap(LocalClock.named) else {
-            return wording.departure(clock.wallTime(time), place: city)
+    private func flightTime(_ time: Timestamp, at location: String?, in zone: String?) -> String {
+        guard let location, let local = zone.flatMap(LocalClock.named) else {
+            return wording.departure(clock.wallTime(time), location: city)
         }
-        return wording.departure(local.wallTime(time), place: place.onOneLine)
+        return wording.departure(local.wallTime(time), location: location.onOneLine)
     }
 
     private static func city(of zone: String) -> String? {

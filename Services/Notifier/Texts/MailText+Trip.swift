@@ -4,9 +4,11 @@ import CarameloSMTP
 /// The mail about a trip: what has changed, the bookings that have ended, and then the valid trip in the order of travel.
 extension MailText {
     /// Bookings with the same news share a sentence. These sentences name a flight, so each flight has its own.
-    private static let newsOfOneFlight: [News] = [.cancelled, .seatLost, .rebooked, .otherFlight, .otherDeparture]
+    private static let perFlightNotices: [Notice] = [.cancelled, .seatLost, .rebooked, .otherFlight, .otherDeparture]
     /// These sentences follow all others.
-    private static let notes: [News] = [.nothingLeft, .refund, .alternatives, .addressCorrected, .resent, .followUp]
+    private static let closingNotices: [Notice] = [
+        .nothingLeft, .refund, .alternatives, .addressCorrected, .resent, .followUp,
+    ]
 
     /// - Parameter trip: has at least one member.
     init(trip: Notification, _ style: MailStyle) {
@@ -26,11 +28,11 @@ extension MailText {
             warning = warnings.isEmpty ? nil : warnings.joined(separator: " ")
             subject = (warnings.isEmpty ? "" : wording.earlierMark + " ") + Self.subject(of: members, wording).onOneLine
         }
-        if !trip.rest.conflicts.isEmpty {
-            warning = (wording.warning(outOfOrder: trip.rest.conflicts) + (warning.map { " " + $0 } ?? "")).onOneLine
+        if !trip.others.conflicts.isEmpty {
+            warning = (wording.warning(outOfOrder: trip.others.conflicts) + (warning.map { " " + $0 } ?? "")).onOneLine
         }
         // Like a resent booking, a remaining booking is shown without former values.
-        let remaining = trip.rest.upcoming.map {
+        let remaining = trip.others.upcoming.map {
             Notification(id: trip.id, kind: .resent, occurredAt: trip.occurredAt, booking: $0)
         }
         let legs = MailedLeg.all(of: shown + remaining).map { $0.section(in: trip, style) }
@@ -51,24 +53,25 @@ extension MailText {
     private static func paragraphs(of members: [Notification], in trip: Notification, _ wording: any Wording)
         -> [String]
     {
-        func sentence(_ news: News, _ booking: BookingOutcome, count: Int) -> String {
-            let plural = count > 1 ? wording.sentence(news, booking, count: count) : nil
-            return (plural ?? wording.sentence(news, booking)).onOneLine
+        func sentence(_ notice: Notice, _ booking: BookingOutcome, count: Int) -> String {
+            let plural = count > 1 ? wording.sentence(notice, booking, count: count) : nil
+            return (plural ?? wording.sentence(notice, booking)).onOneLine
         }
-        let told = members.flatMap { member in member.news.map { (news: $0, booking: member.booking) } }
-        let subjects = told.filter { !notes.contains($0.news) }.grouped { news, booking in
-            newsOfOneFlight.contains(news) ? ["\(news)", booking.flightID, booking.destination] : ["\(news)"]
+        let entries = members.flatMap { member in member.notices.map { (notice: $0, booking: member.booking) } }
+        let groups = entries.filter { !closingNotices.contains($0.notice) }.grouped { notice, booking in
+            perFlightNotices.contains(notice) ? ["\(notice)", booking.flightID, booking.destination] : ["\(notice)"]
         }
-        let sentences = subjects.map { same in
+        let sentences = groups.map { group in
             // The rejection of a group is explained by the booking that caused it.
-            let first = same.first { $0.booking.reason != .group } ?? same[0]
-            return sentence(first.news, first.booking, count: same.count)
+            let first = group.first { $0.booking.reason != .group } ?? group[0]
+            return sentence(first.notice, first.booking, count: group.count)
         }
-        var all = told.map(\.news)
+        var all = entries.map(\.notice)
         if trip.kind == .followUp { all.append(.followUp) }
-        let hasSeats = trip.rest.hasPending || trip.bookings.contains { $0.status == .confirmed }
+        let hasSeats = trip.others.hasPending || trip.bookings.contains { $0.status == .confirmed }
         if !hasSeats, all.contains(.cancelled) || all.contains(.refund) { all.append(.nothingLeft) }
-        return sentences + notes.filter(all.contains).map { sentence($0, members[0].booking, count: members.count) }
+        return sentences
+            + closingNotices.filter(all.contains).map { sentence($0, members[0].booking, count: members.count) }
     }
 
     /// The sums of the confirmed bookings, or else of the cancelled bookings; nil if the mail has neither.

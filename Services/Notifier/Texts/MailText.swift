@@ -43,7 +43,7 @@ struct MailText: Equatable {
     let calendarTitle: String
 
     /// Anybody can book for any address. So a mail repeats only the request's name, sanitised by
-    /// ``Swift/String/asMailedName``, and its id if that is harmless. Destinations and flights must be registered.
+    /// ``Swift/String/sanitizedName``, and its id if that is harmless. Destinations and flights must be registered.
     init(_ original: Notification, _ style: MailStyle) {
         let notification = original.withoutUnknownNames
         let booking = notification.booking
@@ -52,7 +52,7 @@ struct MailText: Equatable {
         greeting = Self.greeting(notification, style)
         subject = Self.subject(notification, style).onOneLine
         warning = Self.warning(notification, style)
-        paragraphs = notification.news.map { wording.sentence($0, booking).onOneLine }
+        paragraphs = notification.notices.map { wording.sentence($0, booking).onOneLine }
         sections = [Section(rows: Self.rows(of: notification, style))]
         help = [wording.quote(booking.bookingNumber), style.contact.map(wording.contact)].compactMap(\.self)
         invitation = wording.invitation

@@ -38,12 +38,12 @@ struct MailedLeg {
         }
         let isVoid = first.booking.status != .confirmed
         // The valid trip shows the times of a flight that others still take.
-        let times: [Detail] = isVoid && trip.takes(first.booking.flightID) ? [] : [.departure, .arrival]
+        let times: [Detail] = isVoid && trip.hasSeat(on: first.booking.flightID) ? [] : [.departure, .arrival]
         let title = (heading(in: trip).map { wording.heading($0) + ": " } ?? "") + wording.calendarTitle(first.booking)
         return MailText.Section(
             title: title.onOneLine, rows: rows(times + (isShared ? former : []), of: first) + passengers,
             isVoid: isVoid,
-            isFormerFlightTaken: members.contains { trip.takes($0.before.flightID) })
+            isFormerFlightTaken: members.contains { trip.hasSeat(on: $0.before.flightID) })
     }
 
     /// Nil for a leg that is simply booked.
@@ -51,9 +51,9 @@ struct MailedLeg {
         switch first.booking.standing {
         case .rejected: return .rejected
         case .replaced: return .replaced
-        case .cancelled: return trip.takes(first.booking.flightID) ? .cancelledSeats : .cancelled
+        case .cancelled: return trip.hasSeat(on: first.booking.flightID) ? .cancelledSeats : .cancelled
         case .confirmed:
-            if trip.rest.upcoming.contains(first.booking) { return .stillBooked }
+            if trip.others.upcoming.contains(first.booking) { return .stillBooked }
             let wasBooked = trip.bookings.contains { $0.isReplaced && $0.flightID == first.booking.flightID }
             return members.allSatisfy(\.isExchange) && !wasBooked ? .new : nil
         }
@@ -62,7 +62,7 @@ struct MailedLeg {
 
 extension Notification {
     /// Whether a passenger of the mail has a seat on a flight.
-    fileprivate func takes(_ flightID: String?) -> Bool {
+    fileprivate func hasSeat(on flightID: String?) -> Bool {
         flightID != nil && bookings.contains { $0.status == .confirmed && $0.flightID == flightID }
     }
 }
@@ -70,13 +70,13 @@ extension Notification {
 extension Array {
     /// The elements by key, in the order of each key's first element.
     func grouped(by key: (Element) -> [String?]) -> [[Element]] {
-        var places: [[String?]: Int] = [:]
+        var groupIndices: [[String?]: Int] = [:]
         var groups: [[Element]] = []
         for element in self {
-            let place = places[key(element), default: groups.count]
-            places[key(element)] = place
-            if place == groups.count { groups.append([]) }
-            groups[place].append(element)
+            let index = groupIndices[key(element), default: groups.count]
+            groupIndices[key(element)] = index
+            if index == groups.count { groups.append([]) }
+            groups[index].append(element)
         }
         return groups
     }

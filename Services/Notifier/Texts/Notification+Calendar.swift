@@ -10,8 +10,8 @@ extension Notification {
         // A change may come within the second of the confirmation.
         if kind == .outcome, booking.status == .confirmed, checkedAt == nil { return 0 }
         // A cancellation must win even if the replicas' clocks differ.
-        let lead = booking.status == .cancelled ? 86_400 : 0
-        return min(max(1, Int(trueAt.unixSeconds) - Self.epoch) + lead, Int(Int32.max))
+        let margin = booking.status == .cancelled ? 86_400 : 0
+        return min(max(1, Int(validAt.unixSeconds) - Self.epoch) + margin, Int(Int32.max))
     }
 
     /// The flight, for the passenger's calendar; nil if there is nothing to enter or to take out.
@@ -20,7 +20,7 @@ extension Notification {
         guard booking.departsAt != nil || booking.status == .cancelled else { return nil }
         var entry = CalendarEntry(
             id: "booking-\(booking.bookingNumber)-\(booking.requestID)@\(organizer.domain)", sequence: sequence,
-            date: Int(trueAt.unixSeconds), organizer: organizer)
+            date: Int(validAt.unixSeconds), organizer: organizer)
         entry.start = booking.departsAt.map { Int($0.unixSeconds) }
         entry.end = booking.arrivesAt.map { Int($0.unixSeconds) }
         entry.location = booking.origin

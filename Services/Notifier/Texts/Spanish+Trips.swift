@@ -16,10 +16,10 @@ extension Spanish: TripWording {
         return "\(booking(first.bookingNumber))\(to(first)) y \(others) más: \(state)"
     }
 
-    func sentence(_ news: News, _ first: BookingOutcome, count: Int) -> String? {
+    func sentence(_ notice: Notice, _ first: BookingOutcome, count: Int) -> String? {
         let to = to(first)
         let flight = first.flightID.map { " \($0)" } ?? ""
-        return switch news {
+        return switch notice {
         case .confirmed: "Sus \(count) reservas están confirmadas. ¡Buen viaje!"
         case .rejected: "No pudimos confirmar sus \(count) reservas. \(cause(first))"
         case .cancelled: "Sus \(count) reservas\(to) quedan canceladas, y los puntos de sus precios se anulan."

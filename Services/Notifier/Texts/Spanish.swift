@@ -33,10 +33,10 @@ struct Spanish: Wording {
         }
     }
 
-    func sentence(_ news: News, _ booking: BookingOutcome) -> String {
+    func sentence(_ notice: Notice, _ booking: BookingOutcome) -> String {
         let to = to(booking)
         let flight = booking.flightID.map { " \($0)" } ?? ""
-        return switch news {
+        return switch notice {
         case .welcome:
             "Gracias por su primera reserva: ya hace parte de nuestro programa de fidelidad y gana puntos con cada "
                 + "viaje."
@@ -158,8 +158,8 @@ struct Spanish: Wording {
         "\(Words(language: .spanish).date(time.day)), \(hour(time)) (\(time.zone))"
     }
 
-    func departure(_ time: WallTime, place: String?) -> String {
-        let zone = place.map { ", hora de \($0)" } ?? ""
+    func departure(_ time: WallTime, location: String?) -> String {
+        let zone = location.map { ", hora de \($0)" } ?? ""
         return "\(Words(language: .spanish).long(time.day)), \(hour(time))\(zone) (\(time.zone))"
     }
 

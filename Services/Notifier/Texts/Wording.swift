@@ -18,7 +18,7 @@ protocol Wording: TripWording, Sendable {
     /// Names a booking by its number.
     func booking(_ number: Int) -> String
     func subject(_ headline: Headline, _ booking: BookingOutcome) -> String
-    func sentence(_ news: News, _ booking: BookingOutcome) -> String
+    func sentence(_ notice: Notice, _ booking: BookingOutcome) -> String
     func warning(earlierBy length: String, _ departure: String) -> String
     /// Asks to quote the booking's number.
     func quote(_ number: Int) -> String
@@ -32,7 +32,7 @@ protocol Wording: TripWording, Sendable {
     func amount(_ minor: Int, _ currency: Currency) -> String
     func time(_ time: WallTime) -> String
     /// - Parameter place: the place whose clocks show the time, if the zone has one.
-    func departure(_ time: WallTime, place: String?) -> String
+    func departure(_ time: WallTime, location: String?) -> String
     /// Days, hours and minutes, each in the singular and the plural.
     var units: [(one: String, many: String)] { get }
 }
@@ -46,7 +46,7 @@ protocol TripWording {
     func subject(_ headline: Headline, _ first: BookingOutcome, others: Int) -> String
     /// The plural of a sentence.
     /// - Returns: nil if the singular also fits several bookings.
-    func sentence(_ news: News, _ first: BookingOutcome, count: Int) -> String?
+    func sentence(_ notice: Notice, _ first: BookingOutcome, count: Int) -> String?
     func heading(_ heading: TripHeading) -> String
     /// Asks the passenger to get in touch, because the flights can no longer be taken in their order.
     func warning(outOfOrder conflicts: [FlightConflict]) -> String

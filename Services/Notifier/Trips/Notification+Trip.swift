@@ -26,7 +26,7 @@ extension Notification {
     var parts: [Notification] { members.isEmpty ? [self] : members }
 
     /// All bookings that the mail shows.
-    var bookings: [BookingOutcome] { parts.map(\.booking) + rest.upcoming }
+    var bookings: [BookingOutcome] { parts.map(\.booking) + others.upcoming }
 
     /// The booking of this mail that has replaced another booking.
     func successor(of booking: BookingOutcome) -> BookingOutcome? {
@@ -35,7 +35,7 @@ extension Notification {
 
     /// The passenger whom the mail addresses: the first adult, if there is one.
     var addressee: Notification {
-        (parts + rest.upcoming.map(Self.outcome)).first { !$0.isForChild } ?? parts[0]
+        (parts + others.upcoming.map(Self.outcome)).first { !$0.isForChild } ?? parts[0]
     }
 
     /// Whether the bookings of the same command may still be waiting for their prices.
@@ -45,26 +45,26 @@ extension Notification {
 
     /// The event that booking-intake describes, as far as a mail needs it.
     /// - Parameter present: the reply to `query.booking`.
-    init(_ news: TripMember.News, of present: BookingOutcome, at time: Timestamp) {
+    init(_ news: TripMember.News, of current: BookingOutcome, at time: Timestamp) {
         guard let reason = news.reason else {
-            var outcome = present.withKnownDestination
+            var outcome = current.withKnownDestination
             outcome.destination = outcome.destination ?? news.destination
             self = .outcome(outcome)
             return
         }
-        var booking = present
-        booking.flightID = news.after?.flightID ?? present.flightID
-        booking.departsAt = news.after?.departsAt ?? present.departsAt
+        var booking = current
+        booking.flightID = news.after?.flightID ?? current.flightID
+        booking.departsAt = news.after?.departsAt ?? current.departsAt
         self.init(
             id: news.eventID, kind: .change(reason), occurredAt: time, booking: booking, before: news.before ?? .init())
     }
 
     /// The mail about a trip that this event sends. Its id depends only on the contents, not on the event.
     /// - Parameter members: at least one.
-    func trip(_ members: [Notification], rest: TripRest, checkedAt time: Timestamp) -> Notification {
+    func trip(_ members: [Notification], others: OtherBookings, checkedAt time: Timestamp) -> Notification {
         var trip = self
         trip.members = members
-        trip.rest = rest
+        trip.others = others
         trip.checkedAt = time
         let bookings = trip.bookings
         // A mail client drops a mail whose id it knows, but a follow-up must arrive after the outdated mail.
@@ -78,7 +78,7 @@ extension Notification {
 }
 
 /// The bookings of a trip and address of which a mail has no news.
-struct TripRest: Sendable {
+struct OtherBookings: Sendable {
     /// What remains booked.
     var upcoming: [BookingOutcome] = []
     /// Whether other bookings are not priced yet.

@@ -8,56 +8,56 @@ extension Notifications {
     /// An event that waits longer for another event of its trip follows the retry schedule.
     private static let expectedWait = Duration.seconds(5)
     /// While booking-intake is silent for less than this, a trip's events wait instead of being mailed one by one.
-    private static let maxSilence = Duration.seconds(30)
+    private static let maxTripOutage = Duration.seconds(30)
 
     /// - Returns: nil if the notification gets a mail about its booking alone.
     func mailTrip(of event: Notification, _ delivery: Delivery, by mailer: Mailer) async throws -> Disposition? {
         guard let key = event.tripKey else { return nil }
-        if mailed.contains(event.id) { return .done() }
-        guard lastMails.turns.isIdle(key) else { return retryQueues.postpone(delivery, for: .trip) }
+        if mailedIDs.contains(event.id) { return .done() }
+        guard lastMails.serializer.isIdle(key) else { return retryQueues.postpone(delivery, for: .trip) }
 
-        let askedAt = Timestamp.now
+        let queriedAt = Timestamp.now
         let lookup = await cancelWhenGracefulShutdown {
             await intake.booking(event.booking.requestID, tripAt: event.tripTime)
         }
-        if case .silent(let time) = lookup, time < Self.maxSilence, delivery.priority != .high {
+        if case .unavailable(let time) = lookup, time < Self.maxTripOutage, delivery.priority != .high {
             return Task.isShuttingDownGracefully ? .requeue : .retryForDays("booking-intake does not return the trip")
         }
-        guard case .found(let present) = lookup, var view = TripView(present, askedAt: askedAt) else { return nil }
+        guard case .found(let current) = lookup, var view = TripView(current, queriedAt: queriedAt) else { return nil }
 
         if view.isFromEarlierRelease {
-            guard event.kind == .outcome, present.status == .confirmed, view.members.count > 1 else { return nil }
+            guard event.kind == .outcome, current.status == .confirmed, view.members.count > 1 else { return nil }
         } else if event.isRepetition {
             let requestIDs = view.members.filter { $0.news != nil || event.kind == .resent }.map(\.requestID)
-            return try await send(view, newsOf: requestIDs, for: event, delivery, by: mailer)
+            return try await send(view, about: requestIDs, for: event, delivery, by: mailer)
         } else if view.ownNews?.eventID != event.id {
-            let isCancelledSince = event.booking.status == .confirmed && present.status == .cancelled
+            let isCancelledSince = event.booking.status == .confirmed && current.status == .cancelled
             let isSuperseded = isCancelledSince || view.ownNews?.includedEventIDs?.contains(event.id) == true
             // Otherwise the database does not know the event, as after a restore.
             guard isSuperseded else { return nil }
-            return leaveOut(event, delivery, present, because: "the mail for a later event has the current state")
-        } else if case .change = event.kind, let checked = event.checked(against: present, at: askedAt),
+            return leaveOut(event, delivery, current, because: "the mail for a later event has the current state")
+        } else if case .change = event.kind, let checked = event.checked(against: current, at: queriedAt),
             checked.withoutPastDeparture() == nil
         {
-            skipped.insert(skipped.applied(to: event))
-            return done(event, mail: "left out: the new departure is in the past")
+            skippedDepartures.insert(skippedDepartures.applied(to: event))
+            return logAndAcknowledge(event, mail: "left out: the new departure is in the past")
         }
 
         // The latest reports of this replica may not be stored yet.
-        for (index, member) in view.members.enumerated() where member.news.map({ mailed.contains($0.eventID) }) == true
-        {
+        for (index, member) in view.members.enumerated()
+        where member.news.map({ mailedIDs.contains($0.eventID) }) == true {
             view.members[index].state = .mailed
         }
         // A replayed event gets no retries, so it sends the mail itself after the expected wait.
         let retries = delivery.isReplay && isOverdue(delivery) ? .max : delivery.attempts
         let plan = TripPlan(
-            for: present.requestID, in: view.members, retries: retries, awaitsPrices: event.awaitsPrices,
+            for: current.requestID, in: view.members, retries: retries, awaitsPrices: event.awaitsPrices,
             repeatsFailure: delivery.isReplay || delivery.isRedelivered)
         switch plan {
         case .alreadyMailed:
-            return leaveOut(event, delivery, present, because: "the trip's mail is already sent or has failed")
+            return leaveOut(event, delivery, current, because: "the trip's mail is already sent or has failed")
         case .wait(let reason): return wait(delivery, reason)
-        case .send(let requestIDs): return try await send(view, newsOf: requestIDs, for: event, delivery, by: mailer)
+        case .send(let requestIDs): return try await send(view, about: requestIDs, for: event, delivery, by: mailer)
         }
     }
 
@@ -73,13 +73,13 @@ extension Notifications {
     /// Ends an event that needs no mail. If a replica had the event before, that replica may have sent an outdated
     /// mail, and crashed before the check after sending. So this replica makes the check.
     private func leaveOut(
-        _ event: Notification, _ delivery: Delivery, _ present: BookingOutcome, because reason: String
+        _ event: Notification, _ delivery: Delivery, _ current: BookingOutcome, because reason: String
     )
         -> Disposition
     {
-        if delivery.mayHaveBeenSent, event.booking.fingerprint != present.fingerprint, let key = event.tripKey {
+        if delivery.mayHaveBeenSent, event.booking.fingerprint != current.fingerprint, let key = event.tripKey {
             lastMails.checkLater([event.booking], ofMail: key)
         }
-        return done(event, mail: "left out: " + reason)
+        return logAndAcknowledge(event, mail: "left out: " + reason)
     }
 }

@@ -6,14 +6,14 @@ struct TripView: Sendable {
     let booking: BookingOutcome
     /// By booking number.
     var members: [TripMember]
-    let askedAt: Timestamp
+    let queriedAt: Timestamp
 
     /// - Returns: nil if no other booking shares the mails of this booking.
-    init?(_ reply: BookingOutcome, askedAt: Timestamp) {
+    init?(_ reply: BookingOutcome, queriedAt: Timestamp) {
         guard let members = reply.trip else { return nil }
         booking = reply
         self.members = members
-        self.askedAt = askedAt
+        self.queriedAt = queriedAt
     }
 
     /// Whether the reply is from release 0.5, which lists only confirmations and does not describe them.
@@ -44,12 +44,12 @@ struct TripView: Sendable {
         }
         var bookings: [(member: TripMember, booking: BookingOutcome)] = []
         for member in decided {
-            guard var present = found[member.requestID], present.email?.lowercased() == booking.email?.lowercased(),
-                member.version.map({ $0 == present.version }) ?? (present.status == .confirmed)
+            guard var current = found[member.requestID], current.email?.lowercased() == booking.email?.lowercased(),
+                member.version.map({ $0 == current.version }) ?? (current.status == .confirmed)
             else { return nil }
             // Follow-ups carry these values, and no mail shows them.
-            (present.phone, present.trip) = (nil, nil)
-            bookings.append((member, present))
+            (current.phone, current.trip) = (nil, nil)
+            bookings.append((member, current))
         }
         return bookings
     }

@@ -22,7 +22,7 @@ final class MailBacklog: Sendable {
     private static let maxWait = Duration.seconds(10)
 
     /// Records that a mail has arrived. An idle replica does not inspect its queues.
-    func noteMail() {
+    func recordMail() {
         let wasIdle = isIdle
         state.withLock { ($0.hasNewMails, $0.lastMail) = (true, .now) }
         if wasIdle { activity.ring() }
@@ -45,7 +45,7 @@ final class MailBacklog: Sendable {
 
     /// Waits until there is no backlog.
     /// - Returns: false if the backlog outlasts the wait, or the service shuts down.
-    func waitUntilGone() async -> Bool {
+    func waitUntilDrained() async -> Bool {
         let deadline = ContinuousClock.now + Self.maxWait
         while state.withLock({ $0.exists }) {
             if .now >= deadline || Task.isShuttingDownGracefully || Task.isCancelled { return false }

@@ -10,11 +10,11 @@ struct Demand {
         var high = 0.0
         var widest = 0.0...0.0
 
-        fileprivate init(_ expected: Double, _ half: (usual: Double, wide: Double)) {
+        fileprivate init(_ expected: Double, _ halfWidth: (narrow: Double, wide: Double)) {
             self.expected = expected
-            low = max(0, expected - half.usual)
-            high = expected + half.usual
-            widest = max(0, expected - half.wide)...(expected + half.wide)
+            low = max(0, expected - halfWidth.narrow)
+            high = expected + halfWidth.narrow
+            widest = max(0, expected - halfWidth.wide)...(expected + halfWidth.wide)
         }
 
         /// Nothing is expected.
@@ -30,11 +30,11 @@ struct Demand {
     let history: [Double]
     private let weights: Smoothing.Weights
     /// How much of a deviation is left after 0, 1, 2 … days.
-    private let fading: [Double]
+    private let decayFactors: [Double]
     /// The expected count of each of the coming days.
     let expected: [Double]
     /// The backtests of the last year: the day of each, and the state on that day.
-    private let past: [(day: Int, state: Smoothing)]
+    private let backtests: [(day: Int, state: Smoothing)]
 
     /// - Parameters:
     ///   - history: the daily counts, oldest first; NaN for an unknown day.
@@ -43,43 +43,43 @@ struct Demand {
         let history = Array(all.suffix(Self.maxHistoryDays).drop(while: \.isNaN))
         self.history = history
         guard !history.isEmpty else {
-            weights = Smoothing.Weights(level: 0, offsets: 0, memory: 0)
-            fading = []
-            past = []
+            weights = Smoothing.Weights(level: 0, offsets: 0, decayRate: 0)
+            decayFactors = []
+            backtests = []
             expected = Array(repeating: 0, count: days)
             return
         }
         let weights = Smoothing.weights(for: history)
         self.weights = weights
-        let fading = (0...days + 7).map { pow(weights.memory, Double($0)) }
-        self.fading = fading
+        let decayFactors = (0...days + 7).map { pow(weights.decayRate, Double($0)) }
+        self.decayFactors = decayFactors
         var state = Smoothing(startOf: history)
-        var past: [(day: Int, state: Smoothing)] = []
-        let firstPast = max(Smoothing.firstJudged, history.count - 365)
+        var backtests: [(day: Int, state: Smoothing)] = []
+        let firstBacktest = max(Smoothing.warmUpDays, history.count - 365)
         for day in history.indices {
-            if day >= firstPast { past.append((day, state)) }
-            state.take(history[day], day: day, (weights.level, weights.offsets))
+            if day >= firstBacktest { backtests.append((day, state)) }
+            state.update(history[day], day: day, (weights.level, weights.offsets))
         }
-        self.past = past
+        self.backtests = backtests
         if Self.hasStopped(history) {
             expected = Array(repeating: 0, count: days)
         } else {
             let last = state
             expected = (1...days).map { ahead in
                 let day = history.count + ahead - 1
-                let count = last.level + last.offsets[day % 7] + fading[ahead] * last.deviation(weights)
-                return max(0, count) * Self.yearly(history, ahead)
+                let count = last.level + last.offsets[day % 7] + decayFactors[ahead] * last.deviation(weights)
+                return max(0, count) * Self.seasonalFactor(history, ahead)
             }
         }
     }
 
     /// The seasonal factor, from the same weeks of last year.
-    private static func yearly(_ history: [Double], _ ahead: Int) -> Double {
+    private static func seasonalFactor(_ history: [Double], _ ahead: Int) -> Double {
         let count = history.count
-        guard count >= 392, let then = mean(history[(count + ahead - 368)...(count + ahead - 362)]),
-            let before = mean(history[(count - 378)...(count - 365)])
+        guard count >= 392, let targetWeek = mean(history[(count + ahead - 368)...(count + ahead - 362)]),
+            let referenceWeeks = mean(history[(count - 378)...(count - 365)])
         else { return 1 }
-        let factor = min(max((then + 1) / (before + 1), 0.2), 5)
+        let factor = min(max((targetWeek + 1) / (referenceWeeks + 1), 0.2), 5)
         return pow(factor, Double(ahead) / Double(ahead + 60))
     }
 
@@ -112,23 +112,23 @@ extension Demand {
         if history.isEmpty { return expected.map { _ in Range() } }
         let weeks = (expected.count + 6) / 7
         var errors = [[Double]](repeating: [], count: weeks)
-        for (today, state) in past {
+        for (today, state) in backtests {
             for day in today..<min(history.count, today + weeks * 7) where !history[day].isNaN {
                 errors[(day - today) / 7].append(
                     abs(history[day] - forecast(of: day, on: today, state)))
             }
         }
         var last = 0
-        var half = Self.halfWidths(of: history)
-        let halves = errors.enumerated().map { week, errors in
+        var halfWidth = Self.halfWidths(of: history)
+        let weeklyHalfWidths = errors.enumerated().map { week, errors in
             if errors.count >= Self.minErrors {
                 last = week
-                half = halfWidths(errors)
+                halfWidth = halfWidths(errors)
             }
             let growth = Double(week + 1).squareRoot() / Double(last + 1).squareRoot()
-            return (usual: half.usual * growth, wide: half.wide * growth)
+            return (narrow: halfWidth.narrow * growth, wide: halfWidth.wide * growth)
         }
-        return expected.enumerated().map { Range($0.element, halves[$0.offset / 7]) }
+        return expected.enumerated().map { Range($0.element, weeklyHalfWidths[$0.offset / 7]) }
     }
 
     /// The total of all coming days. Its interval comes from the errors of past forecasts of such totals.
@@ -137,34 +137,34 @@ extension Demand {
         let sum = expected.reduce(0, +)
         let days = expected.count
         // The longest span for which there are enough past errors.
-        let measured = min(days, past.count - Self.minErrors + 1)
+        let measured = min(days, backtests.count - Self.minErrors + 1)
         guard measured > 0 else { return Range(sum, Self.halfWidths(of: history, days: days)) }
-        let errors = pastSums(of: measured).map { abs($0.real - $0.forecast) }
-        let half = halfWidths(errors)
+        let errors = backtestTotals(of: measured).map { abs($0.actual - $0.forecast) }
+        let halfWidth = halfWidths(errors)
         let growth = Double(days) / Double(measured)
-        return Range(sum, (half.usual * growth, half.wide * growth))
+        return Range(sum, (halfWidth.narrow * growth, halfWidth.wide * growth))
     }
 
     /// The forecast for `day` as it was made on `today`, which is not later.
     private func forecast(of day: Int, on today: Int, _ state: Smoothing) -> Double {
-        state.level + state.offsets[day % 7] + fading[day - today + 1] * state.deviation(weights)
+        state.level + state.offsets[day % 7] + decayFactors[day - today + 1] * state.deviation(weights)
     }
 
     /// For each day of the last year: the forecast total of the next `days` days, and the real one. Unknown days are
     /// left out.
-    func pastSums(of days: Int) -> [(today: Int, forecast: Double, real: Double)] {
-        past.prefix(max(0, past.count - days + 1)).map { today, state in
-            var sum = (today: today, forecast: 0.0, real: 0.0)
+    func backtestTotals(of days: Int) -> [(today: Int, forecast: Double, actual: Double)] {
+        backtests.prefix(max(0, backtests.count - days + 1)).map { today, state in
+            var sum = (today: today, forecast: 0.0, actual: 0.0)
             for day in today..<today + days where !history[day].isNaN {
                 sum.forecast += forecast(of: day, on: today, state)
-                sum.real += history[day]
+                sum.actual += history[day]
             }
             return sum
         }
     }
 
     /// The widths that 80 % and 95 % of the errors did not exceed.
-    private func halfWidths(_ errors: [Double]) -> (usual: Double, wide: Double) {
+    private func halfWidths(_ errors: [Double]) -> (narrow: Double, wide: Double) {
         let sorted = errors.sorted()
         func width(_ percent: Int) -> Double {
             sorted[min(sorted.count, (percent * (sorted.count + 1) + 99) / 100) - 1] * (1 + 7 / Double(history.count))
@@ -173,7 +173,7 @@ extension Demand {
     }
 
     /// A rule of thumb for a short history: Poisson noise, plus a level that may be wrong by half.
-    private static func halfWidths(of history: [Double], days: Int = 1) -> (usual: Double, wide: Double) {
+    private static func halfWidths(of history: [Double], days: Int = 1) -> (narrow: Double, wide: Double) {
         let known = history.filter { !$0.isNaN }
         let mean = (known.reduce(0, +) + 1) / Double(known.count) * Double(days)
         let deviation = (mean + mean * mean / 4).squareRoot()

@@ -15,7 +15,7 @@ struct FareAdvice {
     /// The average bookings in as many days, over the last year.
     let usual: Double
     /// A weekly backtest over the last year: how often this advice would have been given, and how often it was right.
-    let record: (right: Int, times: Int)
+    let trackRecord: (right: Int, times: Int)
     private let historyDays: Int
 
     init(_ demand: Demand) {
@@ -24,22 +24,25 @@ struct FareAdvice {
         usual = Self.usual(demand.history[...])
         guard historyDays >= Self.minHistoryDays else {
             kind = .keep
-            record = (0, 0)
+            trackRecord = (0, 0)
             return
         }
         let kind = Self.kind(expected.low, expected.high, usual)
         self.kind = kind
-        let half = expected.high - expected.expected
-        var record = (right: 0, times: 0)
-        for sum in demand.pastSums(of: Self.days).reversed().enumerated().filter({ $0.offset.isMultiple(of: 7) }).map(
-            \.element)
+        let halfWidth = expected.high - expected.expected
+        var trackRecord = (right: 0, times: 0)
+        for sum in demand.backtestTotals(of: Self.days).reversed().enumerated().filter({ $0.offset.isMultiple(of: 7) })
+            .map(
+                \.element)
         {
             let usual = Self.usual(demand.history[..<sum.today])
-            guard kind != .keep, Self.kind(sum.forecast - half, sum.forecast + half, usual) == kind else { continue }
-            record.times += 1
-            record.right += (kind == .raise ? sum.real > usual : sum.real < usual) ? 1 : 0
+            guard kind != .keep, Self.kind(sum.forecast - halfWidth, sum.forecast + halfWidth, usual) == kind else {
+                continue
+            }
+            trackRecord.times += 1
+            trackRecord.right += (kind == .raise ? sum.actual > usual : sum.actual < usual) ? 1 : 0
         }
-        self.record = record
+        self.trackRecord = trackRecord
     }
 
     private static func kind(_ low: Double, _ high: Double, _ usual: Double) -> Advice.Kind {
@@ -52,7 +55,7 @@ struct FareAdvice {
     }
 
     /// A sentence with the numbers behind the advice.
-    var why: LocalizedText {
+    var explanation: LocalizedText {
         if historyDays < Self.minHistoryDays {
             let only =
                 historyDays == 1
@@ -72,17 +75,17 @@ struct FareAdvice {
             "\(low) to \(high) bookings are expected in \(Self.days) days",
             "Se esperan de \(low) a \(high) reservas en \(Self.days) días")
         if kind == .keep { return coming + LocalizedText("; \(usual) are usual.", "; lo usual son \(usual).") }
-        let track =
-            record.times == 0
+        let trackRecordText =
+            trackRecord.times == 0
             ? LocalizedText("In the past year there was no such case.", "En el último año no hubo un caso así.")
             : LocalizedText(
-                "In the past year such advice would have been right \(record.right) of \(record.times) times.",
-                "En el último año este consejo habría acertado \(record.right) de \(record.times) veces.")
+                "In the past year such advice would have been right \(trackRecord.right) of \(trackRecord.times) times.",
+                "En el último año este consejo habría acertado \(trackRecord.right) de \(trackRecord.times) veces.")
         let compared =
             kind == .raise
             ? LocalizedText(", more than the usual \(usual). ", ", más que las \(usual) usuales. ")
             : LocalizedText(", fewer than the usual \(usual). ", ", menos que las \(usual) usuales. ")
-        return coming + compared + track
+        return coming + compared + trackRecordText
     }
 }
 
@@ -90,6 +93,6 @@ extension Advice.Fare {
     init(_ destination: String, _ advice: FareAdvice) {
         self.init(
             destination: destination, advice: advice.kind, expected: advice.expected.expected, usual: advice.usual,
-            why: advice.why(in: .english))
+            why: advice.explanation(in: .english))
     }
 }

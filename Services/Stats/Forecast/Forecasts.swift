@@ -23,7 +23,7 @@ struct Forecasts: Sendable {
         let demand = Demand(history: history, days: query.days)
         let bookings = demand.total
         let listed = listsDestinations ? counts.histories : []
-        let lines = await each(listed) { destination, history in
+        let lines = await mapYielding(listed) { destination, history in
             let before = Int(history.suffix(query.days).reduce(0) { $1.isNaN ? $0 : $0 + $1 })
             return Forecast.Line(
                 destination: destination, .init(Demand(history: history, days: query.days).total), before: before)
@@ -55,14 +55,14 @@ struct Forecasts: Sendable {
         let buy = (bookings.high * counts.perBooking(\.candies)).rounded(.up)
         let candyCost = counts.recent.candies > 0 ? counts.recent.candyCost / counts.recent.candies : 0
         let candies = Advice.Candies(days: days, buy: Int(buy), cost: Int((buy * candyCost).rounded()))
-        let fares = await each(counts.histories) {
+        let fares = await mapYielding(counts.histories) {
             (destination: $0, advice: FareAdvice(Demand(history: $1, days: days)))
         }
         return (candies, fares, counts.isRebuilding)
     }
 
     /// Runs `body` for each destination, and yields to other tasks in between.
-    private func each<Result>(
+    private func mapYielding<Result>(
         _ histories: [(destination: String, counts: [Double])], _ body: (String, [Double]) -> Result
     ) async -> [Result] {
         var results: [Result] = []

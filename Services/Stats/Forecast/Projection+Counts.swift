@@ -32,11 +32,13 @@ struct DailyCounts: Sendable {
     var pauses: Set<Int> {
         let sum = sum
         return Set(
-            (1...max(1, sum.count)).filter { ago in
-                guard ago <= sum.count, sum[sum.count - ago] == 0 else { return false }
-                let same = stride(from: ago + 7, through: min(ago + 56, sum.count), by: 7).map { sum[sum.count - $0] }
-                    .sorted()
-                return same.count >= 4 && same[same.count / 2] >= 3
+            (1...max(1, sum.count)).filter { daysAgo in
+                guard daysAgo <= sum.count, sum[sum.count - daysAgo] == 0 else { return false }
+                let sameWeekdays = stride(from: daysAgo + 7, through: min(daysAgo + 56, sum.count), by: 7).map {
+                    sum[sum.count - $0]
+                }
+                .sorted()
+                return sameWeekdays.count >= 4 && sameWeekdays[sameWeekdays.count / 2] >= 3
             })
     }
 
@@ -44,7 +46,7 @@ struct DailyCounts: Sendable {
     mutating func markUnknown(_ pauses: Set<Int>) {
         for index in histories.indices {
             let count = histories[index].counts.count
-            for ago in pauses where ago <= count { histories[index].counts[count - ago] = .nan }
+            for daysAgo in pauses where daysAgo <= count { histories[index].counts[count - daysAgo] = .nan }
         }
     }
 }
@@ -59,25 +61,25 @@ extension Projection {
     ///   - today: the first day that is left out.
     func dailyCounts(of destination: String?, before today: Day) async throws -> DailyCounts {
         let reply = try await checkingAvailability {
-            try await reading.evaluate(Scripts.recent, [destination ?? "", today.description])
+            try await readConnection.evaluate(Scripts.recent, [destination ?? "", today.description])
         }
-        let parts = reply.elements ?? []
-        guard parts.count == 6 else { return DailyCounts() }
+        let values = reply.elements ?? []
+        guard values.count == 6 else { return DailyCounts() }
         var counts = DailyCounts()
-        counts.isRebuilding = parts[0].int == 1
-        let sums = parts[2...].map { Double($0.int ?? 0) }
+        counts.isRebuilding = values[0].int == 1
+        let sums = values[2...].map { Double($0.int ?? 0) }
         counts.recent = .init(bookings: sums[0], collected: sums[1], candies: sums[2], candyCost: sums[3])
         // Requests for destinations that are not registered count under an empty name.
-        let names = destination.map { [$0] } ?? (parts[1].elements ?? []).compactMap(\.string).filter { !$0.isEmpty }
+        let names = destination.map { [$0] } ?? (values[1].elements ?? []).compactMap(\.string).filter { !$0.isEmpty }
         var rest = names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }[...]
         let first = today.advanced(by: -Demand.maxHistoryDays)
         while !rest.isEmpty {
-            let some = Array(rest.prefix(Self.destinationsPerCall))
-            rest = rest.dropFirst(some.count)
+            let batch = Array(rest.prefix(Self.destinationsPerCall))
+            rest = rest.dropFirst(batch.count)
             let reply = try await checkingAvailability {
-                try await reading.evaluate(Scripts.counts, ["\(first.year)", "\(today.year)"] + some)
+                try await readConnection.evaluate(Scripts.counts, ["\(first.year)", "\(today.year)"] + batch)
             }
-            for (name, years) in zip(some, reply.elements ?? []) {
+            for (name, years) in zip(batch, reply.elements ?? []) {
                 let history = Self.history(years.elements ?? [], first, before: today)
                 if destination != nil || !history.isEmpty { counts.histories.append((name, history)) }
             }

@@ -15,11 +15,11 @@ struct FlightFilter {
         self.days = days
         origins = Set(sample.compactMap(\.origin))
         destinations = Set(sample.map(\.destination))
-        origin = Self.place(form["origin"], among: origins)
-        destination = Self.place(form["destination"], among: destinations)
+        origin = Self.airport(form["origin"], among: origins)
+        destination = Self.airport(form["destination"], among: destinations)
     }
 
-    private static func place(_ typed: String?, among known: Set<String>) -> String? {
+    private static func airport(_ typed: String?, among known: Set<String>) -> String? {
         guard let typed, !typed.trimmed.isEmpty else { return nil }
         let folded = Text.folded(typed)
         let matches = known.filter { Text.folded($0) == folded }
@@ -40,15 +40,17 @@ struct FlightFilter {
     }
 
     @HTMLBuilder func routeFields(_ context: RequestContext) -> HTML {
-        placeField(context.localized("Origin", "Origen"), "origin", origin, suggesting: origins)
-        placeField(context.localized("Destination", "Destino"), "destination", destination, suggesting: destinations)
+        airportField(context.localized("Origin", "Origen"), "origin", origin, suggesting: origins)
+        airportField(context.localized("Destination", "Destino"), "destination", destination, suggesting: destinations)
     }
 
-    @HTMLBuilder private func placeField(
-        _ label: String, _ name: String, _ value: String?, suggesting places: Set<String>
+    @HTMLBuilder private func airportField(
+        _ label: String, _ name: String, _ value: String?, suggesting airports: Set<String>
     ) -> HTML {
         field(label, name, value, ["list": "\(name)s"], type: "search")
-        tag("datalist", ["id": "\(name)s"]) { for place in places.sorted() { tag("option", ["value": place]) {} } }
+        tag("datalist", ["id": "\(name)s"]) {
+            for airport in airports.sorted() { tag("option", ["value": airport]) {} }
+        }
     }
 
     /// The text for an empty list.

@@ -37,13 +37,13 @@ struct FlightTable {
             tag("td") { link(flight.flightID, flightPath(flight.flightID)) }
             tag("td") { route(from: flight.origin, to: flight.destination) }
             tag("td", ["class": "number"]) { times(of: flight) }
-            tag("td", ["class": "number"]) { flight.totalPrice.map(context.words.amount) ?? "" }
+            tag("td", ["class": "number"]) { flight.totalPrice.map(context.formatter.amount) ?? "" }
             tag("td") { availability(of: flight) }
             tag("td", ["class": "number"]) {
                 if let percent = flight.loadPercent {
                     tag("span", ["class": "load"]) {
                         tag("meter", ["max": "100", "value": "\(percent)", "aria-hidden": "true"]) {}
-                        context.words.percent(Double(percent) / 100)
+                        context.formatter.percent(Double(percent) / 100)
                     }
                 }
             }
@@ -67,11 +67,11 @@ struct FlightTable {
         } else if flight.hasSaleEnded {
             tag("span", ["class": "badge pending"]) { context.localized("sale ended", "venta cerrada") }
         } else {
-            let free = context.words.count(flight.availableSeats)
-            let seats = context.words.count(flight.seats)
+            let free = context.formatter.count(flight.availableSeats)
+            let seats = context.formatter.count(flight.seats)
             context.localized("\(free) of \(seats) free", "\(free) de \(seats) libres")
             if let held = flight.seatsHeld, held > 0 {
-                ", \(context.words.count(held)) " + context.localized("held", held == 1 ? "apartado" : "apartados")
+                ", \(context.formatter.count(held)) " + context.localized("held", held == 1 ? "apartado" : "apartados")
             }
         }
     }
@@ -123,7 +123,7 @@ struct FlightTable {
         return PageTable(
             sheet: Spreadsheet(
                 title: context.localized("Flights", "Vuelos"), headings: columns.map(\.heading), rows: rows),
-            path: "/flights", query: filter.form, words: context.words)
+            path: "/flights", query: filter.form, formatter: context.formatter)
     }
 }
 

@@ -5,7 +5,8 @@ import CarameloWorkbook
 
 /// A statistic on the page: its name, and its value in a report.
 enum Measure: String, CaseIterable {
-    case takings, bookings, cancellations, children, candies, pets, points
+    case revenue = "takings"
+    case bookings, cancellations, children, candies, pets, points
 
     /// The heading of amounts that later cancellations and exchanges reduce, unlike the revenue.
     static let stillBooked = LocalizedText("Value still booked", "Valor vigente")
@@ -17,7 +18,7 @@ enum Measure: String, CaseIterable {
 
     var name: LocalizedText {
         switch self {
-        case .takings: LocalizedText("Revenue", "Ingresos")
+        case .revenue: LocalizedText("Revenue", "Ingresos")
         case .bookings: LocalizedText("Bookings", "Reservas")
         case .cancellations: LocalizedText("Cancelled or exchanged", "Canceladas o cambiadas")
         case .children: LocalizedText("Children under 12", "Niños menores de 12")
@@ -30,7 +31,7 @@ enum Measure: String, CaseIterable {
     /// What exactly is counted.
     var explanation: LocalizedText {
         switch self {
-        case .takings:
+        case .revenue:
             LocalizedText(
                 "The sales minus the refunds of this period, taxes included, as in the ledger.",
                 "Las ventas menos los reembolsos de este periodo, con impuestos, como en el libro de ventas."
@@ -51,11 +52,11 @@ enum Measure: String, CaseIterable {
         }
     }
 
-    var isAmount: Bool { self == .takings }
+    var isAmount: Bool { self == .revenue }
 
     func value(in report: Report) -> Int {
         switch self {
-        case .takings: report.revenue
+        case .revenue: report.revenue
         case .bookings: report.bookingsConfirmed
         case .cancellations: report.refunded?.count ?? 0
         case .children: report.infants
@@ -65,7 +66,9 @@ enum Measure: String, CaseIterable {
         }
     }
 
-    func text(_ value: Int, _ words: Words) -> String { isAmount ? words.amount(value) : words.count(value) }
+    func text(_ value: Int, _ formatter: Words) -> String {
+        isAmount ? formatter.amount(value) : formatter.count(value)
+    }
 
     func cell(_ report: Report) -> Spreadsheet.Cell {
         isAmount ? .amount(value(in: report)) : .number(value(in: report))
@@ -76,7 +79,7 @@ enum Measure: String, CaseIterable {
         let bookings = forecast.bookings.expected
         switch self {
         case .bookings: return 1
-        case .takings: return bookings > 0 ? forecast.collected.expected / bookings : 0
+        case .revenue: return bookings > 0 ? forecast.collected.expected / bookings : 0
         case .candies: return bookings > 0 ? forecast.candies.expected / bookings : 0
         case .cancellations, .children, .pets, .points: return nil
         }

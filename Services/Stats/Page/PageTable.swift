@@ -14,7 +14,7 @@ struct PageTable {
     /// The path of the table's page. Adding the parameter `file` downloads the table.
     let path: String
     let query: Form
-    let words: Words
+    let formatter: Words
 
     var html: HTML {
         HTML {
@@ -39,7 +39,7 @@ struct PageTable {
     private var headings: [String] {
         sheet.headings.enumerated().map { column, heading in
             guard case .amount? = sheet.rows.first?.dropFirst(column).first else { return heading }
-            return "\(heading) (\(words.currency))"
+            return "\(heading) (\(formatter.currency))"
         }
     }
 
@@ -67,16 +67,16 @@ struct PageTable {
     private func text(_ cell: Spreadsheet.Cell) -> String {
         switch cell {
         case .text(let text): text
-        case .number(let number): words.count(number)
-        case .amount(let hundredths): words.amount(hundredths)
-        case .day(let day): words.short(day) + " \(day.year)"
+        case .number(let number): formatter.count(number)
+        case .amount(let hundredths): formatter.amount(hundredths)
+        case .day(let day): formatter.short(day) + " \(day.year)"
         }
     }
 
     /// The table as a file.
     /// - Throws: a `CommandReply` for an unknown format.
     func file(_ format: String) throws(CommandReply) -> Response {
-        let file = try TableFile(format, in: words.language)
+        let file = try TableFile(format, in: formatter.language)
         return file.response(title: sheet.title, .bytes(sheet.file(file.format)))
     }
 }

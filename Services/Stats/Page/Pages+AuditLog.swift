@@ -28,7 +28,7 @@ extension Pages {
             let new = new ?? context.localized("(none)", "(sin valor)")
             return "\(name) \(old.map { "\($0) → " } ?? "")\(new)"
         }
-        func amount(_ hundredths: Int?) -> String? { hundredths.map(context.words.amount) }
+        func amount(_ hundredths: Int?) -> String? { hundredths.map(context.formatter.amount) }
         func atOrigin(_ time: Timestamp?) -> String? { time.map { times.short($0, at: .origin) } }
         func atDestination(_ time: Timestamp?) -> String? { time.map { times.short($0, at: .destination) } }
         let parts: [String?] = [

@@ -18,17 +18,17 @@ extension Pages {
     }
 
     private func breakdown(
-        _ context: RequestContext, listsPublishers: Bool, _ makeTable: (Report, TimeChoice) -> PageTable
+        _ context: RequestContext, listsPublishers: Bool, _ makeTable: (Report, PeriodSelection) -> PageTable
     ) async throws -> Response {
-        let choice = try TimeChoice(context.query, today: today)
-        let now = try await report(choice.days, context, listsPublishers: listsPublishers)
-        let table = makeTable(now, choice)
+        let selection = try PeriodSelection(context.query, today: today)
+        let current = try await report(selection.days, context, listsPublishers: listsPublishers)
+        let table = makeTable(current, selection)
         if let format = context.query["file"] { return try table.file(format) }
         return context.page(table.sheet.title, refresh: 60) {
-            tag("h1") { context.words.range(choice.days) }
-            timeMenu(choice, context)
+            tag("h1") { context.formatter.range(selection.days) }
+            periodMenu(selection, context)
             tag("div", ["id": "live"]) {
-                rebuildingNote(now.rebuilding, context)
+                rebuildingNote(current.rebuilding, context)
                 tag("section") { titled(table, context) }
             }
         }
@@ -36,38 +36,42 @@ extension Pages {
 
     /// Both tables for the first page.
     /// - Parameter limit: the maximum number of publishers to show. A link leads to all of them.
-    func breakdowns(_ now: Report, _ choice: TimeChoice, _ context: RequestContext, limit: Int) -> HTML {
-        let count = now.publishers?.count ?? 0
+    func breakdowns(_ current: Report, _ selection: PeriodSelection, _ context: RequestContext, limit: Int) -> HTML {
+        let count = current.publishers?.count ?? 0
         return tag("div", ["class": "pair"]) {
             tag("section") {
-                titled(publisherTable(now, choice, context, limit: limit), context)
+                titled(publisherTable(current, selection, context, limit: limit), context)
                 if count > limit {
                     tag("p") {
                         link(
                             context.localized("All \(count) channels", "Los \(count) canales"),
-                            context.link("/publishers", choice))
+                            context.link("/publishers", selection))
                     }
                 }
             }
-            tag("section") { titled(rejectionTable(now, choice, context), context) }
+            tag("section") { titled(rejectionTable(current, selection, context), context) }
         }
     }
 
     @HTMLBuilder private func titled(_ table: PageTable, _ context: RequestContext) -> HTML {
         tag("h2") { table.sheet.title }
         if table.sheet.rows.isEmpty {
-            nothing(false, context.localized("None in this period.", "No hay en este periodo."), context)
+            emptyState(noReply: false, context.localized("None in this period.", "No hay en este periodo."), context)
         } else {
             table.html
         }
     }
 
     /// The last row has what the others leave out, so that the rows add up to the total.
-    private func publisherTable(_ now: Report, _ choice: TimeChoice, _ context: RequestContext, limit: Int = .max)
+    private func publisherTable(
+        _ current: Report, _ selection: PeriodSelection, _ context: RequestContext, limit: Int = .max
+    )
         -> PageTable
     {
-        var lines = Array((now.publishers ?? []).prefix(limit))
-        if let rest = now.salesBesides(lines, named: context.localized("(others)", "(otros)")) { lines.append(rest) }
+        var lines = Array((current.publishers ?? []).prefix(limit))
+        if let rest = current.salesBesides(lines, named: context.localized("(others)", "(otros)")) {
+            lines.append(rest)
+        }
         return PageTable(
             sheet: Spreadsheet(
                 title: context.localized("Sales by channel", "Ventas por canal"),
@@ -75,16 +79,18 @@ extension Pages {
                     context.localized("Channel", "Canal"), context.localized("Bookings", "Reservas"),
                     Measure.stillBooked(in: context.language),
                 ], rows: lines.map { [.text($0.publisher), .number($0.bookings), .amount($0.collected)] }),
-            path: "/publishers", query: choice.form + ["destination": context.destination], words: context.words)
+            path: "/publishers", query: selection.form + ["destination": context.destination],
+            formatter: context.formatter)
     }
 
-    private func rejectionTable(_ now: Report, _ choice: TimeChoice, _ context: RequestContext) -> PageTable {
-        let words = HistoryWords(language: context.language, clock: forecasts.clock)
-        let rows: [[Spreadsheet.Cell]] = now.rejectionsByCount.map { line in
+    private func rejectionTable(_ current: Report, _ selection: PeriodSelection, _ context: RequestContext) -> PageTable
+    {
+        let formatter = HistoryWords(language: context.language, clock: forecasts.clock)
+        let rows: [[Spreadsheet.Cell]] = current.rejectionsByCount.map { line in
             let text =
                 line.reason == Report.unknownReason
                 ? context.localized("reason not recorded", "no se registró el motivo")
-                : words.reason(ofOutcome: line.reason)
+                : formatter.reason(ofOutcome: line.reason)
             return [.text(text.prefix(1).uppercased() + text.dropFirst()), .number(line.count)]
         }
         return PageTable(
@@ -92,6 +98,7 @@ extension Pages {
                 title: context.localized("Rejected requests", "Solicitudes rechazadas"),
                 headings: [context.localized("Reason", "Motivo"), context.localized("Requests", "Solicitudes")],
                 rows: rows),
-            path: "/rejections", query: choice.form + ["destination": context.destination], words: context.words)
+            path: "/rejections", query: selection.form + ["destination": context.destination],
+            formatter: context.formatter)
     }
 }

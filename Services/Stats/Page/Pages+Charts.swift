@@ -10,18 +10,18 @@ extension Pages {
     /// The chart of a measure over time. A chart by day continues with the forecast, if there is one.
     /// - Parameter daysAhead: how many days to forecast, if the period includes today.
     func chart(
-        of measure: Measure, _ choice: TimeChoice, _ context: RequestContext, daysAhead: Int? = nil
+        of measure: Measure, _ selection: PeriodSelection, _ context: RequestContext, daysAhead: Int? = nil
     ) async throws -> HTML {
-        guard let unit = choice.unit else { return HTML() }
-        let first = min(choice.days.lowerBound, choice.days.upperBound.advanced(by: 1 - Self.minDays))
-        let days = first...choice.days.upperBound
+        guard let unit = selection.unit else { return HTML() }
+        let first = min(selection.days.lowerBound, selection.days.upperBound.advanced(by: 1 - Self.minDays))
+        let days = first...selection.days.upperBound
         let periods = try await report(days, context, by: unit).periods ?? []
         var forecast: Forecast?
-        if unit == .day, choice.includesToday {
-            let days = daysAhead ?? max(7, min(28, choice.length / 2))
+        if unit == .day, selection.includesToday {
+            let days = daysAhead ?? max(7, min(28, selection.length / 2))
             forecast = try await forecastCache.forecast(ForecastQuery(days: days, destination: context.destination))
         }
-        let bars = bars(of: measure, periods, forecast, unit, context.words)
+        let bars = bars(of: measure, periods, forecast, unit, context.formatter)
         let name = measure.name(in: context.language)
         let title = "\(name) \(Self.phrase(unit)(in: context.language))"
         let hasForecast = bars.contains { $0.forecast != nil }
@@ -32,15 +32,15 @@ extension Pages {
                 if hasForecast { legend(context) }
             }
             BarChart(
-                bars: bars, summary: "\(title): \(context.words.range(days))",
+                bars: bars, summary: "\(title): \(context.formatter.range(days))",
                 minStep: measure.isAmount && !context.currency.hasNegligibleCents ? 100 : 1,
-                axis: { context.words.short(measure.isAmount ? $0 / 100 : $0) }
+                axis: { context.formatter.short(measure.isAmount ? $0 / 100 : $0) }
             ).html
         }
     }
 
     private func bars(
-        of measure: Measure, _ periods: [Report], _ forecast: Forecast?, _ unit: ReportUnit, _ words: Words
+        of measure: Measure, _ periods: [Report], _ forecast: Forecast?, _ unit: ReportUnit, _ formatter: Words
     ) -> [BarChart.Bar] {
         var expected: [Day: Forecast.DayRange] = [:]
         let factor = forecast.flatMap(measure.perBooking)
@@ -49,22 +49,24 @@ extension Pages {
             for day in forecast.daily { expected[day.day] = day }
         }
         func bar(_ day: Day, _ value: Int?) -> BarChart.Bar {
-            var title = unit == .month ? words.month(day) : words.long(day)
+            var title = unit == .month ? formatter.month(day) : formatter.long(day)
             if unit == .week {
-                title = words.language == .spanish ? "semana del \(words.short(day))" : "week of \(words.short(day))"
+                title =
+                    formatter.language == .spanish
+                    ? "semana del \(formatter.short(day))" : "week of \(formatter.short(day))"
             }
-            if let value { title += ": \(measure.text(value, words))" }
+            if let value { title += ": \(measure.text(value, formatter))" }
             var range: (low: Double, expected: Double, high: Double)?
             if let factor, let day = expected[day] {
                 let low = Double(day.low) * factor
                 let high = Double(day.high) * factor
                 range = (low, day.expected * factor, high)
-                title += words.language == .spanish ? "; se esperan de " : "; expected "
-                title += [low, high].map { measure.text(Int($0.rounded()), words) }.joined(
-                    separator: words.language == .spanish ? " a " : " to ")
+                title += formatter.language == .spanish ? "; se esperan de " : "; expected "
+                title += [low, high].map { measure.text(Int($0.rounded()), formatter) }.joined(
+                    separator: formatter.language == .spanish ? " a " : " to ")
             }
             return BarChart.Bar(
-                label: unit == .month ? "\(words.month(day).prefix(3)) \(day.year % 100)" : words.short(day),
+                label: unit == .month ? "\(formatter.month(day).prefix(3)) \(day.year % 100)" : formatter.short(day),
                 title: title,
                 value: value.map(Double.init), forecast: range)
         }

@@ -12,16 +12,17 @@ extension Pages {
     private static let maxDestinations = 12
 
     func comments(_ context: RequestContext) async throws -> Response {
-        let choice = try TimeChoice(context.query, today: today)
+        let selection = try PeriodSelection(context.query, today: today)
         let query = ReportQuery(
-            destination: context.destination, from: choice.days.lowerBound, to: choice.days.upperBound, by: choice.unit)
+            destination: context.destination, from: selection.days.lowerBound, to: selection.days.upperBound,
+            by: selection.unit)
         let all = await commentQueries.commentStatistics(query)
-        let latest = await queries.read(CommentsQuery(destination: context.destination, days: choice.days))
-        let table = await commentTable(all, choice, context)
+        let latest = await queries.read(CommentsQuery(destination: context.destination, days: selection.days))
+        let table = await commentTable(all, selection, context)
         if let format = context.query["file"] { return try table.file(format) }
         return context.page(context.localized("Comments", "Comentarios")) {
             tag("h1") { context.destination ?? context.localized("Comments", "Comentarios") }
-            timeMenu(choice, context)
+            periodMenu(selection, context)
             if let statistics = all?.comments {
                 tag("p") { summary(statistics, all?.complaints ?? [], context) }
                 tag("p", ["class": "quiet"]) {
@@ -31,8 +32,9 @@ extension Pages {
                 }
                 table.html
             } else {
-                nothing(
-                    all == nil, context.localized("No comments in this period.", "No hay comentarios en este periodo."),
+                emptyState(
+                    noReply: all == nil,
+                    context.localized("No comments in this period.", "No hay comentarios en este periodo."),
                     context)
             }
             for comment in latest?.comments.prefix(20) ?? [] {
@@ -51,25 +53,27 @@ extension Pages {
         -> String
     {
         let topics = complaints.prefix(3).map { $0.name(in: context.language) }.joined(separator: ", ")
-        let why =
+        let complaintsText =
             topics.isEmpty
             ? ""
             : context.localized(" Complaints are mostly about: \(topics).", " Las quejas son sobre todo de: \(topics).")
-        return "\(context.words.count(statistics.count, "comment", "comentario")), balance \(statistics.balance) %."
-            + why
+        return "\(context.formatter.count(statistics.count, "comment", "comentario")), balance \(statistics.balance) %."
+            + complaintsText
     }
 
     /// The balance of each month or day; and of each destination, unless one is chosen.
-    private func commentTable(_ all: OpinionAnswer?, _ choice: TimeChoice, _ context: RequestContext) async -> PageTable
+    private func commentTable(_ all: OpinionAnswer?, _ selection: PeriodSelection, _ context: RequestContext) async
+        -> PageTable
     {
         var lines = (all?.periods ?? [:]).sorted { $0.key > $1.key }
         if context.destination == nil {
-            let places = (try? await report(choice.days, context))?.destinations.prefix(Self.maxDestinations) ?? []
-            for place in places {
+            let topDestinations =
+                (try? await report(selection.days, context))?.destinations.prefix(Self.maxDestinations) ?? []
+            for line in topDestinations {
                 let query = ReportQuery(
-                    destination: place.destination, from: choice.days.lowerBound, to: choice.days.upperBound)
+                    destination: line.destination, from: selection.days.lowerBound, to: selection.days.upperBound)
                 if let statistics = await commentQueries.commentStatistics(query)?.comments {
-                    lines.append((place.destination, statistics))
+                    lines.append((line.destination, statistics))
                 }
             }
         }
@@ -87,7 +91,8 @@ extension Pages {
                         .number(statistics.negative),
                         .number(statistics.balance),
                     ]
-                }), path: "/comments", query: choice.form + ["destination": context.destination], words: context.words)
+                }), path: "/comments", query: selection.form + ["destination": context.destination],
+            formatter: context.formatter)
     }
 }
 

@@ -10,7 +10,7 @@ extension Pages {
         { context in
             var found = try await projection.storedCurrency()
             if found == nil { found = await currency.find(asking: queries.connection) }
-            return try await page(labelled(context, found))
+            return try await page(withCurrency(context, found))
         }
     }
 
@@ -19,11 +19,11 @@ extension Pages {
         { context in
             var found = await currency.find(asking: queries.connection)
             if found == nil { found = try? await projection.storedCurrency() }
-            return try await page(labelled(context, found))
+            return try await page(withCurrency(context, found))
         }
     }
 
-    private func labelled(_ context: RequestContext, _ currency: Currency?) -> RequestContext {
+    private func withCurrency(_ context: RequestContext, _ currency: Currency?) -> RequestContext {
         var context = context
         context.currency = currency ?? projection.configuredCurrency
         return context

@@ -13,9 +13,9 @@ extension Pages {
     /// One page of the flights, by default of the coming days; or the flight that the URL names.
     func flights(_ context: RequestContext) async throws -> Response {
         if let id = context.query["id"] { return try await flight(id, context) }
-        let choice = try TimeChoice(context.query, today: today)
-        let hasDates = choice.span == nil
-        let days = hasDates ? choice.days : today...today.advanced(by: Self.daysAhead)
+        let selection = try PeriodSelection(context.query, today: today)
+        let hasDates = selection.span == nil
+        let days = hasDates ? selection.days : today...today.advanced(by: Self.daysAhead)
         let unfiltered = await queries.read(FlightsQuery(days: days))
         let filter = FlightFilter(context.query, days: days, sample: unfiltered?.flights ?? [])
         let format = context.query["file"]
@@ -33,7 +33,7 @@ extension Pages {
         return context.page(title, format == nil ? .ok : .serviceUnavailable, refresh: 60) {
             tag("h1") {
                 hasDates
-                    ? "\(title): \(context.words.range(days))"
+                    ? "\(title): \(context.formatter.range(days))"
                     : context.localized("Flights of the coming 30 days", "Vuelos de los próximos 30 días")
             }
             tag("form", ["class": "filters", "action": "/flights"]) {
@@ -43,7 +43,7 @@ extension Pages {
             if let list, !list.flights.isEmpty {
                 tag("div", ["id": "live"]) { results(list, filter, context) }
             } else {
-                nothing(list == nil, filter.noFlights(context), context)
+                emptyState(noReply: list == nil, filter.noFlights(context), context)
             }
             changes
         }

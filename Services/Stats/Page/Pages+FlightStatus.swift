@@ -7,19 +7,19 @@ extension Pages {
     /// The departure and the seats, in sentences.
     func summary(of flight: Flight, _ context: RequestContext) -> String {
         let departure = times(of: flight, context).short(flight.departsAt, at: .origin)
-        let seats = context.words.count(flight.seats)
+        let seats = context.formatter.count(flight.seats)
         switch flight.status {
         case .cancelled:
             return context.localized(
                 "This flight is cancelled. It was to depart at \(departure).",
                 "Este vuelo está cancelado. Iba a salir el \(departure).")
         case .departed:
-            let taken = context.words.count(flight.seatsTaken)
+            let taken = context.formatter.count(flight.seatsTaken)
             return context.localized(
                 "Departed at \(departure), with \(taken) of \(seats) seats taken.",
                 "Salió el \(departure), con \(taken) de \(seats) puestos ocupados.")
         case .scheduled, nil:
-            let free = context.words.count(flight.availableSeats)
+            let free = context.formatter.count(flight.availableSeats)
             let sale = flight.hasSaleEnded ? context.localized(" The sale has ended.", " La venta ya cerró.") : ""
             return context.localized(
                 "Departs at \(departure). \(free) of \(seats) seats are free.\(sale)",
@@ -28,7 +28,7 @@ extension Pages {
     }
 
     /// Says who is on the list of a cancelled flight.
-    func whoLostSeats(_ context: RequestContext) -> String {
+    func lostSeatsNote(_ context: RequestContext) -> String {
         context.localized(
             "Their bookings were cancelled with the flight. Those who were moved are on the list of their new flight.",
             "Sus reservas se cancelaron con el vuelo. Quienes pasaron a otro vuelo están en la lista de ese vuelo.")

@@ -9,9 +9,9 @@ import CarameloWebPages
 /// The page of one flight, with its passengers.
 extension Pages {
     /// The text for an empty list, or a note that booking-intake did not reply.
-    func nothing(_ isUnanswered: Bool, _ text: String, _ context: RequestContext) -> HTML {
+    func emptyState(noReply: Bool, _ text: String, _ context: RequestContext) -> HTML {
         tag("p", ["class": "empty"]) {
-            isUnanswered
+            noReply
                 ? context.localized(
                     "booking-intake does not reply, or stats has no permission to query it.",
                     "booking-intake no responde, o stats no tiene permiso para preguntarle.")
@@ -52,9 +52,9 @@ extension Pages {
                         : context.localized("Passengers", "Pasajeros")
                 }
                 if table.passengers.isEmpty {
-                    nothing(false, noPassengers(on: flight, context), context)
+                    emptyState(noReply: false, noPassengers(on: flight, context), context)
                 } else {
-                    if lostSeat { tag("p", ["class": "quiet"]) { whoLostSeats(context) } }
+                    if lostSeat { tag("p", ["class": "quiet"]) { lostSeatsNote(context) } }
                     table.html
                 }
             }
@@ -71,9 +71,9 @@ extension Pages {
     }
 
     private func facts(of flight: Flight, revenue: Int?, _ context: RequestContext) -> HTML {
-        let words = context.words
+        let formatter = context.formatter
         let times = times(of: flight, context)
-        let load = flight.loadPercent.map { words.percent(Double($0) / 100) }
+        let load = flight.loadPercent.map { formatter.percent(Double($0) / 100) }
         return tag("dl", ["class": "facts short"]) {
             fact(context.localized("Arrival", "Llegada"), flight.arrivesAt.map { times.short($0, at: .destination) })
             fact(
@@ -82,8 +82,8 @@ extension Pages {
             fact(context.localized("Price", "Precio"), flight.totalPrice.map(context.price))
             fact(context.localized("Own fare", "Tarifa propia"), flight.baseFare.map(context.price))
             fact(context.localized("Own taxes", "Impuestos propios"), flight.tax.map(context.price))
-            fact(context.localized("Seats taken", "Puestos ocupados"), words.count(flight.seatsTaken))
-            fact(context.localized("Seats held", "Puestos apartados"), flight.seatsHeld.map(words.count))
+            fact(context.localized("Seats taken", "Puestos ocupados"), formatter.count(flight.seatsTaken))
+            fact(context.localized("Seats held", "Puestos apartados"), flight.seatsHeld.map(formatter.count))
             fact(context.localized("Load factor", "Ocupación"), load)
             fact(Measure.stillBooked(in: context.language), revenue.map(context.price))
         }
@@ -92,7 +92,8 @@ extension Pages {
     private func missingFlight(_ id: String, isUnknown: Bool, _ context: RequestContext) -> Response {
         context.page(id, isUnknown ? .notFound : .serviceUnavailable) {
             tag("h1") { id }
-            nothing(!isUnknown, context.localized("There is no such flight.", "No existe ese vuelo."), context)
+            emptyState(
+                noReply: !isUnknown, context.localized("There is no such flight.", "No existe ese vuelo."), context)
         }
     }
 }

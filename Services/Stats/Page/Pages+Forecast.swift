@@ -14,8 +14,8 @@ extension Pages {
         let forecast = try await forecasts.forecast(query, pageSize: .max)
         let table = forecastTable(forecast, context)
         if let format = context.query["file"] { return try table.file(format) }
-        let choice = try TimeChoice(["time": TimeChoice.Span.week.rawValue], today: today)
-        let chart = try await chart(of: .bookings, choice, context, daysAhead: Self.days)
+        let selection = try PeriodSelection(["time": PeriodSelection.Span.week.rawValue], today: today)
+        let chart = try await chart(of: .bookings, selection, context, daysAhead: Self.days)
         return context.page(context.localized("Forecast", "Pronóstico")) {
             tag("h1") { context.localized("The coming 4 weeks", "Las próximas 4 semanas") }
             rebuildingNote(forecast.rebuilding, context)
@@ -26,7 +26,7 @@ extension Pages {
                         "Para un pronóstico hacen falta reservas de días anteriores.")
                 }
             } else {
-                let history = context.words.count(forecast.historyDays, "day", "día")
+                let history = context.formatter.count(forecast.historyDays, "day", "día")
                 tag("p", ["class": "quiet"]) {
                     context.localized(
                         "In 8 of 10 cases the real number is within these limits. They are based on \(history).",
@@ -42,16 +42,16 @@ extension Pages {
 
     private func ranges(_ forecast: Forecast, _ context: RequestContext) -> HTML {
         let ranges: [(Measure, Forecast.Range)] = [
-            (.takings, forecast.collected), (.bookings, forecast.bookings), (.candies, forecast.candies),
+            (.revenue, forecast.collected), (.bookings, forecast.bookings), (.candies, forecast.candies),
         ]
         return tag("ul", ["class": "tiles"]) {
             for (measure, range) in ranges {
                 tag("li") {
                     tag("div") {
                         tag("span", ["class": "name"]) { measure.name(in: context.language) }
-                        tag("strong") { measure.text(Int(range.expected.rounded()), context.words) }
+                        tag("strong") { measure.text(Int(range.expected.rounded()), context.formatter) }
                         tag("span", ["class": "before"]) {
-                            "\(measure.text(range.low, context.words)) – \(measure.text(range.high, context.words))"
+                            "\(measure.text(range.low, context.formatter)) – \(measure.text(range.high, context.formatter))"
                         }
                     }
                 }
@@ -76,7 +76,7 @@ extension Pages {
                     ]
                 }),
             links: forecast.destinations.map { (["destination": $0.destination] as Form).link("/forecast") },
-            path: "/forecast", query: ["destination": context.destination], words: context.words)
+            path: "/forecast", query: ["destination": context.destination], formatter: context.formatter)
     }
 
     func advice(_ context: RequestContext) async throws -> Response {
@@ -93,18 +93,18 @@ extension Pages {
                 rows: sorted.map { destination, advice in
                     [
                         .text(destination), .text(Self.phrase(advice.kind)(in: context.language)),
-                        .text(advice.why(in: context.language)),
+                        .text(advice.explanation(in: context.language)),
                     ]
                 }),
             links: sorted.map { (["destination": $0.destination] as Form).link("/forecast") }, path: "/advice",
-            query: [:], words: context.words)
+            query: [:], formatter: context.formatter)
         if let format = context.query["file"] { return try table.file(format) }
         return context.page(context.localized("Advice", "Consejos")) {
             tag("h1") { context.localized("For the coming 4 weeks", "Para las próximas 4 semanas") }
             rebuildingNote(isRebuilding, context)
             tag("p") {
-                let buy = context.words.count(candies.buy)
-                let cost = context.words.amount(candies.cost)
+                let buy = context.formatter.count(candies.buy)
+                let cost = context.formatter.amount(candies.cost)
                 context.localized(
                     "Have \(buy) candies in stock, for \(cost). That is enough in 9 of 10 cases.",
                     "Tenga \(buy) dulces listos, por \(cost). Alcanzan en 9 de 10 casos.")

@@ -12,7 +12,7 @@ extension Pages {
         let view = HealthView(report: HealthReport(replies, in: context.language), context: context)
         return context.page(context.localized("Health", "Estado")) {
             tag("h1") { context.localized("Health", "Estado del sistema") }
-            view.disposition
+            view.summary
             actions { linkButton(context.localized("Check again", "Revisar de nuevo"), "/health") }
             if view.report.status != .unreachable {
                 view.steps
@@ -27,7 +27,7 @@ private struct HealthView {
     let report: HealthReport
     let context: RequestContext
 
-    @HTMLBuilder var disposition: HTML {
+    @HTMLBuilder var summary: HTML {
         if report.status == .ok {
             tag("p", ["class": "good"]) { report.summary(in: context.language) }
         } else {
@@ -55,7 +55,7 @@ private struct HealthView {
         ]
         let rows = report.steps.map { step in
             [
-                named(step.step.name(in: context.language), of: step.service), state(step.state),
+                nameCell(step.step.name(in: context.language), of: step.service), state(step.state),
                 number(step.consumers), number(step.messages),
             ]
         }
@@ -68,7 +68,7 @@ private struct HealthView {
         let rows = report.servers.map { server in
             // A finding has the detail of a failure.
             let note = server.state == .ok ? server.detail : nil
-            return [named(server.name, of: server.service), state(server.state, note: note)]
+            return [nameCell(server.name, of: server.service), state(server.state, note: note)]
         }
         return section(context.localized("Servers", "Servidores"), headings, rows, numbers: [])
     }
@@ -79,7 +79,7 @@ private struct HealthView {
             context.localized("Oldest", "Más antiguo"),
         ]
         let rows = report.waiting.map { name, waiting, requestID in
-            [named(name(in: context.language)), number(waiting.count), oldest(waiting, requestID)]
+            [nameCell(name(in: context.language)), number(waiting.count), oldest(waiting, requestID)]
         }
         return section(context.localized("Waiting work", "Lo que espera"), headings, rows, numbers: [1])
     }
@@ -107,7 +107,7 @@ private struct HealthView {
         }
     }
 
-    private func named(_ name: String, of service: String? = nil) -> HTML? {
+    private func nameCell(_ name: String, of service: String? = nil) -> HTML? {
         let capitalized = name.prefix(1).uppercased() + String(name.dropFirst())
         return tag("span") {
             tag("strong") { capitalized }
@@ -127,7 +127,7 @@ private struct HealthView {
     }
 
     private func number(_ number: Int?) -> HTML? {
-        HTML(text: number.map(context.words.count) ?? HealthReport.State.unknown.name(in: context.language))
+        HTML(text: number.map(context.formatter.count) ?? HealthReport.State.unknown.name(in: context.language))
     }
 
     private func oldest(_ waiting: HealthReport.Waiting, _ requestID: String?) -> HTML? {

@@ -8,29 +8,29 @@ import CarameloWebPages
 extension Pages {
     /// The statistics of some days at a glance.
     func overview(_ context: RequestContext) async throws -> Response {
-        let choice = try TimeChoice(context.query, today: today)
-        let now = try await report(choice.days, context, listsPublishers: true)
-        let before = try await report(choice.before, context)
-        let chart = try await chart(of: .bookings, choice, context)
+        let selection = try PeriodSelection(context.query, today: today)
+        let current = try await report(selection.days, context, listsPublishers: true)
+        let previous = try await report(selection.comparisonDays, context)
+        let chart = try await chart(of: .bookings, selection, context)
         let hasAssistant = await assistant.isRunning(asking: queries.connection)
         return context.page(context.localized("Statistics", "Estadísticas"), refresh: 60) {
-            tag("h1") { context.words.range(choice.days) }
+            tag("h1") { context.formatter.range(selection.days) }
             tag("div", ["class": "pair"]) {
                 searchForm(context)
                 if hasAssistant { questionForm(context) }
             }
-            timeMenu(choice, context)
-            comparisonMenu(choice, context)
+            periodMenu(selection, context)
+            comparisonMenu(selection, context)
             tag("div", ["id": "live"]) {
-                rebuildingNote(now.rebuilding, context)
-                tiles(now, before, choice, context)
+                rebuildingNote(current.rebuilding, context)
+                tiles(current, previous, selection, context)
                 tag("p", ["class": "quiet"]) { Measure.reductionNote(in: context.language) }
                 chart
-                destinationList(now, before, choice, context, limit: 8)
-                breakdowns(now, choice, context, limit: 8)
+                destinationList(current, previous, selection, context, limit: 8)
+                breakdowns(current, selection, context, limit: 8)
             }
-            ledgerSection(choice, context) {
-                link(RevenueList.title(in: context.language), context.link("/revenue", choice))
+            ledgerSection(selection, context) {
+                link(RevenueList.title(in: context.language), context.link("/revenue", selection))
             }
         }
     }
@@ -43,16 +43,16 @@ extension Pages {
     }
 
     /// The menu of periods, with the selected destination.
-    func timeMenu(_ choice: TimeChoice, _ context: RequestContext) -> HTML {
+    func periodMenu(_ selection: PeriodSelection, _ context: RequestContext) -> HTML {
         tag("div", ["class": "times"]) {
             tag("nav", ["class": "switch", "aria-label": context.localized("Time", "Tiempo")]) {
-                for span in TimeChoice.Span.allCases {
+                for span in PeriodSelection.Span.allCases {
                     let fields = context.query.without("time").without("from").without("to").without("lang")
                     tag(
                         "a",
                         [
                             "href": (fields + ["time": span.rawValue]).link(context.path),
-                            "aria-current": span == choice.span ? "true" : nil,
+                            "aria-current": span == selection.span ? "true" : nil,
                         ]
                     ) { span.name(in: context.language) }
                 }
@@ -60,8 +60,8 @@ extension Pages {
             tag("form", ["class": "dates", "action": context.path]) {
                 hidden("destination", context.destination ?? "")
                 hidden("figure", context.query["figure"] ?? "")
-                if choice.looksBackAYear { hidden("before", "year") }
-                dateFields(choice.days, context)
+                if selection.comparesWithLastYear { hidden("before", "year") }
+                dateFields(selection.days, context)
             }
             if let destination = context.destination {
                 tag("p", ["class": "note"]) {
@@ -84,17 +84,17 @@ extension Pages {
     }
 
     /// Says which days the statistics are compared with, and offers others.
-    func comparisonMenu(_ choice: TimeChoice, _ context: RequestContext) -> HTML {
+    func comparisonMenu(_ selection: PeriodSelection, _ context: RequestContext) -> HTML {
         let fields = context.query.without("before").without("lang")
-        let range = context.words.range(choice.before)
+        let range = context.formatter.range(selection.comparisonDays)
         return tag("p", ["class": "note"]) {
             context.localized("Compared with \(range). ", "Comparado con \(range). ")
             link(
-                choice.looksBackAYear
+                selection.comparesWithLastYear
                     ? context.localized("Compare with the days before", "Comparar con los días anteriores")
                     : context.localized(
                         "Compare with the same days a year before", "Comparar con los mismos días del año anterior"),
-                (choice.looksBackAYear ? fields : fields + ["before": "year"]).link(context.path))
+                (selection.comparesWithLastYear ? fields : fields + ["before": "year"]).link(context.path))
         }
     }
 
@@ -109,22 +109,24 @@ extension Pages {
     }
 
     /// A tile for each measure, compared with the previous period. It links to the measure's rows.
-    private func tiles(_ now: Report, _ before: Report, _ choice: TimeChoice, _ context: RequestContext) -> HTML {
+    private func tiles(_ current: Report, _ previous: Report, _ selection: PeriodSelection, _ context: RequestContext)
+        -> HTML
+    {
         let currency = context.currency == .cop ? "pesos (COP)" : context.currency.code
         return tag("ul", ["class": "tiles"]) {
             for measure in Measure.allCases {
-                let value = measure.value(in: now)
-                let earlier = measure.value(in: before)
+                let value = measure.value(in: current)
+                let earlier = measure.value(in: previous)
                 tag("li") {
-                    tag("a", ["href": context.link("/rows", choice, ["figure": measure.rawValue])]) {
+                    tag("a", ["href": context.link("/rows", selection, ["figure": measure.rawValue])]) {
                         tag("span", ["class": "name"]) {
                             measure.name(in: context.language)
                             if measure.isAmount { context.localized(", in ", ", en ") + currency }
                         }
-                        tag("strong") { measure.text(value, context.words) }
+                        tag("strong") { measure.text(value, context.formatter) }
                         tag("span", ["class": "before"]) {
-                            comparison(value, earlier, choice, context)
-                            context.localized("before: ", "antes: ") + measure.text(earlier, context.words)
+                            comparison(value, earlier, selection, context)
+                            context.localized("before: ", "antes: ") + measure.text(earlier, context.formatter)
                         }
                     }
                 }
@@ -134,10 +136,14 @@ extension Pages {
 
     /// The change in percent. It is omitted for today, which is incomplete. It is also omitted if the previous period
     /// had less than a tenth, since that period probably predates most records.
-    private func comparison(_ now: Int, _ before: Int, _ choice: TimeChoice, _ context: RequestContext) -> String {
-        guard before > 0, before >= now / 10, choice.days != choice.today...choice.today else { return "" }
-        let change = Double(now - before) / Double(before)
-        let size = context.words.percent(abs(change))
+    private func comparison(_ current: Int, _ previous: Int, _ selection: PeriodSelection, _ context: RequestContext)
+        -> String
+    {
+        guard previous > 0, previous >= current / 10, selection.days != selection.today...selection.today else {
+            return ""
+        }
+        let change = Double(current - previous) / Double(previous)
+        let size = context.formatter.percent(abs(change))
         return change >= 0.005 ? "▲ \(size), " : change <= -0.005 ? "▼ \(size), " : "= "
     }
 }

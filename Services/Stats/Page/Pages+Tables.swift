@@ -9,21 +9,21 @@ import CarameloWorkbook
 extension Pages {
     /// All statistics of each day, week or month, with a chart of one of them.
     func rows(_ context: RequestContext) async throws -> Response {
-        let choice = try TimeChoice(context.query, today: today)
+        let selection = try PeriodSelection(context.query, today: today)
         let measure = context.query["figure"].flatMap(Measure.init) ?? .bookings
-        let report = try await report(choice.days, context, by: choice.unit)
-        let table = rowTable(report, choice, context)
+        let report = try await report(selection.days, context, by: selection.unit)
+        let table = rowTable(report, selection, context)
         if let format = context.query["file"] { return try table.file(format) }
-        let chart = try await chart(of: measure, choice, context)
+        let chart = try await chart(of: measure, selection, context)
         let name = measure.name(in: context.language)
         return context.page(name, refresh: 60) {
             tag("h1") { name }
             tag("p", ["class": "quiet"]) { measure.explanation(in: context.language) }
-            timeMenu(choice, context)
+            periodMenu(selection, context)
             tag("div", ["id": "live"]) {
                 rebuildingNote(report.rebuilding, context)
                 chart
-                if choice.unit != nil { table.html } else { tooLong(context) }
+                if selection.unit != nil { table.html } else { tooLong(context) }
             }
         }
     }
@@ -36,10 +36,10 @@ extension Pages {
         }
     }
 
-    private func rowTable(_ report: Report, _ choice: TimeChoice, _ context: RequestContext) -> PageTable {
-        let isByDay = choice.unit == .day
+    private func rowTable(_ report: Report, _ selection: PeriodSelection, _ context: RequestContext) -> PageTable {
+        let isByDay = selection.unit == .day
         let periods = (report.periods ?? []).reversed()
-        let days = periods.map { ($0.from ?? choice.days.lowerBound)...($0.to ?? choice.days.upperBound) }
+        let days = periods.map { ($0.from ?? selection.days.lowerBound)...($0.to ?? selection.days.upperBound) }
         return PageTable(
             sheet: Spreadsheet(
                 title: context.localized("Caramelo figures", "Cifras de Caramelo"),
@@ -54,56 +54,62 @@ extension Pages {
             links: days.map { days in
                 let dates: Form = ["from": days.lowerBound.description, "to": days.upperBound.description]
                 return (dates + ["destination": context.destination]).link("/")
-            }, path: "/rows", query: choice.form + ["destination": context.destination], words: context.words)
+            }, path: "/rows", query: selection.form + ["destination": context.destination], formatter: context.formatter
+        )
     }
 
     /// All destinations with bookings.
     func destinations(_ context: RequestContext) async throws -> Response {
-        let choice = try TimeChoice(context.query, today: today)
-        let now = try await report(choice.days, context)
-        let before = try await report(choice.before, context)
-        if let format = context.query["file"] { return try destinationTable(now, before, choice, context).file(format) }
+        let selection = try PeriodSelection(context.query, today: today)
+        let current = try await report(selection.days, context)
+        let previous = try await report(selection.comparisonDays, context)
+        if let format = context.query["file"] {
+            return try destinationTable(current, previous, selection, context).file(format)
+        }
         return context.page(context.localized("Destinations", "Destinos"), refresh: 60) {
-            tag("h1") { context.words.range(choice.days) }
-            timeMenu(choice, context)
-            comparisonMenu(choice, context)
+            tag("h1") { context.formatter.range(selection.days) }
+            periodMenu(selection, context)
+            comparisonMenu(selection, context)
             tag("div", ["id": "live"]) {
-                rebuildingNote(now.rebuilding, context)
-                destinationList(now, before, choice, context)
+                rebuildingNote(current.rebuilding, context)
+                destinationList(current, previous, selection, context)
             }
         }
     }
 
     /// - Parameter limit: the maximum number of destinations to show. A link leads to all of them.
     func destinationList(
-        _ now: Report, _ before: Report, _ choice: TimeChoice, _ context: RequestContext, limit: Int = .max
+        _ current: Report, _ previous: Report, _ selection: PeriodSelection, _ context: RequestContext,
+        limit: Int = .max
     ) -> HTML {
         tag("section", ["aria-labelledby": "destinations"]) {
             tag("h2", ["id": "destinations"]) { context.localized("Destinations", "Destinos") }
-            if now.destinations.isEmpty {
+            if current.destinations.isEmpty {
                 tag("p", ["class": "empty"]) {
                     context.localized("No bookings in this period.", "No hay reservas en este periodo.")
                 }
             } else {
-                destinationTable(now, before, choice, context, limit: limit).html
+                destinationTable(current, previous, selection, context, limit: limit).html
             }
-            if now.destinations.count > limit {
+            if current.destinations.count > limit {
                 tag("p") {
                     link(
                         context.localized(
-                            "All \(now.destinations.count) destinations", "Los \(now.destinations.count) destinos"),
-                        context.link("/destinations", choice))
+                            "All \(current.destinations.count) destinations",
+                            "Los \(current.destinations.count) destinos"),
+                        context.link("/destinations", selection))
                 }
             }
         }
     }
 
     private func destinationTable(
-        _ now: Report, _ before: Report, _ choice: TimeChoice, _ context: RequestContext, limit: Int = .max
+        _ current: Report, _ previous: Report, _ selection: PeriodSelection, _ context: RequestContext,
+        limit: Int = .max
     ) -> PageTable {
         let earlier = Dictionary(
-            before.destinations.map { ($0.destination, $0.bookings) }, uniquingKeysWith: { first, _ in first })
-        let lines = now.destinations.prefix(limit)
+            previous.destinations.map { ($0.destination, $0.bookings) }, uniquingKeysWith: { first, _ in first })
+        let lines = current.destinations.prefix(limit)
         return PageTable(
             sheet: Spreadsheet(
                 title: context.localized("Destinations", "Destinos"),
@@ -118,7 +124,8 @@ extension Pages {
                         .text(line.destination), .number(line.bookings), .number(earlier[line.destination] ?? 0),
                         .amount(line.collected), .amount(line.tax),
                     ]
-                }), links: lines.map { context.link("/", choice, destination: $0.destination) }, path: "/destinations",
-            query: choice.form + ["destination": context.destination], words: context.words)
+                }), links: lines.map { context.link("/", selection, destination: $0.destination) },
+            path: "/destinations",
+            query: selection.form + ["destination": context.destination], formatter: context.formatter)
     }
 }

@@ -20,7 +20,7 @@ struct Pages: Sendable {
     let ledgerDownloads = DownloadSlots(limit: 4)
     let logger: Logger
     /// Where people reach dead-letter's page, without a slash at the end; nil if that is not set.
-    let lettersAddress: String?
+    let deadLetterPageURL: String?
     private let site: WebSite
 
     /// - Throws: `ConfigurationError` if a token is too short or a URL is invalid.
@@ -37,7 +37,7 @@ struct Pages: Sendable {
         forecastCache = ForecastCache(forecasts)
         queries = QueryClient("stats page", of: service, timeout: .seconds(5))
         let letters = try OtherPage.letters.link(service.settings)
-        lettersAddress = letters.first.map { $0.path.hasSuffix("/") ? String($0.path.dropLast()) : $0.path }
+        deadLetterPageURL = letters.first.map { $0.path.hasSuffix("/") ? String($0.path.dropLast()) : $0.path }
         logger = service.logger
         site = try WebSite(
             LocalizedText("Caramelo", "Caramelo"),
@@ -79,16 +79,16 @@ struct Pages: Sendable {
 }
 
 extension RequestContext {
-    var words: Words { Words(language: language, currency: currency) }
+    var formatter: Words { Words(language: language, currency: currency) }
 
     /// An amount with the code of its currency: `$1,234 COP` or `EUR 89.90`.
-    func price(_ hundredths: Int) -> String { words.amount(hundredths) + (currency == .cop ? " \(currency)" : "") }
+    func price(_ hundredths: Int) -> String { formatter.amount(hundredths) + (currency == .cop ? " \(currency)" : "") }
 
     /// The only destination that the page shows; nil for all.
     var destination: String? { query["destination"].map(Text.nfc) }
 
     /// The URL of a page for the same period and destination, with further parameters.
-    func link(_ path: String, _ choice: TimeChoice, _ more: Form = [:], destination: String? = nil) -> String {
-        (choice.form + ["destination": destination ?? self.destination] + more).link(path)
+    func link(_ path: String, _ selection: PeriodSelection, _ more: Form = [:], destination: String? = nil) -> String {
+        (selection.form + ["destination": destination ?? self.destination] + more).link(path)
     }
 }

@@ -72,7 +72,7 @@ struct PassengerTable {
         }
         return PageTable(
             sheet: Spreadsheet(title: flightID, headings: headings, rows: rows), path: "/flights",
-            query: ["id": flightID, "lost_seat": lostSeat ? "1" : nil], words: context.words)
+            query: ["id": flightID, "lost_seat": lostSeat ? "1" : nil], formatter: context.formatter)
     }
 
     private var headings: [String] {

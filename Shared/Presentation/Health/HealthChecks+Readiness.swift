@@ -27,7 +27,7 @@ extension HealthChecks {
         let healthQueues = HealthReporter.allCases.map(QueueName.health)
         let unused = missing.filter { healthQueues.contains($0) || !isInstalled(HealthStep.service(consuming: $0)) }
         let findings = [finding(.problem, missing: missing.subtracting(unused)), finding(.note, missing: unused)]
-        return findings.compactMap(\.self) + HealthReporter.allCases.compactMap(unasked)
+        return findings.compactMap(\.self) + HealthReporter.allCases.compactMap(notReached)
     }
 
     func problems(of service: String) -> [ServiceHealth.Problem] {
@@ -55,9 +55,9 @@ extension HealthChecks {
     }
 
     /// A note about a running service that the query did not reach, usually for lack of a permission or a binding.
-    private func unasked(_ reporter: HealthReporter) -> Finding? {
+    private func notReached(_ reporter: HealthReporter) -> Finding? {
         guard let error = replies.failures[reporter], replies.answers[reporter] == nil, replies.isListening(reporter),
-            !isSilent(reporter)
+            !isUnresponsive(reporter)
         else { return nil }
         let service = reporter.rawValue
         let text = localized(

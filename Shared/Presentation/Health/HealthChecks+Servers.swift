@@ -86,24 +86,24 @@ extension HealthChecks {
             Finding(level: .problem, code: code, service: service, text: text, fix: fix)
         }
         switch error {
-        case .unreachable(let why):
+        case .unreachable(let reason):
             return problem(
                 "broker_unreachable",
-                localized("the broker can't be reached: \(why)", "no hay conexión con el broker: \(why)"),
+                localized("the broker can't be reached: \(reason)", "no hay conexión con el broker: \(reason)"),
                 localized(
                     "check that RabbitMQ runs (`rabbitmq-diagnostics check_running`), then the network and `AMQP_URL`",
                     "revise que RabbitMQ funcione (`rabbitmq-diagnostics check_running`), luego la red y `AMQP_URL`"))
-        case .blocked(let why):
+        case .blocked(let reason):
             return problem(
                 "broker_blocked",
-                localized("the broker is not accepting messages: \(why)", "el broker no acepta mensajes: \(why)"),
+                localized("the broker is not accepting messages: \(reason)", "el broker no acepta mensajes: \(reason)"),
                 localized(
                     "`rabbitmq-diagnostics alarms` names the alarm. Free disk space or memory, but do not delete queues",
                     "`rabbitmq-diagnostics alarms` nombra la alarma. Dele disco o memoria, y no borre ninguna cola"))
-        case .refused(let why):
+        case .refused(let reason):
             return problem(
-                "refused", localized("the broker refuses: \(why)", "el broker no lo permite: \(why)"),
-                advice(for: why)
+                "refused", localized("the broker refuses: \(reason)", "el broker no lo permite: \(reason)"),
+                advice(for: reason)
                     ?? localized(
                         "only the users `operator` and `stats` may query health, "
                             + "and `bookings broker setup` updates their permissions",

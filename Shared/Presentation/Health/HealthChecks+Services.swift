@@ -29,16 +29,16 @@ extension HealthChecks {
         let reporter = HealthReporter(rawValue: service)
         let hasReplied = reporter.flatMap { replies.answers[$0] } != nil
         if !hasReplied, !isConsuming, !idle.isEmpty { return stopped(service, reporter, idle) }
-        if let reporter, isSilent(reporter) { return silent(reporter, isConsuming: isConsuming) }
+        if let reporter, isUnresponsive(reporter) { return unresponsive(reporter, isConsuming: isConsuming) }
         // A service gives up its queues while its server fails, and that has a finding already.
         if isFailing(service) { return nil }
         if !idle.isEmpty { return unconsumed(service, idle) }
-        return unknown.isEmpty ? nil : untold(service, unknown)
+        return unknown.isEmpty ? nil : unreportedQueues(service, unknown)
     }
 
     private func stopped(_ service: String, _ reporter: HealthReporter?, _ idle: [String]) -> Finding {
         let hasServer = reporter == .bookingIntake || reporter == .stats
-        let server = reporter.flatMap { hasServer ? $0.server(in: words.language) : nil } ?? "RabbitMQ"
+        let server = reporter.flatMap { hasServer ? $0.server(in: formatter.language) : nil } ?? "RabbitMQ"
         let text = localized(
             "\(service) is not consuming\(backlog(in: idle)). It is stopped, or waiting for \(server) at startup",
             "\(service) no consume nada\(backlog(in: idle)). Está detenido, o espera a \(server) al arrancar")
@@ -48,13 +48,13 @@ extension HealthChecks {
         return Finding(level: .problem, code: "stopped", service: service, text: text, fix: fix)
     }
 
-    private func silent(_ reporter: HealthReporter, isConsuming: Bool) -> Finding {
+    private func unresponsive(_ reporter: HealthReporter, isConsuming: Bool) -> Finding {
         let service = reporter.rawValue
         if let cause = replies.failures[reporter].flatMap({ cause(of: $0, service: service) }) { return cause }
-        let why = localized(
+        let reason = localized(
             ", although its queues have consumers: it is frozen or overloaded",
             ", aunque sus colas tienen consumidores: está congelado o sobrecargado")
-        let text = localized("\(service) does not reply", "\(service) no responde") + (isConsuming ? why : "")
+        let text = localized("\(service) does not reply", "\(service) no responde") + (isConsuming ? reason : "")
         let fix = localized(
             "check again; then read its `/readyz` and its log, and restart \(service). Nothing is lost",
             "revise de nuevo; luego lea su `/readyz` y su registro, y reinicie \(service). No se pierde nada")
@@ -72,7 +72,7 @@ extension HealthChecks {
         return Finding(level: .problem, code: "no_consumer", service: service, text: text, fix: fix)
     }
 
-    private func untold(_ service: String, _ unknown: [String]) -> Finding {
+    private func unreportedQueues(_ service: String, _ unknown: [String]) -> Finding {
         let names = unknown.joined(separator: ", ")
         let text = localized(
             "the broker does not report the consumers and messages of \(names)",
@@ -86,10 +86,10 @@ extension HealthChecks {
     private func backlog(of healthStep: HealthStep) -> Finding? {
         let step = step(healthStep)
         guard step.state == .busy, let messages = step.messages, messages >= Self.longBacklog else { return nil }
-        let name = healthStep.name(in: words.language)
+        let name = healthStep.name(in: formatter.language)
         let text = localized(
-            "the step \(name) has a backlog of \(words.count(messages)) messages",
-            "el paso \(name) tiene \(words.count(messages)) mensajes acumulados")
+            "the step \(name) has a backlog of \(formatter.count(messages)) messages",
+            "el paso \(name) tiene \(formatter.count(messages)) mensajes acumulados")
         let fix = localized(
             "none if the backlog is shrinking; otherwise run more replicas of \(step.service)",
             "nada, si disminuyen; si no, agregue réplicas de \(step.service)")
@@ -101,7 +101,8 @@ extension HealthChecks {
         switch messages(in: names) ?? 0 {
         case 0: ""
         case 1: localized("; 1 message waits", "; 1 mensaje espera")
-        case let count: localized("; \(words.count(count)) messages wait", "; \(words.count(count)) mensajes esperan")
+        case let count:
+            localized("; \(formatter.count(count)) messages wait", "; \(formatter.count(count)) mensajes esperan")
         }
     }
 }

@@ -30,17 +30,17 @@ extension HealthChecks {
         let now = waiting(kind, in: .bookingIntake)
         guard let seconds = now.seconds, seconds >= grace + ServiceHealth.stallSeconds else { return nil }
         guard let before = replies.earlier?[keyPath: kind] else { return .problem }
-        return Self.hasMoved(from: before, to: now) ? .note : .problem
+        return Self.hasProgressed(from: before, to: now) ? .note : .problem
     }
 
-    private static func hasMoved(from before: ServiceHealth.Waiting, to now: HealthReport.Waiting) -> Bool {
+    private static func hasProgressed(from before: ServiceHealth.Waiting, to now: HealthReport.Waiting) -> Bool {
         if now.oldest != nil { return now.oldest != before.oldest }
         // Commands have no id, and their age is rounded to seconds. A few may also pass one that stands.
         if let old = before.since, let new = now.since, new >= old.advanced(bySeconds: 2) { return true }
         return (before.count ?? 0) - (now.count ?? .max) >= 100
     }
 
-    private var workedOff: String {
+    private var backlogAdvice: String {
         localized("none: the backlog is being processed", "nada: lo acumulado se está procesando")
     }
 
@@ -49,11 +49,11 @@ extension HealthChecks {
         let id = pending.oldest ?? "ID"
         let text = localized(
             "the oldest pending booking has waited for \(age)", "la reserva pendiente más antigua espera hace \(age)")
-        let isHeldUp = [HealthStep.pricing, .confirmation].contains { step($0).state.isProblem }
+        let isBlocked = [HealthStep.pricing, .confirmation].contains { step($0).state.isProblem }
         let fix =
             if level == .note {
-                workedOff
-            } else if isHeldUp {
+                backlogAdvice
+            } else if isBlocked {
                 localized(
                     "fix pricing and confirmation; the booking then resumes automatically",
                     "resuelva primero precios y confirmación; luego continúa sola")
@@ -83,7 +83,7 @@ extension HealthChecks {
             "una orden espera a su reserva pendiente o a las solicitudes acumuladas. "
                 + "Si no las hay, busque `message failed` en el registro de booking-intake y bloqueos en PostgreSQL")
         return Finding(
-            level: level, code: "command_waits", service: nil, text: text, fix: level == .note ? workedOff : fix)
+            level: level, code: "command_waits", service: nil, text: text, fix: level == .note ? backlogAdvice : fix)
     }
 
     /// Only a note: a publisher's typo makes a letter, and stops nothing.
@@ -93,7 +93,8 @@ extension HealthChecks {
             count == 1
             ? localized("1 dead letter is open", "hay 1 mensaje fallido abierto")
             : localized(
-                "\(words.count(count)) dead letters are open", "hay \(words.count(count)) mensajes fallidos abiertos")
+                "\(formatter.count(count)) dead letters are open",
+                "hay \(formatter.count(count)) mensajes fallidos abiertos")
         let fix = localized(
             "`dead-letter summary` shows what failed and why; replay or discard the letters",
             "`dead-letter summary` dice qué falló y por qué; reenvíe o descarte cada uno")
@@ -101,8 +102,8 @@ extension HealthChecks {
     }
 
     private var quarantinedMessages: Finding? {
-        guard let filled = filled(quarantines) else { return nil }
-        let text = localized("messages are in quarantine: \(filled)", "hay mensajes en cuarentena: \(filled)")
+        guard let counts = messageCounts(quarantines) else { return nil }
+        let text = localized("messages are in quarantine: \(counts)", "hay mensajes en cuarentena: \(counts)")
         let fix = localized(
             "their consumer was lost three times, so look for crashes in its log. A separate process handles them",
             "su consumidor se perdió tres veces: busque caídas en su registro. Un proceso aparte los atiende")
@@ -110,8 +111,8 @@ extension HealthChecks {
     }
 
     private var retriedMessages: Finding? {
-        guard let filled = filled(retryQueues) else { return nil }
-        let text = localized("messages wait for a retry: \(filled)", "hay mensajes por reintentar: \(filled)")
+        guard let counts = messageCounts(retryQueues) else { return nil }
+        let text = localized("messages wait for a retry: \(counts)", "hay mensajes por reintentar: \(counts)")
         let fix = localized(
             "they are retried automatically; `message failed` in the services' logs shows the error",
             "se reintentan solos; `message failed` en los registros de los servicios indica el error")
@@ -119,10 +120,10 @@ extension HealthChecks {
     }
 
     /// Such as `3 in retry.30s, 1 in retry.2min`; nil if none of the queues is known to have a message.
-    private func filled(_ names: [String]) -> String? {
+    private func messageCounts(_ names: [String]) -> String? {
         let parts = names.compactMap { name -> String? in
             guard let count = queues[name]?.messages, count > 0 else { return nil }
-            return "\(words.count(count)) \(localized("in", "en")) \(name)"
+            return "\(formatter.count(count)) \(localized("in", "en")) \(name)"
         }
         return parts.isEmpty ? nil : parts.joined(separator: ", ")
     }

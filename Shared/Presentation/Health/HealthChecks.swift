@@ -7,7 +7,7 @@ struct HealthChecks {
     typealias Finding = HealthReport.Finding
 
     let replies: HealthReplies
-    let words: Words
+    let formatter: Words
     /// By name.
     let queues: [String: ServiceHealth.Queue]
     /// The names of the exchanges and queues that a service has found missing.
@@ -15,7 +15,7 @@ struct HealthChecks {
 
     init(_ replies: HealthReplies, in language: Language) {
         self.replies = replies
-        words = Words(language: language)
+        formatter = Words(language: language)
         queues = replies.queues
         missing = Set(replies.answers.values.flatMap { $0.missing ?? [] })
     }
@@ -39,7 +39,7 @@ struct HealthChecks {
 
     /// The first dependency in a reply is the service's own server.
     func servers(of reporter: HealthReporter) -> [HealthReport.Server] {
-        let own = reporter.server(in: words.language)
+        let own = reporter.server(in: formatter.language)
         let dependencies = replies.answers[reporter]?.dependencies ?? []
         guard !dependencies.isEmpty else {
             return [HealthReport.Server(name: own, service: reporter.rawValue, state: .unknown, detail: nil)]
@@ -54,12 +54,12 @@ struct HealthChecks {
     /// Whether a service that can be asked does not reply, or has a problem with a server.
     func isFailing(_ service: String) -> Bool {
         guard let reporter = HealthReporter(rawValue: service) else { return false }
-        return replies.answers[reporter]?.dependencies.contains { $0.problem != nil } ?? isSilent(reporter)
+        return replies.answers[reporter]?.dependencies.contains { $0.problem != nil } ?? isUnresponsive(reporter)
     }
 
     /// Whether a service should have replied, but has not. A service that can't be asked, such as pricing 0.5, is
     /// assessed by its queues.
-    func isSilent(_ reporter: HealthReporter) -> Bool {
+    func isUnresponsive(_ reporter: HealthReporter) -> Bool {
         guard replies.answers[reporter] == nil, !missing.contains(QueueName.health(of: reporter)) else { return false }
         if reporter.hasServer { return true }
         guard case .noAnswer = replies.failures[reporter] else { return false }
@@ -84,6 +84,6 @@ struct HealthChecks {
     }
 
     func localized(_ english: String, _ spanish: String) -> String {
-        LocalizedText(english, spanish)(in: words.language)
+        LocalizedText(english, spanish)(in: formatter.language)
     }
 }

@@ -19,7 +19,7 @@ package struct HealthReplies: Sendable {
     /// How often a problem that may pass by itself is checked again, at intervals of a second.
     private static let maxRechecks = 5
     /// The findings of such problems.
-    private static let passingProblems = ["no_consumer", "queue_unknown", "booking_waits", "command_waits"]
+    private static let transientProblems = ["no_consumer", "queue_unknown", "booking_waits", "command_waits"]
     /// The maximum number of replicas that are asked for each service.
     private static let maxReplicas = 32
 
@@ -36,18 +36,18 @@ package struct HealthReplies: Sendable {
         }
         await ask(HealthReporter.allCases.filter(\.hasServer), by: client, timeout: timeout)
         // On a slow broker, the first replies can be late.
-        if answers.isEmpty { await ask(unanswered, by: client, timeout: timeout * 2) }
+        if answers.isEmpty { await ask(timedOut, by: client, timeout: timeout * 2) }
         await ask(answers.keys.filter { replicas(of: $0) > 1 }, by: client, timeout: timeout)
         // These queries are sent separately, because a login with the permissions of 0.5 loses its connection over them.
         await ask(HealthReporter.allCases.filter { !$0.hasServer && isListening($0) }, by: client, timeout: timeout)
         await ask(
-            unanswered.filter { queues[QueueName.health(of: $0)].map { $0.consumers != 0 } ?? false }, by: client,
+            timedOut.filter { queues[QueueName.health(of: $0)].map { $0.consumers != 0 } ?? false }, by: client,
             timeout: timeout * 2)
         let first = answers[.bookingIntake]
         for recheck in 0..<Self.maxRechecks where !answers.isEmpty {
             let problems = HealthReport(self, in: .english).findings.filter { $0.level == .problem }
-            let mayPass = recheck == 0 || problems.allSatisfy { Self.passingProblems.contains($0.code) }
-            guard !problems.isEmpty, mayPass else { return }
+            let mayBeTransient = recheck == 0 || problems.allSatisfy { Self.transientProblems.contains($0.code) }
+            guard !problems.isEmpty, mayBeTransient else { return }
             try? await Task.sleep(for: .seconds(1))
             earlier = first
             await ask(Array(answers.keys), by: client, timeout: timeout)
@@ -55,7 +55,7 @@ package struct HealthReplies: Sendable {
     }
 
     /// The services whose queries have timed out.
-    private var unanswered: [HealthReporter] {
+    private var timedOut: [HealthReporter] {
         failures.compactMap { reporter, error in
             guard case .noAnswer = error, answers[reporter] == nil else { return nil }
             return reporter
@@ -71,11 +71,11 @@ package struct HealthReplies: Sendable {
 
     /// Sends a query for each known replica. The broker delivers the queries to the replicas in turn.
     private mutating func ask(_ reporters: [HealthReporter], by client: BookingClient, timeout: Duration) async {
-        let asking = reporters.flatMap { repeatElement($0, count: replicas(of: $0)) }.map { reporter in
+        let tasks = reporters.flatMap { repeatElement($0, count: replicas(of: $0)) }.map { reporter in
             (reporter, Task { await Self.reply(of: reporter, by: client, timeout: timeout) })
         }
         var latest: [HealthReporter: ServiceHealth] = [:]
-        for (reporter, task) in asking {
+        for (reporter, task) in tasks {
             switch await task.value {
             case .success(let health):
                 if latest[reporter] == nil { currencies[reporter] = [] }
@@ -91,9 +91,9 @@ package struct HealthReplies: Sendable {
         of reporter: HealthReporter, by client: BookingClient, timeout: Duration
     ) async -> Result<ServiceHealth, ClientError> {
         do throws(ClientError) {
-            let answer = try await client.ask(
+            let response = try await client.ask(
                 reporter.routingKey, HealthQuery(), as: ServiceHealth.self, timeout: timeout)
-            switch answer {
+            switch response {
             case .answered(let health): return .success(health)
             case .failed(let reply): return .failure(.unreadable(reply.detail ?? reply.rawCode ?? "a refusal"))
             }

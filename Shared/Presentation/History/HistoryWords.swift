@@ -114,15 +114,15 @@ package struct HistoryWords {
     }
 
     private func reason(of step: HistoryStep) -> String? {
-        guard let word = step.reason else { return nil }
+        guard let code = step.reason else { return nil }
         switch step.step {
-        case .mailFailed: return Self.mailFailures[word].map { $0(in: language) } ?? word
-        case .changed where word == BookingChanged.Reason.requested.rawValue: return nil
-        case .changed where word == BookingChanged.Reason.flightRescheduled.rawValue:
+        case .mailFailed: return Self.mailFailures[code].map { $0(in: language) } ?? code
+        case .changed where code == BookingChanged.Reason.requested.rawValue: return nil
+        case .changed where code == BookingChanged.Reason.flightRescheduled.rawValue:
             return localized("the flight was rescheduled", "el vuelo cambió de hora")
         case .confirmed where step.isRecord:
             return localized("it was made in another system", "se hizo en otro sistema")
-        default: return reason(ofOutcome: word)
+        default: return reason(ofOutcome: code)
         }
     }
 

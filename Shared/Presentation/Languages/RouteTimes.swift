@@ -7,15 +7,15 @@ package struct RouteTimes: Sendable {
     package enum End: Sendable { case origin, destination }
 
     private let installation: LocalClock
-    private let places: [End: (name: String?, clock: LocalClock)]
-    private let words: Words
+    private let airports: [End: (name: String?, clock: LocalClock)]
+    private let formatter: Words
 
     /// A booking's own places take precedence over those of its flight.
     /// - Parameter clock: the installation's time zone, which applies to a place without a zone.
     package init(of outcome: BookingOutcome? = nil, flight: Flight? = nil, clock: LocalClock, language: Language) {
         installation = clock
-        words = Words(language: language)
-        places = [
+        formatter = Words(language: language)
+        airports = [
             .origin: (
                 outcome?.origin ?? flight?.origin, clock.ofPlace(in: outcome?.originTimeZone ?? flight?.originTimeZone)
             ),
@@ -26,7 +26,7 @@ package struct RouteTimes: Sendable {
         ]
     }
 
-    package func clock(at end: End) -> LocalClock { places[end]?.clock ?? installation }
+    package func clock(at end: End) -> LocalClock { airports[end]?.clock ?? installation }
 
     /// `2026-12-01 09:30`, or `2026-12-01 09:30 (Tenerife time)`
     package func short(_ time: Timestamp, at end: End) -> String {
@@ -36,8 +36,8 @@ package struct RouteTimes: Sendable {
     /// `Monday, 21 December 2026, 09:30 (UTC−5)`, or `Monday, 21 December 2026, 09:30 (Tenerife time, UTC)`
     package func long(_ time: Timestamp, at end: End) -> String {
         let local = clock(at: end).wallTime(time)
-        guard differ(at: time), let place = localTime(at: end) else { return words.dateAndTime(local) }
-        return "\(words.long(local.day)), \(local.minute) (\(place), \(local.zone))"
+        guard clocksDiffer(at: time), let name = localTime(at: end) else { return formatter.dateAndTime(local) }
+        return "\(formatter.long(local.day)), \(local.minute) (\(name), \(local.zone))"
     }
 
     /// The line `2026-12-01 23:30 – 00:40 (+1)`, or the lines `2026-12-01 11:00 (Tenerife time)` and
@@ -49,19 +49,19 @@ package struct RouteTimes: Sendable {
         let days = arrival.day.daysSince1970 - clock(at: .origin).day(of: departsAt).daysSince1970
         let shift = days == 0 ? "" : " (\(days > 0 ? "+" : "−")\(abs(days)))"
         let end = "– \(arrival.minute)\(shift)\(label(arrivesAt, at: .destination))"
-        return differ(at: arrivesAt) ? [departure, end] : ["\(departure) \(end)"]
+        return clocksDiffer(at: arrivesAt) ? [departure, end] : ["\(departure) \(end)"]
     }
 
-    private func differ(at time: Timestamp) -> Bool {
-        places.values.contains { $0.clock.offset(at: time) != installation.offset(at: time) }
+    private func clocksDiffer(at time: Timestamp) -> Bool {
+        airports.values.contains { $0.clock.offset(at: time) != installation.offset(at: time) }
     }
 
     /// A flight without an origin has no place to name, so its label is the offset.
     private func label(_ time: Timestamp, at end: End) -> String {
-        differ(at: time) ? " (\(localTime(at: end) ?? clock(at: end).wallTime(time).zone))" : ""
+        clocksDiffer(at: time) ? " (\(localTime(at: end) ?? clock(at: end).wallTime(time).zone))" : ""
     }
 
     private func localTime(at end: End) -> String? {
-        places[end]?.name.map { LocalizedText("\($0) time", "hora de \($0)")(in: words.language) }
+        airports[end]?.name.map { LocalizedText("\($0) time", "hora de \($0)")(in: formatter.language) }
     }
 }

@@ -19,13 +19,13 @@ struct Authenticator: Sendable {
         case noSession
         case wrongToken
         /// Too many wrong tokens came from the address, which must wait this many seconds.
-        case tooMany(Int)
+        case throttled(Int)
         /// The form comes from another site, or from an earlier session.
         case forged
     }
 
     private static let minTokenLength = 16
-    private let seal: Seal?
+    private let signer: Signer?
     private let isLocal: Bool
     private let throttle = LoginThrottle()
     private let proxies: TrustedProxies
@@ -38,26 +38,26 @@ struct Authenticator: Sendable {
         guard token.isEmpty || token.utf8.count >= Self.minTokenLength else {
             throw ConfigurationError("HTTP_ADMIN_TOKEN", "is shorter than \(Self.minTokenLength) characters")
         }
-        seal = token.isEmpty ? nil : Seal(key: token)
+        signer = token.isEmpty ? nil : Signer(key: token)
         isLocal = IPAddress.isLoopback(settings.httpHost)
     }
 
     /// Whether a token is configured, so that one can log in here.
-    var hasToken: Bool { seal != nil }
+    var hasToken: Bool { signer != nil }
 
     /// The address whose wrong tokens are counted.
     func address(of request: Request) -> String { proxies.client(of: request) }
 
     func visitor(_ request: Request) throws(Refusal) -> Visitor {
         if let name = proxies.user(of: request) { return Visitor(name: name, mayRead: true, mayChange: true) }
-        guard let seal else { return Visitor(mayRead: isLocal && Self.isAskedLocally(request)) }
+        guard let signer else { return Visitor(mayRead: isLocal && Self.isLocalRequest(request)) }
         var visitor = Visitor()
         if let header = request.header("authorization"), header.lowercased().hasPrefix("bearer ") {
-            try check(String(header.dropFirst(7)).trimmed, seal, from: address(of: request))
+            try check(String(header.dropFirst(7)).trimmed, signer, from: address(of: request))
             visitor.mayRead = true
             visitor.mayChange = true
-        } else if let cookie = request.cookie(Session.cookie(seal)),
-            let session = Session(cookie: cookie, seal: seal)
+        } else if let cookie = request.cookie(Session.cookie(signer)),
+            let session = Session(cookie: cookie, signer: signer)
         {
             visitor = Visitor(name: session.name, formToken: session.formToken, mayRead: true, mayChange: true)
         }
@@ -66,31 +66,31 @@ struct Authenticator: Sendable {
 
     /// Begins a session for somebody who knows the token.
     func logIn(_ name: String, token: String, from address: String) throws(Refusal) -> Session {
-        guard let seal else { throw .noToken }
-        try check(token, seal, from: address)
-        return Session(of: name, seal: seal)
+        guard let signer else { throw .noToken }
+        try check(token, signer, from: address)
+        return Session(of: name, signer: signer)
     }
 
     /// The header that sets the cookie of somebody who has logged in, or deletes it; none where nobody can log in.
     func cookie(_ session: Session?, isSecure: Bool) -> [(name: String, value: String)] {
-        seal.map { [("Set-Cookie", Session.header(session?.value, seal: $0, isSecure: isSecure))] } ?? []
+        signer.map { [("Set-Cookie", Session.header(session?.value, signer: $0, isSecure: isSecure))] } ?? []
     }
 
-    private func check(_ token: String, _ seal: Seal, from address: String) throws(Refusal) {
-        let client = IPAddress(address)?.subscriber ?? []
-        if let wait = throttle.wait(of: client) { throw .tooMany(wait) }
-        guard Seal.areEqual(Seal(key: token).code("token"), seal.code("token")) else {
-            throttle.fail(client)
+    private func check(_ token: String, _ signer: Signer, from address: String) throws(Refusal) {
+        let client = IPAddress(address)?.clientPrefix ?? []
+        if let wait = throttle.wait(of: client) { throw .throttled(wait) }
+        guard Signer.areEqual(Signer(key: token).signature("token"), signer.signature("token")) else {
+            throttle.recordFailure(client)
             throw .wrongToken
         }
-        throttle.succeed(client)
+        throttle.recordSuccess(client)
     }
 
     /// Refuses a form that was not made here for this session (CSRF). A request that carries the admin token is exempt.
     func check(_ form: Form, of visitor: Visitor, _ request: Request) throws(Refusal) {
         try checkOrigin(request)
         guard let expected = visitor.formToken else { return }
-        guard Seal.areEqual(form["form"] ?? "", expected) else { throw .forged }
+        guard Signer.areEqual(form["form"] ?? "", expected) else { throw .forged }
     }
 
     /// Refuses a form that another site made a browser send.
@@ -109,44 +109,44 @@ struct Authenticator: Sendable {
 
     /// Whether the request comes from a browser on this machine and uses a local host name. A web site may point other
     /// names here (DNS rebinding), and a proxy forwards requests from anywhere.
-    private static func isAskedLocally(_ request: Request) -> Bool {
-        let isPassedOn = request.headerNames.contains { $0 == "forwarded" || $0.hasPrefix("x-forwarded-") }
-        guard !isPassedOn, let host = request.host else { return false }
+    private static func isLocalRequest(_ request: Request) -> Bool {
+        let isForwarded = request.headerNames.contains { $0 == "forwarded" || $0.hasPrefix("x-forwarded-") }
+        guard !isForwarded, let host = request.host else { return false }
         return IPAddress.isLoopback(host)
     }
 }
 
 /// Throttles an address after wrong tokens. From the third on, the delay doubles each time, up to five minutes.
 private final class LoginThrottle: Sendable {
-    private struct Guesser {
+    private struct Entry {
         var failures = 0
         var until = ContinuousClock.now
     }
 
-    private static let free = 3
+    private static let freeAttempts = 3
     private static let maxDelaySeconds = 300
     private static let maxAddresses = 10_000
-    private let guessers = Locked<[[UInt8]: Guesser]>([:])
+    private let entries = Locked<[[UInt8]: Entry]>([:])
 
     /// How many seconds an address has to wait; `nil` if it may try.
     func wait(of address: [UInt8]) -> Int? {
-        let rest = guessers.withLock { $0[address].map { $0.until - .now } } ?? .zero
+        let rest = entries.withLock { $0[address].map { $0.until - .now } } ?? .zero
         return rest > .zero ? Int(rest.components.seconds) + 1 : nil
     }
 
-    func fail(_ address: [UInt8]) {
-        guessers.withLock { guessers in
+    func recordFailure(_ address: [UInt8]) {
+        entries.withLock { entries in
             let now = ContinuousClock.now
-            if guessers.count >= Self.maxAddresses { guessers = guessers.filter { $0.value.until > now } }
-            if guessers.count >= Self.maxAddresses { guessers.removeAll() }
-            var guesser = guessers[address] ?? Guesser()
-            if now - guesser.until > .seconds(2 * Self.maxDelaySeconds) { guesser.failures = 0 }
-            guesser.failures += 1
-            let excess = guesser.failures - Self.free
-            guesser.until = now + .seconds(excess < 0 ? 0 : min(Self.maxDelaySeconds, 1 << min(excess, 20)))
-            guessers[address] = guesser
+            if entries.count >= Self.maxAddresses { entries = entries.filter { $0.value.until > now } }
+            if entries.count >= Self.maxAddresses { entries.removeAll() }
+            var entry = entries[address] ?? Entry()
+            if now - entry.until > .seconds(2 * Self.maxDelaySeconds) { entry.failures = 0 }
+            entry.failures += 1
+            let excess = entry.failures - Self.freeAttempts
+            entry.until = now + .seconds(excess < 0 ? 0 : min(Self.maxDelaySeconds, 1 << min(excess, 20)))
+            entries[address] = entry
         }
     }
 
-    func succeed(_ address: [UInt8]) { guessers.withLock { $0[address] = nil } }
+    func recordSuccess(_ address: [UInt8]) { entries.withLock { $0[address] = nil } }
 }

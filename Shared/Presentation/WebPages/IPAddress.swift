@@ -33,7 +33,7 @@ struct IPAddress: Sendable, CustomStringConvertible {
     }
 
     /// The part that one client can't choose. In IPv6 a machine may take any address of its /64 network.
-    var subscriber: [UInt8] { Array(bytes.prefix(8)) }
+    var clientPrefix: [UInt8] { Array(bytes.prefix(8)) }
 
     var description: String {
         var text = [CChar](repeating: 0, count: Int(INET6_ADDRSTRLEN))

@@ -22,7 +22,7 @@ package struct RequestContext: Sendable {
     let chosenLanguage: Language?
     /// The path of the page.
     package let path: String
-    private let newAction = MessageID.random()
+    private let newIdempotencyKey = MessageID.random()
 
     init(_ site: WebSite, _ request: Request, id: String) {
         self.site = site
@@ -44,7 +44,7 @@ package struct RequestContext: Sendable {
     package var author: String? { visitor.name ?? form["by"] }
 
     /// The form's idempotency key: it takes effect once, however often it is sent.
-    package var action: String { form["action"] ?? newAction }
+    package var action: String { form["action"] ?? newIdempotencyKey }
 
     /// A text in the visitor's language.
     package func localized(_ english: String, _ spanish: String) -> String {

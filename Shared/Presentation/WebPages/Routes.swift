@@ -3,36 +3,36 @@ import CarameloRuntime
 /// The pages of a site, by method and path. A path segment `:id` matches any text, which becomes ``RequestContext/id``.
 package struct Routes: Sendable {
     /// What a visitor must be allowed to do.
-    package enum Need: Sendable { case nothing, read, change }
+    package enum Permission: Sendable { case anonymous, read, change }
 
     package typealias Handler = @Sendable (RequestContext) async throws -> Response
 
     struct Route: Sendable {
-        var methods = Routes.reading
+        var methods = Routes.readMethods
         var path = ""
-        let need: Need
+        let permission: Permission
         var isDownload = false
         let handler: Handler
     }
 
     /// The methods of pages and downloads, whose handlers must change nothing.
-    static let reading = ["GET", "HEAD"]
+    static let readMethods = ["GET", "HEAD"]
 
     private var all: [Route] = []
 
     /// A page. With the field `file` in its query it is a download, such as its table as CSV.
-    package mutating func get(_ path: String, _ handler: @escaping Handler, for need: Need = .read) {
-        all.append(Route(path: path, need: need, handler: handler))
+    package mutating func get(_ path: String, _ handler: @escaping Handler, for permission: Permission = .read) {
+        all.append(Route(path: path, permission: permission, handler: handler))
     }
 
     /// A file, or data for a program. Without a login it answers 401: a script would follow a redirect and save the
     /// login page.
     package mutating func download(_ path: String, _ handler: @escaping Handler) {
-        all.append(Route(path: path, need: .read, isDownload: true, handler: handler))
+        all.append(Route(path: path, permission: .read, isDownload: true, handler: handler))
     }
 
-    package mutating func post(_ path: String, _ handler: @escaping Handler, for need: Need = .change) {
-        all.append(Route(methods: ["POST"], path: path, need: need, handler: handler))
+    package mutating func post(_ path: String, _ handler: @escaping Handler, for permission: Permission = .change) {
+        all.append(Route(methods: ["POST"], path: path, permission: permission, handler: handler))
     }
 
     /// The route that a request asks for; `nil` if there is none.
@@ -46,11 +46,11 @@ package struct Routes: Sendable {
     func methods(at path: String) -> [String] { Set(matches(path).flatMap(\.route.methods)).sorted() }
 
     private func matches(_ path: String) -> [(route: Route, id: String)] {
-        let asked = path.split(separator: "/")
+        let requested = path.split(separator: "/")
         return all.compactMap { route in
             let parts = route.path.split(separator: "/")
-            guard parts.elementsEqual(asked, by: { $0 == $1 || $0 == ":id" }) else { return nil }
-            return (route, parts.firstIndex(of: ":id").map { String(asked[$0]) } ?? "")
+            guard parts.elementsEqual(requested, by: { $0 == $1 || $0 == ":id" }) else { return nil }
+            return (route, parts.firstIndex(of: ":id").map { String(requested[$0]) } ?? "")
         }
     }
 }

@@ -8,7 +8,7 @@ import CarameloContract
 struct Session: Sendable {
     /// The cookie's name. Browsers keep one cookie for all ports of a machine, so pages with different tokens need
     /// different names.
-    static func cookie(_ seal: Seal) -> String { "caramelo-session-" + seal.code("cookie").prefix(8) }
+    static func cookie(_ signer: Signer) -> String { "caramelo-session-" + signer.signature("cookie").prefix(8) }
     /// Seconds until one has to log in again.
     private static let lifetime = 12 * 3_600
 
@@ -18,48 +18,48 @@ struct Session: Sendable {
     let formToken: String
     let value: String
 
-    init(of name: String, seal: Seal) {
+    init(of name: String, signer: Signer) {
         let nonce = Hex.text((0..<16).map { _ in UInt8.random(in: .min ... .max) })
         let end = Timestamp.now.advanced(bySeconds: Self.lifetime).milliseconds
-        self.init(name: name, contents: "\(end).\(nonce).\(Hex.text(name.utf8))", seal: seal)
+        self.init(name: name, contents: "\(end).\(nonce).\(Hex.text(name.utf8))", signer: signer)
     }
 
     /// Reads a cookie; `nil` if it is forged or too old.
-    init?(cookie: String, seal: Seal) {
+    init?(cookie: String, signer: Signer) {
         guard let dot = cookie.lastIndex(of: ".") else { return nil }
         let parts = cookie[..<dot].split(separator: ".")
         guard parts.count == 3, let end = Int64(parts[0]), let name = Hex.bytes(parts[2].utf8) else { return nil }
-        self.init(name: String(decoding: name, as: UTF8.self), contents: String(cookie[..<dot]), seal: seal)
-        guard Seal.areEqual(value, cookie), Timestamp.now.milliseconds < end else { return nil }
+        self.init(name: String(decoding: name, as: UTF8.self), contents: String(cookie[..<dot]), signer: signer)
+        guard Signer.areEqual(value, cookie), Timestamp.now.milliseconds < end else { return nil }
     }
 
-    private init(name: String, contents: String, seal: Seal) {
+    private init(name: String, contents: String, signer: Signer) {
         self.name = name
-        value = "\(contents).\(seal.code("session", contents))"
-        formToken = seal.code("form", contents)
+        value = "\(contents).\(signer.signature("session", contents))"
+        formToken = signer.signature("form", contents)
     }
 
     /// The header that sets the cookie, or deletes it if there is no value.
     /// - Parameter isSecure: whether the browser came over TLS.
-    static func header(_ value: String?, seal: Seal, isSecure: Bool) -> String {
-        "\(cookie(seal))=\(value ?? ""); Path=/; HttpOnly; SameSite=Lax; Max-Age=\(value == nil ? 0 : lifetime)"
+    static func header(_ value: String?, signer: Signer, isSecure: Bool) -> String {
+        "\(cookie(signer))=\(value ?? ""); Path=/; HttpOnly; SameSite=Lax; Max-Age=\(value == nil ? 0 : lifetime)"
             + (isSecure ? "; Secure" : "")
     }
 }
 
 /// Makes HMAC-SHA-256 codes with a key.
-struct Seal: Sendable {
+struct Signer: Sendable {
     private let key: [UInt8]
 
     init(key: String) { self.key = Array(key.utf8) }
 
     /// The code of a text for one purpose, as hexadecimal digits.
-    func code(_ purpose: StaticString, _ text: String = "") -> String {
+    func signature(_ purpose: StaticString, _ text: String = "") -> String {
         let data = Array("\(purpose)\n\(text)".utf8)
-        var code = [UInt8](repeating: 0, count: 32)
+        var signature = [UInt8](repeating: 0, count: 32)
         // It only fails without memory.
-        guard caramelo_hmac(key, key.count, data, data.count, &code) == 1 else { fatalError("no HMAC") }
-        return Hex.text(code)
+        guard caramelo_hmac(key, key.count, data, data.count, &signature) == 1 else { fatalError("no HMAC") }
+        return Hex.text(signature)
     }
 
     /// Compares two codes in constant time, so that nobody learns where they differ.

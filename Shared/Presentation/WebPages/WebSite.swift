@@ -43,20 +43,20 @@ package struct WebSite: Sendable {
     /// Answers the requests for the site's files, its login, and the pages that `add` names.
     package func pages(_ add: (inout Routes) -> Void) -> ServicePlan.Pages {
         var routes = Routes()
-        routes.get("/login", logInForm, for: .nothing)
-        routes.post("/login", logIn, for: .nothing)
+        routes.get("/login", logInForm, for: .anonymous)
+        routes.post("/login", logIn, for: .anonymous)
         routes.post("/logout", logOut)
         add(&routes)
         return { [routes] request in
             if let (type, text) = files[request.path] {
-                guard request.isReading else { return .methodNotAllowed(allowed: Routes.reading) }
+                guard request.isReading else { return .methodNotAllowed(allowed: Routes.readMethods) }
                 return Response(
                     .ok, ["Cache-Control": "no-cache", "X-Content-Type-Options": "nosniff"], type: type, text: text)
             }
-            if let (route, id) = routes.find(request) { return await answer(request, id: id, route) }
+            if let (route, id) = routes.find(request) { return await respond(request, id: id, route) }
             let allowed = routes.methods(at: request.path)
             guard allowed.isEmpty else { return .methodNotAllowed(allowed: allowed) }
-            return await answer(request, id: "", Routes.Route(need: .nothing, handler: unknown))
+            return await respond(request, id: "", Routes.Route(permission: .anonymous, handler: unknownPage))
         }
     }
 
@@ -72,7 +72,7 @@ package struct WebSite: Sendable {
     private static let dependencyTimeout = Duration.seconds(20)
 
     /// Forbids browsers everything that our pages don't need.
-    private static let restrictions = [
+    private static let securityHeaders = [
         "Content-Security-Policy":
             "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src 'self'; "
             + "form-action 'self'; frame-ancestors 'none'; base-uri 'none'",
@@ -84,36 +84,36 @@ package struct WebSite: Sendable {
         "Cache-Control": "no-store",
     ]
 
-    private func answer(_ request: Request, id: String, _ route: Routes.Route) async -> Response {
-        let need = route.need
+    private func respond(_ request: Request, id: String, _ route: Routes.Route) async -> Response {
+        let permission = route.permission
         var context = RequestContext(self, request, id: id)
         var response: Response
         do {
             context.visitor = try authenticator.visitor(request)
-            try check(context.visitor, need)
+            try check(context.visitor, permission)
             if request.method == "POST" {
-                context.form = try await form(of: request, context.visitor, need)
-                if need == .change, context.author == nil {
+                context.form = try await form(of: request, context.visitor, permission)
+                if permission == .change, context.author == nil {
                     throw CommandReply.wrong("by", "is missing: the action is recorded under this name")
                 }
             }
-            response = try await answer(context, route.handler)
+            response = try await respond(context, route.handler)
         } catch Authenticator.Refusal.noSession where route.isDownload {
             response = logInRequired(context, for: request.target)
         } catch {
-            response = explain(error, context, request)
+            response = errorResponse(error, context, request)
         }
         if let language = context.chosenLanguage {
             response.headers.append(
                 ("Set-Cookie", "\(Language.cookie)=\(language.rawValue); Path=/; SameSite=Lax; Max-Age=31536000"))
         }
-        response.headers += Self.restrictions.map { ($0, $1) }
+        response.headers += Self.securityHeaders.map { ($0, $1) }
         return response
     }
 
     /// Retries the handler while a dependency is unavailable, as for a message. That is safe because forms are
     /// idempotent.
-    private func answer(_ context: RequestContext, _ handler: Routes.Handler) async throws -> Response {
+    private func respond(_ context: RequestContext, _ handler: Routes.Handler) async throws -> Response {
         let deadline = ContinuousClock.now + Self.dependencyTimeout
         while true {
             do {
@@ -125,11 +125,11 @@ package struct WebSite: Sendable {
         }
     }
 
-    private func form(of request: Request, _ visitor: Visitor, _ need: Routes.Need) async throws -> Form {
+    private func form(of request: Request, _ visitor: Visitor, _ permission: Routes.Permission) async throws -> Form {
         let type = request.header("content-type") ?? ""
         let limit =
-            switch need {
-            case .nothing: Self.maxLoginBytes
+            switch permission {
+            case .anonymous: Self.maxLoginBytes
             case .change where type.hasPrefix("multipart/"): Self.maxFileBytes
             default: Self.maxFormBytes
             }
@@ -137,7 +137,7 @@ package struct WebSite: Sendable {
             throw CommandReply.wrong("the form", "is too large")
         }
         let form = Form(bytes, multipart: type) ?? Form(String(decoding: bytes, as: UTF8.self))
-        if need == .nothing {
+        if permission == .anonymous {
             try authenticator.checkOrigin(request)
         } else {
             try authenticator.check(form, of: visitor, request)
@@ -145,23 +145,23 @@ package struct WebSite: Sendable {
         return form
     }
 
-    private func check(_ visitor: Visitor, _ need: Routes.Need) throws(Authenticator.Refusal) {
-        let isOpen =
-            switch need {
-            case .nothing: true
+    private func check(_ visitor: Visitor, _ permission: Routes.Permission) throws(Authenticator.Refusal) {
+        let isAllowed =
+            switch permission {
+            case .anonymous: true
             case .read: visitor.mayRead
             case .change: visitor.mayChange
             }
-        if !isOpen { throw authenticator.hasToken ? .noSession : .noToken }
+        if !isAllowed { throw authenticator.hasToken ? .noSession : .noToken }
     }
 
     // MARK: Errors
 
-    private func explain(_ error: any Error, _ context: RequestContext, _ request: Request) -> Response {
+    private func errorResponse(_ error: any Error, _ context: RequestContext, _ request: Request) -> Response {
         switch error {
-        case let refusal as Authenticator.Refusal: return explain(refusal, context, request)
-        case let error as CommandError: return explain(error.reply, context)
-        case let reply as CommandReply: return explain(reply, context)
+        case let refusal as Authenticator.Refusal: return errorResponse(refusal, context, request)
+        case let error as CommandError: return errorResponse(error.reply, context)
+        case let reply as CommandReply: return errorResponse(reply, context)
         case let unavailable as DependencyUnavailable:
             return context.notice(
                 context.localized(
@@ -186,7 +186,7 @@ package struct WebSite: Sendable {
         }
     }
 
-    private func explain(_ reply: CommandReply, _ context: RequestContext) -> Response {
+    private func errorResponse(_ reply: CommandReply, _ context: RequestContext) -> Response {
         let (title, status): (String, Response.Status) =
             switch reply.code {
             case .notFound: ("Not found", .notFound)
@@ -199,7 +199,9 @@ package struct WebSite: Sendable {
             list: problems)
     }
 
-    private func explain(_ refusal: Authenticator.Refusal, _ context: RequestContext, _ request: Request) -> Response {
+    private func errorResponse(_ refusal: Authenticator.Refusal, _ context: RequestContext, _ request: Request)
+        -> Response
+    {
         switch refusal {
         case .noToken:
             return context.notice(
@@ -217,7 +219,7 @@ package struct WebSite: Sendable {
                 [context.localized("Log in, then try again.", "Inicie sesión e intente de nuevo.")])
         case .wrongToken:
             return context.notice("The token is wrong", .unauthorized, ["It is the service's HTTP_ADMIN_TOKEN."])
-        case .tooMany(let seconds):
+        case .throttled(let seconds):
             var response = context.notice(
                 context.localized("Too many wrong tokens", "Demasiadas claves equivocadas"), .tooManyRequests,
                 [
@@ -234,7 +236,7 @@ package struct WebSite: Sendable {
         }
     }
 
-    private func unknown(_ context: RequestContext) -> Response {
+    private func unknownPage(_ context: RequestContext) -> Response {
         context.notice(
             context.localized("There is no such page", "Esta página no existe"), .notFound,
             [context.localized("It may have been moved.", "Quizás ahora está en otro lugar.")])

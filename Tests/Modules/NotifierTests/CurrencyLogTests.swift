@@ -30,7 +30,7 @@ import Testing
         var inEuros = confirmed()
         inEuros.currency = "EUR"
         let dispositions = try await replica.handle([inEuros, rejected(.expired), inEuros].map { delivery($0) })
-        #expect(dispositions.map(word) == ["done", "done", "done"])
+        #expect(dispositions.map(summary) == ["done", "done", "done"])
         let lines = errors.all.withLock { $0 }
         #expect(lines.count == 1 && ["CURRENCY", "COP", "EUR"].allSatisfy { lines[0].contains($0) })
     }

@@ -56,7 +56,7 @@ struct DepartureMailTests {
         var booking = booked.on("AV1")
         booking.heldDepartsAt = evening.advanced(bySeconds: hours * 3_600)
         let mail = try text(.outcome(booking), language)
-        #expect(Notification.outcome(booking).news == [.confirmed, .otherDeparture, .alternatives])
+        #expect(Notification.outcome(booking).notices == [.confirmed, .otherDeparture, .alternatives])
         #expect(mail.subject.contains(language == "es" ? "ANTES" : "EARLIER") == (hours > 0))
         #expect(
             mail.sections[0].rows.first { $0.detail == .formerDeparture }?.value.contains("\(9 + hours):05") == true)

@@ -9,10 +9,10 @@ final class IntakeInMemory: Intake {
         var bookings: [String: BookingOutcome] = [:]
         var lost: Set<String> = []
         /// Set while nothing is answered or published.
-        var silence: Duration?
+        var outage: Duration?
         /// The request ids of the only trip. Empty for booking-intake 0.4, which returns no trips.
         var trip: [String] = []
-        var questions = 0
+        var queryCount = 0
         var reports: [MailReports] = []
         var followUps: [FollowUp] = []
 
@@ -44,7 +44,7 @@ final class IntakeInMemory: Intake {
 
     private let state = Mutex(State())
 
-    var seen: State { state.withLock { $0 } }
+    var snapshot: State { state.withLock { $0 } }
 
     func store(_ booking: BookingOutcome) { state.withLock { $0.bookings[booking.requestID] = booking } }
 
@@ -56,14 +56,14 @@ final class IntakeInMemory: Intake {
 
     func lose(_ requestID: String) { state.withLock { _ = $0.lost.insert(requestID) } }
 
-    func beSilent(for time: Duration?) { state.withLock { $0.silence = time } }
+    func setOutage(for time: Duration?) { state.withLock { $0.outage = time } }
 
     func booking(_ requestID: String, tripAt: Timestamp?) -> Lookup {
         state.withLock { state in
-            state.questions += 1
-            if let silence = state.silence { return .silent(for: silence) }
+            state.queryCount += 1
+            if let outage = state.outage { return .unavailable(for: outage) }
             if state.lost.contains(requestID) { return .lost }
-            guard var booking = state.bookings[requestID] else { return .unknown }
+            guard var booking = state.bookings[requestID] else { return .refused }
             if tripAt != nil, !state.trip.isEmpty { booking.trip = state.trip.compactMap(state.member) }
             return .found(booking)
         }
@@ -71,8 +71,8 @@ final class IntakeInMemory: Intake {
 
     func publish(_ reports: MailReports) -> Bool {
         state.withLock { state in
-            if state.silence == nil { state.reports.append(reports) }
-            return state.silence == nil
+            if state.outage == nil { state.reports.append(reports) }
+            return state.outage == nil
         }
     }
 

@@ -60,10 +60,10 @@ struct LocalMailTests {
     }
 
     @Test("count elapsed time across the change to summer time", arguments: [true, false])
-    func earlier(isRenewed: Bool) async throws {
-        let present = booking(departs: "2031-03-29T11:00:00Z")
-        intake.store(present)
-        let announced = isRenewed ? booking(departs: "2031-03-31T10:00:00Z") : present
+    func earlier(isUpdated: Bool) async throws {
+        let current = booking(departs: "2031-03-29T11:00:00Z")
+        intake.store(current)
+        let announced = isUpdated ? booking(departs: "2031-03-31T10:00:00Z") : current
         let change = withoutZones(booking()).change(to: withoutZones(announced), .flightRescheduled)
         _ = try await replica().disposition(on: delivery(change))
         let text = try lastText()
@@ -105,8 +105,8 @@ struct LocalMailTests {
         _ = try await replica.disposition(on: delivery(booking()))
         intake.store(booking(departs: "2031-03-30T12:00:00Z"))
         await replica.followUps.check()
-        let followUp = try #require(intake.seen.followUps.first)
-        intake.beSilent(for: .seconds(1))
+        let followUp = try #require(intake.snapshot.followUps.first)
+        intake.setOutage(for: .seconds(1))
         _ = try await replica.disposition(on: delivery(JSON.encode(followUp), FollowUp.routingKey))
         #expect(try lastText().contains("Departure: Sunday, March 30, 2031, 1:00 PM, Tenerife time"))
     }

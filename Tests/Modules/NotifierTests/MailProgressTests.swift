@@ -54,10 +54,10 @@ struct MailProgressTests {
     func timing() {
         let start = ContinuousClock.now
         var progress = MailProgress()
-        progress.noteSuccess(now: start)
-        progress.noteFailure(of: "a", .server, "451", firstAttempt: start - .seconds(5), now: start)
+        progress.recordSuccess(now: start)
+        progress.recordFailure(of: "a", .server, "451", firstAttempt: start - .seconds(5), now: start)
         #expect(progress.problem(now: start + .seconds(25)) == nil)
-        progress.noteFailure(of: "b", .server, "451", firstAttempt: start, now: start)
+        progress.recordFailure(of: "b", .server, "451", firstAttempt: start, now: start)
         #expect([5, 25, 700].map { progress.problem(now: start + .seconds($0)) != nil } == [false, true, false])
     }
 
@@ -65,7 +65,7 @@ struct MailProgressTests {
     func outage() {
         let start = ContinuousClock.now
         var progress = MailProgress()
-        progress.noteFailure(
+        progress.recordFailure(
             of: "a", .server, "421", firstAttempt: start, lifetime: MailProgress.outageLifetime, now: start)
         progress.beginAttempt(at: start + .seconds(6))
         #expect((20...90).allSatisfy { progress.problem(now: start + .seconds($0)) != nil })
@@ -74,9 +74,9 @@ struct MailProgressTests {
     @Test("recovers without a mail when recipients are accepted again")
     func recovery() {
         var progress = MailProgress()
-        progress.noteFailure(of: "a", .mailbox, "550", firstAttempt: .now - .seconds(25))
+        progress.recordFailure(of: "a", .mailbox, "550", firstAttempt: .now - .seconds(25))
         for isAccepted in [false, nil, true] {
-            progress.noteProbe(isAccepted: isAccepted)
+            progress.recordProbe(isAccepted: isAccepted)
             #expect((progress.problem() == nil) == (isAccepted == true))
         }
     }

@@ -13,7 +13,7 @@ struct MailReportTests {
     init() throws { server = try MailServer() }
 
     private var reports: [String] {
-        intake.seen.reports.flatMap(\.mails).map { "\($0.requestID) \($0.mail) \($0.reason ?? "sent")" }
+        intake.snapshot.reports.flatMap(\.mails).map { "\($0.requestID) \($0.mail) \($0.reason ?? "sent")" }
     }
 
     @Test("is reported once and without personal data, also after the broker has refused it")
@@ -25,16 +25,16 @@ struct MailReportTests {
         let welcome = CustomerRegistered(
             requestID: "r0", bookingNumber: 1042, occurredAt: dawn, email: "juan@example.com", passengerName: "Juan")
         _ = try await notifications.handle(events + [delivery(welcome)])
-        intake.beSilent(for: .zero)
+        intake.setOutage(for: .zero)
         await notifications.reports.publish()
-        intake.beSilent(for: nil)
+        intake.setOutage(for: nil)
         await notifications.finish()
         #expect(
             reports == [
                 "r0 confirmed sent", "later confirmed put_off", "refused confirmed recipient_refused",
                 "unwanted confirmed mail_refused",
             ])
-        let body = String(decoding: JSON.encode(try #require(intake.seen.reports.first)), as: UTF8.self)
+        let body = String(decoding: JSON.encode(try #require(intake.snapshot.reports.first)), as: UTF8.self)
         #expect(!body.contains("@") && !body.lowercased().contains("juan"))
     }
 
@@ -45,7 +45,7 @@ struct MailReportTests {
         await notifications.finish()
         var health = ServiceHealth(of: .notifier)
         await notifications.describe(&health)
-        #expect(reports.isEmpty && intake.seen.questions == 0)
+        #expect(reports.isEmpty && intake.snapshot.queryCount == 0)
         #expect(
             health.dependencies == [.init("mail", problem: nil, note: "SMTP_URL is not set: mails are only logged")])
     }
@@ -75,7 +75,8 @@ struct MailReportTests {
             delivery(b.change(to: b.on("AV1", hours: 1), .flightRescheduled)), delivery(b.seatLost),
             delivery(c.change(to: c.on("AV2"), .flightCancelled)),
         ])
-        #expect(dispositions.map(word) == ["done", "for days", "done", "for days", "for days", "done", "done", "done"])
+        #expect(
+            dispositions.map(summary) == ["done", "for days", "done", "for days", "for days", "done", "done", "done"])
         await notifications.reports.publish()
         #expect(
             reports == [

@@ -19,7 +19,7 @@ struct NotificationTests {
         let notifications = try notifications(server)
         try await notifications.prepare()
         let dispositions = try await notifications.handle([delivery(confirmed()), delivery(customer)])
-        #expect(dispositions.map(word) == ["done", "done"])
+        #expect(dispositions.map(summary) == ["done", "done"])
         let mails = try server.report().mails
         #expect(mails.map(\.messageID) == ["<request-1.confirmed@example.com>", "<request-1.customer@example.com>"])
         #expect(mails.map(\.subject) == ["Reserva 1042 a San Andrés: confirmada", "Le damos la bienvenida a Caramelo"])
@@ -53,7 +53,7 @@ struct NotificationTests {
             + [delivery(Array("no JSON".utf8)), delivery(confirmed(String(repeating: "x", count: 300)))]
         let dispositions = try await notifications(server).handle(batch)
         #expect(
-            dispositions.map(word) == [
+            dispositions.map(summary) == [
                 "done", "recipient_refused", "for days", "recipient_refused", "recipient_refused", "done",
                 "mail_refused",
                 "done", "not_json_object", "unexpected_fields",
@@ -80,7 +80,7 @@ struct NotificationTests {
         let server = try MailServer()
         defer { server.stop() }
         let lost = delivery(confirmed(email: "lost@example.com"))
-        #expect(try await notifications(server).handle([lost]).map(word) == ["later"])
+        #expect(try await notifications(server).handle([lost]).map(summary) == ["later"])
     }
 
     @Test("An address gets so many mails an hour; more are tried later, and those that were not sent don't count")
@@ -94,7 +94,7 @@ struct NotificationTests {
         ]
         let batch = emails.enumerated().map { delivery(confirmed("request-\($0.offset)", email: $0.element)) }
         let dispositions = try await notifications.handle(batch)
-        #expect(dispositions.map(word) == ["for days", "for days", "for days", "done", "done", "for days", "done"])
+        #expect(dispositions.map(summary) == ["for days", "for days", "for days", "done", "done", "for days", "done"])
         #expect(try server.report().mails.map(\.to) == ["a@example.com", "A@example.com", "b@example.com"])
     }
 
@@ -102,9 +102,9 @@ struct NotificationTests {
     func clientName() async throws {
         let server = try MailServer(#"{"needs_domain": true}"#)
         defer { server.stop() }
-        #expect(try await notifications(server).handle([delivery(confirmed())]).map(word) == ["done"])
+        #expect(try await notifications(server).handle([delivery(confirmed())]).map(summary) == ["done"])
         #expect(
-            try await notifications(server, ["MAIL_HELO": "notifier"]).handle([delivery(confirmed())]).map(word) == [
+            try await notifications(server, ["MAIL_HELO": "notifier"]).handle([delivery(confirmed())]).map(summary) == [
                 "for days"
             ])
     }
@@ -119,7 +119,7 @@ struct NotificationTests {
         await #expect(throws: DependencyUnavailable.self) { try await notifications.handle([delivery(confirmed())]) }
         // Nothing to mail, nothing to wait for.
         let dispositions = try await notifications.handle([delivery(confirmed(email: nil))])
-        #expect(dispositions.map(word) == ["done"])
+        #expect(dispositions.map(summary) == ["done"])
     }
 }
 
@@ -131,7 +131,7 @@ struct SettingsTests {
         #expect(notifications.mailer == nil && notifications.batchLimit == 256)
         try await notifications.prepare()
         let dispositions = try await notifications.handle([delivery(confirmed()), delivery(Array("[]".utf8))])
-        #expect(dispositions.map(word) == ["done", "not_json_object"])
+        #expect(dispositions.map(summary) == ["done", "not_json_object"])
     }
 
     @Test(

@@ -10,7 +10,7 @@ struct SaleMailTests {
     private func mails(for deliveries: Delivery...) async throws -> [ReceivedMail] {
         let server = try MailServer()
         let replica = try notifications(server, ["MAIL_FROM": "Aerolínea Sur <sur@example.com>"])
-        #expect(try await replica.handle(deliveries).allSatisfy { word($0) == "done" })
+        #expect(try await replica.handle(deliveries).allSatisfy { summary($0) == "done" })
         return try server.report().mails
     }
 

@@ -116,7 +116,7 @@ func rejected(_ reason: BookingOutcome.Reason, problems: [Problem]? = nil) -> Bo
 }
 
 /// What became of a message, in a word.
-func word(_ disposition: Disposition) -> String {
+func summary(_ disposition: Disposition) -> String {
     switch disposition {
     case .done: "done"
     case .retry: "later"

@@ -26,7 +26,7 @@ struct ThrottledMailTests {
             let returned = AMQPDelivery(
                 channel: 1, tag: 1, isRedelivered: false, exchange: "", routingKey: next.routingKey, message: message)
             let disposition = try await notifications(server).disposition(on: Delivery(returned, from: "own", epoch: 1))
-            #expect(word(disposition) == expected)
+            #expect(summary(disposition) == expected)
         }
     }
 
@@ -52,11 +52,11 @@ struct ThrottledMailTests {
         var progress = MailProgress()
         for second in 0...130 {
             let now = start + .seconds(second)
-            progress.noteThrottling(of: "\(second % addresses)", affectsAll: affectsAll, now: now)
+            progress.recordThrottling(of: "\(second % addresses)", affectsAll: affectsAll, now: now)
             #expect((progress.problem(now: now) != nil) == (isProblem && second >= 120))
         }
         #expect(progress.problem(now: start + .seconds(200)) == nil)
-        progress.noteSuccess(now: start + .seconds(131))
+        progress.recordSuccess(now: start + .seconds(131))
         #expect(progress.problem(now: start + .seconds(131)) == nil)
     }
 }

@@ -53,15 +53,15 @@ struct TripMailTests {
         #expect(mail.parts[1].text.contains("&lt;b&gt;Eva"))
         let events = mail.calendarFiles.mapValues { $0.ranges(of: "SEQUENCE:0\r\n").count }
         #expect(events == ["BACK-1042.ics": 1, "OUT-1043.ics": 1, "OUT-1044.ics": 1] && mail.defects.isEmpty)
-        #expect(intake.seen.reports.map { $0.mails.map(\.requestID) } == [family.map(\.requestID)])
+        #expect(intake.snapshot.reports.map { $0.mails.map(\.requestID) } == [family.map(\.requestID)])
     }
 
     @Test("keeps its Message-ID when it is sent again")
     func stableID() {
         let parts = family.map(Notification.outcome)
-        let id = parts[0].trip(parts, rest: TripRest(), checkedAt: dawn).id
-        #expect(id == parts[1].trip(parts, rest: TripRest(), checkedAt: evening).id)
-        #expect(id != parts[0].trip(parts.dropLast(), rest: TripRest(), checkedAt: dawn).id)
+        let id = parts[0].trip(parts, others: OtherBookings(), checkedAt: dawn).id
+        #expect(id == parts[1].trip(parts, others: OtherBookings(), checkedAt: evening).id)
+        #expect(id != parts[0].trip(parts.dropLast(), others: OtherBookings(), checkedAt: dawn).id)
     }
 
     @Test("reaches the other members if the first member is cancelled, also with booking-intake 0.5")
@@ -92,9 +92,9 @@ struct TripMailTests {
     func largeReport() async {
         let parts = (1...100).map { Notification.outcome(confirmed("r\($0)", number: $0)) }
         let reporter = MailReporter(intake)
-        reporter.add(parts[0].trip(parts, rest: TripRest(), checkedAt: dawn), reason: nil)
+        reporter.add(parts[0].trip(parts, others: OtherBookings(), checkedAt: dawn), reason: nil)
         await reporter.publish()
-        #expect(intake.seen.reports.map { $0.mails.map(\.bookingNumber) } == [Array(65...100), Array(1...64)])
+        #expect(intake.snapshot.reports.map { $0.mails.map(\.bookingNumber) } == [Array(65...100), Array(1...64)])
     }
 
     @Test("reaches the other members if booking-intake 0.4 replies for the first member")
@@ -117,7 +117,7 @@ struct TripMailTests {
         try server.allow(1)
         _ = try await disposition
         await replica.followUps.check()
-        #expect(intake.seen.followUps.map(\.booking.requestID) == ["trip.1"])
+        #expect(intake.snapshot.followUps.map(\.booking.requestID) == ["trip.1"])
     }
 
     @Test("is not followed up for a change after it was sent")
@@ -126,7 +126,7 @@ struct TripMailTests {
         _ = try await replica.disposition(on: delivery(family[0]))
         intake.store(family[2].seatLost)
         await replica.followUps.check()
-        #expect(intake.seen.followUps.isEmpty)
+        #expect(intake.snapshot.followUps.isEmpty)
     }
 
     @Test("warns if one of its flights was replaced by an earlier flight")

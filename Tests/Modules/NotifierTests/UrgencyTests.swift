@@ -52,11 +52,11 @@ struct UrgencyTests {
         let welcome = AMQPDelivery(
             channel: 1, tag: 1, isRedelivered: false, exchange: Exchange.customerEvents, routingKey: event.event,
             message: AMQPMessage(body: JSON.encode(event)))
-        replica.backlog.noteMail()
+        replica.backlog.recordMail()
         for ready in [1, 0] {
             await replica.backlog.measure(RecordingBroker(backlogs: [QueueName.notifications: ready]))
             let disposition = try await replica.handle(Delivery(welcome, from: QueueName.welcomes, epoch: 1))
-            #expect(word(disposition) == (ready > 0 ? "put back" : "done"))
+            #expect(summary(disposition) == (ready > 0 ? "put back" : "done"))
             #expect(try server.report().mails.count == 1 - ready)
         }
     }
@@ -66,10 +66,10 @@ struct UrgencyTests {
         arguments: [BookingChanged.Reason.flightCancelled, .flightRescheduled], [true, false])
     func overtakenConfirmation(reason: BookingChanged.Reason, isSameReplica: Bool) async throws {
         let flight = reason == .flightCancelled ? "AV2" : "AV1"
-        let present = booked.on(flight, hours: 2)
-        intake.store(present)
+        let current = booked.on(flight, hours: 2)
+        intake.store(current)
         let first = try notifications(server, intake: intake)
-        _ = try await first.disposition(on: delivery(booked.change(to: present, reason)))
+        _ = try await first.disposition(on: delivery(booked.change(to: current, reason)))
         _ = try await (isSameReplica ? first : notifications(server, intake: intake)).disposition(on: delivery(booked))
         let mails = try server.report().mails
         try #require(mails.count == 2)

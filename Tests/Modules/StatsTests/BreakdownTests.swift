@@ -22,12 +22,12 @@ struct BreakdownTests {
         return outcome.forServices
     }
 
-    private func sale(_ number: Int, by publisher: String?, daysAgo: Int = 0, to place: String = "Cali")
+    private func sale(_ number: Int, by publisher: String?, daysAgo: Int = 0, to destination: String = "Cali")
         -> BookingOutcome
     {
         var outcome = BookingOutcome.sample(number, at: time.advanced(bySeconds: -daysAgo * 86_400))
         outcome.publisher = publisher
-        outcome.destination = place
+        outcome.destination = destination
         return outcome
     }
 

@@ -61,8 +61,8 @@ import Testing
 
     @Test("are not added up beyond what Redis counts exactly")
     func largeAmounts() {
-        let most = 3 * Contract.amounts.upperBound
-        let deltas = Delta.grouped([delta(1, price: most), delta(2, price: most), delta(3, price: 1)])
+        let large = 3 * Contract.amounts.upperBound
+        let deltas = Delta.grouped([delta(1, price: large), delta(2, price: large), delta(3, price: 1)])
         #expect(deltas.count == 2)
         #expect(deltas.allSatisfy { Int($0.arguments[amount]).map { $0 < 1 << 53 } == true })
     }

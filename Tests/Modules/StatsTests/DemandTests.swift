@@ -103,14 +103,17 @@ import Testing
         }
         let rising = advice { Double($0 / 10) }
         #expect(rising.kind == .raise)
-        #expect(rising.record.times > 0 && rising.record.right == rising.record.times)
+        #expect(rising.trackRecord.times > 0 && rising.trackRecord.right == rising.trackRecord.times)
         #expect(
-            rising.why(in: .english).contains("more than the usual")
-                && rising.why(in: .spanish).hasSuffix("veces."))
+            rising.explanation(in: .english).contains("more than the usual")
+                && rising.explanation(in: .spanish).hasSuffix("veces."))
         #expect(advice { Double(60 - $0 / 10) }.kind == .promotion)
         #expect(advice { Double(20 + $0 % 7) }.kind == .keep)
         #expect(
-            advice({ Double($0) }, days: 55).why(in: .english) == "There are only 55 days of history; advice needs 56.")
-        #expect(advice({ Double($0) }, days: 1).why(in: .english) == "There is only 1 day of history; advice needs 56.")
+            advice({ Double($0) }, days: 55).explanation(in: .english)
+                == "There are only 55 days of history; advice needs 56.")
+        #expect(
+            advice({ Double($0) }, days: 1).explanation(in: .english)
+                == "There is only 1 day of history; advice needs 56.")
     }
 }

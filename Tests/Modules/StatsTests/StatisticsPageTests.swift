@@ -24,19 +24,19 @@ import Testing
 
     @Test func timesAndTheTimeBefore() throws {
         let today = try #require(today)
-        func choice(_ query: Form) throws -> TimeChoice { try TimeChoice(query, today: today) }
-        #expect(try choice([:]).days == today.advanced(by: -29)...today)
-        let week = try choice(["time": "week"])
-        #expect(week.before == today.advanced(by: -13)...today.advanced(by: -7))
+        func selection(_ query: Form) throws -> PeriodSelection { try PeriodSelection(query, today: today) }
+        #expect(try selection([:]).days == today.advanced(by: -29)...today)
+        let week = try selection(["time": "week"])
+        #expect(week.comparisonDays == today.advanced(by: -13)...today.advanced(by: -7))
         #expect(week.unit == .day && week.includesToday)
-        let year = try choice(["from": "2024-02-01", "to": "2024-02-29", "before": "year"])
-        #expect("\(year.before)" == "2023-02-01...2023-02-28" && year.form["before"] == "year")
+        let year = try selection(["from": "2024-02-01", "to": "2024-02-29", "before": "year"])
+        #expect("\(year.comparisonDays)" == "2023-02-01...2023-02-28" && year.form["before"] == "year")
         // Whichever was typed first; one alone is that day.
-        let dates = try choice(["from": "2026-02-01", "to": "2025-12-01"])
+        let dates = try selection(["from": "2026-02-01", "to": "2025-12-01"])
         #expect(dates.days.lowerBound.description == "2025-12-01" && dates.unit == .week && dates.span == nil)
-        #expect(try choice(["from": "2026-02-01"]).length == 1)
-        #expect(try choice(["from": "1990-01-01", "to": "2026-12-22"]).unit == nil)
-        #expect(throws: CommandReply.self) { try choice(["from": "yesterday"]) }
+        #expect(try selection(["from": "2026-02-01"]).length == 1)
+        #expect(try selection(["from": "1990-01-01", "to": "2026-12-22"]).unit == nil)
+        #expect(throws: CommandReply.self) { try selection(["from": "yesterday"]) }
     }
 
     @Test(arguments: [(0.0, 1), (1, 1), (7, 4), (50, 5), (51, 3), (999, 5), (123_456_789, 3)])

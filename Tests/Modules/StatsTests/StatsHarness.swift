@@ -23,7 +23,7 @@ struct StatsHarness {
         counting = Counting(
             projection: Projection(address: address, timeZone: zone, currency: currency, isChild: false),
             clock: try LocalClock(timeZone: zone),
-            currency: InstallationCurrency(CurrencyMismatch(own: currency, logger: logger)), isFast: false,
+            currency: InstallationCurrency(CurrencyMismatch(own: currency, logger: logger)), usesFastRetry: false,
             logger: logger)
         try await counting.projection.prepare()
     }

@@ -25,9 +25,9 @@ struct BookingTable {
     private func row(_ booking: BookingStatus) -> HTML {
         let outcome = booking.outcome
         let name = context.name(ofPassenger: outcome?.passengerName ?? booking.id)
-        let places = outcome?.destination.map { route(from: outcome?.origin, to: $0) }
+        let routeText = outcome?.destination.map { route(from: outcome?.origin, to: $0) }
         let times = RouteTimes(of: outcome, clock: clock, language: context.language)
-        let trip = [places, outcome?.flightID, outcome?.departsAt.map { times.short($0, at: .origin) }]
+        let trip = [routeText, outcome?.flightID, outcome?.departsAt.map { times.short($0, at: .origin) }]
         return tag("tr") {
             tag("td") { link(name, bookingPath(booking.id)) }
             tag("td") { context.number(ofBooking: booking.number) }

@@ -9,7 +9,7 @@ import CarameloWebPages
 extension BookingView {
     var history: HTML {
         section(context.localized("History", "Historial")) {
-            if let history = story.history {
+            if let history = details.history {
                 tag("ol", ["class": "story"]) { for step in history.steps { item(step) } }
                 if history.next != nil {
                     tag("p", ["class": "note"]) {
@@ -22,7 +22,7 @@ extension BookingView {
                     context.localized("Times are local: ", "Las horas son locales: ") + clock.wallTime(.now).zone + "."
                 }
             } else {
-                unanswered(context.localized("The history", "El historial"), by: "booking-intake")
+                noReplyNote(context.localized("The history", "El historial"), by: "booking-intake")
             }
         }
     }
@@ -33,24 +33,24 @@ extension BookingView {
         if let bookedTrip {
             if bookedTrip.bookings.count > 1 {
                 section(title) {
-                    TripView(trip: bookedTrip, current: story.requestID, clock: clock, context: context).html
+                    TripView(trip: bookedTrip, current: details.requestID, clock: clock, context: context).html
                 }
             }
         } else {
-            section(title) { unanswered(context.localized("The trip", "El viaje"), by: "booking-intake") }
+            section(title) { noReplyNote(context.localized("The trip", "El viaje"), by: "booking-intake") }
         }
     }
 
     /// Nothing if there are certainly none.
     @HTMLBuilder var letters: HTML {
         let title = context.localized("Dead letters", "Mensajes fallidos")
-        let letters = story.letters
+        let letters = details.letters
         if letters.failure != nil {
-            section(title) { unanswered(context.localized("The list", "La lista"), by: "dead-letter") }
+            section(title) { noReplyNote(context.localized("The list", "La lista"), by: "dead-letter") }
         } else if !letters.found.isEmpty || letters.hasUnexamined {
             section(title) {
                 tag("ol", ["class": "story"]) { for letter in letters.found { item(letter) } }
-                if letters.hasUnexamined { tag("p", ["class": "quiet"]) { words.unexaminedLetters } }
+                if letters.hasUnexamined { tag("p", ["class": "quiet"]) { formatter.unexaminedLetters } }
             }
         }
     }
@@ -71,16 +71,18 @@ extension BookingView {
 
     private func item(_ step: HistoryStep) -> HTML {
         item(at: step.at) {
-            tag("p", ["class": step.step == .mailFailed ? "bad" : nil]) { words.headline(step) }
-            for detail in words.details(from: step.before, to: step.after) { tag("p", ["class": "quiet"]) { detail } }
+            tag("p", ["class": step.step == .mailFailed ? "bad" : nil]) { formatter.headline(step) }
+            for detail in formatter.details(from: step.before, to: step.after) {
+                tag("p", ["class": "quiet"]) { detail }
+            }
         }
     }
 
     private func item(_ letter: LetterLine) -> HTML {
         item(at: letter.at) {
             tag("p") {
-                if let lettersAddress {
-                    link(letter.id, "\(lettersAddress)/letters/\(letter.id.percentEncoded)")
+                if let deadLetterPageURL {
+                    link(letter.id, "\(deadLetterPageURL)/letters/\(letter.id.percentEncoded)")
                 } else {
                     letter.id
                 }

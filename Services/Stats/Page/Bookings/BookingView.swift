@@ -8,59 +8,59 @@ import CarameloWebPages
 
 /// The parts of a booking's page. A part whose query got no reply says so.
 struct BookingView {
-    let story: BookingWithHistory
+    let details: BookingWithHistory
     /// Nil if the booking has no flight or the query has failed.
     let bookedFlight: Flight?
     /// Nil if the query has failed.
     let bookedTrip: TripBookings?
     let clock: LocalClock
     /// Where people reach dead-letter's page; nil if that is not set.
-    let lettersAddress: String?
+    let deadLetterPageURL: String?
     let context: RequestContext
 
-    var words: HistoryWords {
-        HistoryWords(language: context.language, clock: clock, of: story.booking?.outcome, flight: bookedFlight)
+    var formatter: HistoryWords {
+        HistoryWords(language: context.language, clock: clock, of: details.booking?.outcome, flight: bookedFlight)
     }
 
     /// The booking as it is now.
-    @HTMLBuilder var present: HTML {
-        switch story.booking {
-        case nil: unanswered(context.localized("The booking", "La reserva"), by: "booking-intake")
+    @HTMLBuilder var currentState: HTML {
+        switch details.booking {
+        case nil: noReplyNote(context.localized("The booking", "La reserva"), by: "booking-intake")
         case .pending: pending
         case .decided(let outcome): decided(outcome)
         }
     }
 
     @HTMLBuilder private var pending: HTML {
-        let request = story.history?.request
+        let request = details.history?.request
         tag("p", ["class": "note"]) {
-            words.wait(for: story.history?.waitsFor, since: request?.at) + " "
-            if let commands = words.waitingCommands(story.history?.waitingCommands) { commands + " " }
+            formatter.wait(for: details.history?.waitsFor, since: request?.at) + " "
+            if let commands = formatter.waitingCommands(details.history?.waitingCommands) { commands + " " }
             link(context.localized("See the status of the services", "Ver el estado de los servicios"), "/health")
         }
         tag("dl", ["class": "facts"]) {
-            fact(context.localized("Passenger", "Pasajero"), request?.after?.passengerName.map(words.orErased))
-            fact(context.localized("E-mail", "Correo"), request?.after?.email.map(words.orErased))
+            fact(context.localized("Passenger", "Pasajero"), request?.after?.passengerName.map(formatter.orErased))
+            fact(context.localized("E-mail", "Correo"), request?.after?.email.map(formatter.orErased))
             fact(context.localized("Origin", "Origen"), bookedFlight?.origin)
             fact(context.localized("Destination", "Destino"), bookedFlight?.destination)
-            flight(story.flightID, of: nil)
+            flight(details.flightID, of: nil)
             movedFrom(request?.after?.flightID)
-            fact("Id", story.requestID)
+            fact("Id", details.requestID)
         }
     }
 
     @HTMLBuilder private func decided(_ outcome: BookingOutcome) -> HTML {
         if let reason = outcome.rawReason {
-            tag("p", ["class": "note"]) { words.reason(ofOutcome: reason).sentence }
+            tag("p", ["class": "note"]) { formatter.reason(ofOutcome: reason).sentence }
         }
         if let problems = outcome.problems {
             tag("ul", ["lang": "en"]) { for problem in problems { tag("li") { problem.inWords } } }
         }
         tag("dl", ["class": "facts"]) {
-            fact(context.localized("Passenger", "Pasajero"), outcome.passengerName.map(words.orErased))
-            fact(context.localized("E-mail", "Correo"), outcome.email.map(words.orErased))
+            fact(context.localized("Passenger", "Pasajero"), outcome.passengerName.map(formatter.orErased))
+            fact(context.localized("E-mail", "Correo"), outcome.email.map(formatter.orErased))
             fact(context.localized("Phone", "Teléfono"), outcome.phone)
-            fact(context.localized("Language", "Idioma"), outcome.language.map(words.languageName))
+            fact(context.localized("Language", "Idioma"), outcome.language.map(formatter.languageName))
             fact(context.localized("Age", "Edad"), outcome.passengerAge.map { String($0) })
             fact(context.localized("Origin", "Origen"), outcome.origin ?? bookedFlight?.origin)
             fact(context.localized("Destination", "Destino"), outcome.destination)
@@ -111,10 +111,10 @@ struct BookingView {
     private func movedFrom(_ requested: String?) -> HTML {
         fact(
             context.localized("Moved from flight", "Trasladada del vuelo"),
-            requested == story.flightID ? nil : requested)
+            requested == details.flightID ? nil : requested)
     }
 
-    func unanswered(_ part: String, by service: String) -> HTML {
+    func noReplyNote(_ part: String, by service: String) -> HTML {
         tag("p", ["class": "note"]) {
             context.localized(
                 "\(part) can't be shown: \(service) does not reply, or stats has no permission to query it.",

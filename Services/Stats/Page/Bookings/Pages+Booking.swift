@@ -14,19 +14,19 @@ extension Pages {
             return unknownBooking(id, context) {}
         }
         async let trip = queries.trip(of: id)
-        let story = await BookingWithHistory(of: id, readsGroup: false, queries)
+        let details = await BookingWithHistory(of: id, readsGroup: false, queries)
         var flight: Flight?
-        if let flightID = story.flightID { flight = await queries.read(FlightQuery(flightID: flightID)) }
+        if let flightID = details.flightID { flight = await queries.read(FlightQuery(flightID: flightID)) }
         let view = BookingView(
-            story: story, bookedFlight: flight, bookedTrip: await trip, clock: forecasts.clock,
-            lettersAddress: lettersAddress, context: context)
+            details: details, bookedFlight: flight, bookedTrip: await trip, clock: forecasts.clock,
+            deadLetterPageURL: deadLetterPageURL, context: context)
         // A request that could not be read is no booking, but may be a dead letter.
-        if story.isUnknown { return unknownBooking(id, context) { view.letters } }
-        let title = context.localized("Booking ", "Reserva ") + (story.booking.map { String($0.number) } ?? id)
-        return context.page(title, story.booking == nil ? .serviceUnavailable : .ok) {
+        if details.isUnknown { return unknownBooking(id, context) { view.letters } }
+        let title = context.localized("Booking ", "Reserva ") + (details.booking.map { String($0.number) } ?? id)
+        return context.page(title, details.booking == nil ? .serviceUnavailable : .ok) {
             tag("h1") {
                 title + " "
-                if let booking = story.booking { context.badge(of: booking) }
+                if let booking = details.booking { context.badge(of: booking) }
             }
             if context.query["resent"] != nil {
                 tag("p", ["class": "good", "role": "status"]) {
@@ -35,8 +35,8 @@ extension Pages {
                         "El correo va en camino. Aparece en el historial cuando el servidor de correo responda.")
                 }
             }
-            view.present
-            if story.hasConfirmation { resendForm(id, context) }
+            view.currentState
+            if details.hasConfirmation { resendForm(id, context) }
             view.trip
             view.history
             view.letters
@@ -89,12 +89,12 @@ extension Pages {
             reply == nil ? .serviceUnavailable : reply?.code == .notFound ? .notFound : .conflict
         return context.page(title, status) {
             tag("h1") { title }
-            tag("p") { whyNotResent(reply, context) }
+            tag("p") { resendFailureText(reply, context) }
             tag("p") { link(context.localized("Back to the booking", "Volver a la reserva"), bookingPath(id)) }
         }
     }
 
-    private func whyNotResent(_ reply: CommandReply?, _ context: RequestContext) -> String {
+    private func resendFailureText(_ reply: CommandReply?, _ context: RequestContext) -> String {
         guard let reply else {
             return context.localized(
                 "The mail may still be sent. Look at the booking's history before you try again.",

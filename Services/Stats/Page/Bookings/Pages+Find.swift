@@ -36,7 +36,7 @@ extension Pages {
                 searchHint(context)
             }
         case .failure:
-            return searchPage(text, context, .serviceUnavailable) { nothing(true, "", context) }
+            return searchPage(text, context, .serviceUnavailable) { emptyState(noReply: true, "", context) }
         }
     }
 
@@ -63,12 +63,13 @@ extension Pages {
         if !found.bookings.isEmpty {
             BookingTable(bookings: found.bookings, clock: forecasts.clock, context: context).html
         } else if found.next != nil {
-            nothing(false, context.localized("Nothing found so far.", "Nada hasta ahora."), context)
+            emptyState(noReply: false, context.localized("Nothing found so far.", "Nada hasta ahora."), context)
         } else if query.after != nil {
-            nothing(
-                false, context.localized("No earlier booking matches.", "Ninguna reserva anterior coincide."), context)
+            emptyState(
+                noReply: false, context.localized("No earlier booking matches.", "Ninguna reserva anterior coincide."),
+                context)
         } else {
-            nothing(false, context.localized("No booking matches.", "Ninguna reserva coincide."), context)
+            emptyState(noReply: false, context.localized("No booking matches.", "Ninguna reserva coincide."), context)
             searchHint(context)
         }
         if found.bookings.isEmpty {

@@ -104,7 +104,7 @@ struct TripView {
                     exchange(context.localized("replaced by ", "reemplazada por la "), id)
                 }
             }
-            tag("td", ["class": "number"]) { outcome?.totalPrice.map(context.words.amount) ?? "" }
+            tag("td", ["class": "number"]) { outcome?.totalPrice.map(context.formatter.amount) ?? "" }
             tag("td", ["class": "wide"]) { outcome?.email ?? "" }
         }
     }

@@ -11,7 +11,9 @@ import Logging
 /// The download of the ledger.
 extension Pages {
     /// The links to the ledger of a period. Showing them needs no query.
-    func ledgerSection(_ choice: TimeChoice, _ context: RequestContext, @HTMLBuilder _ more: () -> HTML = { HTML() })
+    func ledgerSection(
+        _ selection: PeriodSelection, _ context: RequestContext, @HTMLBuilder _ more: () -> HTML = { HTML() }
+    )
         -> HTML
     {
         tag("section", ["id": "ledger"]) {
@@ -22,20 +24,22 @@ extension Pages {
                     "Una fila por cada venta y cada reembolso de este periodo, con su vuelo, tarifa e impuestos. ")
                 more()
             }
-            TableFile.buttons("/ledger", choice.form + ["destination": context.destination])
+            TableFile.buttons("/ledger", selection.form + ["destination": context.destination])
         }
     }
 
     /// Streams the ledger, one page of `query.sales` at a time. A failure after the first page aborts the connection,
     /// so that the browser reports a failed download.
     func ledger(_ context: RequestContext) async throws -> Response {
-        let choice = try TimeChoice(context.query, today: today)
+        let selection = try PeriodSelection(context.query, today: today)
         let file = try TableFile(context.query["file"] ?? "csv", in: context.language)
-        if file.format == .workbook, await exceedsExcel(choice, context) { return tooManyRows(context) }
+        if file.format == .workbook, await exceedsExcel(selection, context) { return tooManyRows(context) }
         guard let slot = ledgerDownloads.take() else { return tooManyDownloads(context) }
-        guard let first = try await ledgerPage(choice, context, after: nil) else { return unansweredLedger(context) }
+        guard let first = try await ledgerPage(selection, context, after: nil) else {
+            return ledgerUnavailable(context)
+        }
 
-        let title = ledgerTitle(choice, context)
+        let title = ledgerTitle(selection, context)
         let columns = LedgerColumns(language: context.language, clock: forecasts.clock)
         let body = Response.Body.pieces { send in
             defer { withExtendedLifetime(slot) {} }
@@ -45,7 +49,7 @@ extension Pages {
             while true {
                 try await send(writer.add(page.sales.map(columns.row)))
                 guard let after = page.next else { return try await send(writer.finish()) }
-                guard let next = try await ledgerPage(choice, context, after: after) else {
+                guard let next = try await ledgerPage(selection, context, after: after) else {
                     logger.warning("a download of the ledger was aborted, because booking-intake did not reply")
                     throw CancellationError()
                 }
@@ -66,26 +70,27 @@ extension Pages {
         }
     }
 
-    private func ledgerPage(_ choice: TimeChoice, _ context: RequestContext, after: String?) async throws -> SalesList?
+    private func ledgerPage(_ selection: PeriodSelection, _ context: RequestContext, after: String?) async throws
+        -> SalesList?
     {
-        var query = SalesQuery(days: choice.days, after: after)
+        var query = SalesQuery(days: selection.days, after: after)
         query.destination = context.destination
         return try await askLedger(query)
     }
 
-    private func ledgerTitle(_ choice: TimeChoice, _ context: RequestContext) -> String {
-        let (from, to) = (choice.days.lowerBound, choice.days.upperBound)
+    private func ledgerTitle(_ selection: PeriodSelection, _ context: RequestContext) -> String {
+        let (from, to) = (selection.days.lowerBound, selection.days.upperBound)
         return context.localized("Ledger \(from) to \(to)", "Ventas \(from) a \(to)")
     }
 
     /// The statistics tell the number of rows before the download begins. Without them, the writer enforces the limit.
-    private func exceedsExcel(_ choice: TimeChoice, _ context: RequestContext) async -> Bool {
-        guard let report = try? await report(choice.days, context) else { return false }
+    private func exceedsExcel(_ selection: PeriodSelection, _ context: RequestContext) async -> Bool {
+        guard let report = try? await report(selection.days, context) else { return false }
         return (report.sold?.count ?? 0) + (report.refunded?.count ?? 0) > SpreadsheetWriter.maxWorkbookRows
     }
 
     private func tooManyRows(_ context: RequestContext) -> Response {
-        let limit = context.words.count(SpreadsheetWriter.maxWorkbookRows)
+        let limit = context.formatter.count(SpreadsheetWriter.maxWorkbookRows)
         return context.notice(
             context.localized("The ledger is too long for Excel", "El libro de ventas es demasiado largo para Excel"),
             .badRequest,
@@ -108,11 +113,11 @@ extension Pages {
             ])
     }
 
-    private func unansweredLedger(_ context: RequestContext) -> Response {
+    private func ledgerUnavailable(_ context: RequestContext) -> Response {
         let title = context.localized("The ledger is not available", "El libro de ventas no está disponible")
         return context.page(title, .serviceUnavailable) {
             tag("h1") { title }
-            nothing(true, "", context)
+            emptyState(noReply: true, "", context)
         }
     }
 }

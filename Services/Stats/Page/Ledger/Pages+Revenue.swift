@@ -11,21 +11,21 @@ import CarameloWorkbook
 extension Pages {
     /// booking-intake scans the period's bookings for each visit, so this page does not refresh itself.
     func revenue(_ context: RequestContext) async throws -> Response {
-        let choice = try TimeChoice(context.query, today: today)
+        let selection = try PeriodSelection(context.query, today: today)
         var query = RevenueQuery()
-        query.from = choice.days.lowerBound
-        query.to = choice.days.upperBound
+        query.from = selection.days.lowerBound
+        query.to = selection.days.upperBound
         query.destination = context.destination
         let list = try await askLedger(query)
         let table = list.map { list in
             PageTable(
                 sheet: list.sheet(in: context.language), path: "/revenue",
-                query: choice.form + ["destination": context.destination], words: context.words)
+                query: selection.form + ["destination": context.destination], formatter: context.formatter)
         }
         if let table, let format = context.query["file"] { return try table.file(format) }
         return context.page(context.localized("Revenue", "Ingresos"), list == nil ? .serviceUnavailable : .ok) {
-            tag("h1") { context.words.range(choice.days) }
-            timeMenu(choice, context)
+            tag("h1") { context.formatter.range(selection.days) }
+            periodMenu(selection, context)
             tag("section", ["id": "routes"]) {
                 tag("h2") { RevenueList.title(in: context.language) }
                 if let table, list?.routes.isEmpty == false {
@@ -34,10 +34,10 @@ extension Pages {
                 } else {
                     let text = context.localized(
                         "No sales or refunds in this period.", "No hay ventas ni reembolsos en este periodo.")
-                    nothing(list == nil, text, context)
+                    emptyState(noReply: list == nil, text, context)
                 }
             }
-            ledgerSection(choice, context)
+            ledgerSection(selection, context)
         }
     }
 

@@ -11,15 +11,15 @@ struct CountsTwice {
             let events = Events(redis: RedisConnection(address: try RedisAddress(url: url)))
             return ServicePlan([
                 Subscription(QueueName.figures) { batch in
-                    try await events.keep(batch.map { String(decoding: $0.body, as: UTF8.self) })
+                    try await events.append(batch.map { String(decoding: $0.body, as: UTF8.self) })
                     return batch.map { _ in .done() }
                 },
                 Subscription(QueueName.checkpoints) { batch in batch.map { _ in .done() } },
                 Subscription(QueueName.reports) { batch in
                     let outcomes = try await events.outcomes()
-                    return batch.map { question in
-                        guard let query = try? ReportQuery.read(question.body) else { return .done() }
-                        return .done(replies: Reply.to(question, Report(of: outcomes, query)))
+                    return batch.map { delivery in
+                        guard let query = try? ReportQuery.read(delivery.body) else { return .done() }
+                        return .done(replies: Reply.to(delivery, Report(of: outcomes, query)))
                     }
                 },
             ])
@@ -35,7 +35,7 @@ private actor Events {
 
     init(redis: RedisConnection) { self.redis = redis }
 
-    func keep(_ events: [String]) async throws {
+    func append(_ events: [String]) async throws {
         do { _ = try await redis.command(["RPUSH", "events"] + events) } catch {
             throw DependencyUnavailable("Redis", error)
         }

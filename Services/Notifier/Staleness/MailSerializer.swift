@@ -2,15 +2,15 @@ import CarameloContract
 import CarameloLocking
 
 /// Serializes the mails about each booking, oldest event first, so that they don't overtake each other.
-final class MailTurns: Sendable {
-    private struct Line {
+final class MailSerializer: Sendable {
+    private struct Queue {
         var active = 0
         /// The times of the events whose mails wait.
         var waiting: [Timestamp] = []
     }
 
     /// By request id, or by ``Notification/tripKey``.
-    private let lines = Locked<[String: Line]>([:])
+    private let queues = Locked<[String: Queue]>([:])
 
     /// How long a mail waits for others about the same booking.
     private static let timeout = Duration.seconds(5)
@@ -21,15 +21,15 @@ final class MailTurns: Sendable {
         let key = notification.booking.requestID
         let time = notification.occurredAt
         let deadline = ContinuousClock.now + Self.timeout
-        lines.withLock { $0[key, default: Line()].waiting.append(time) }
+        queues.withLock { $0[key, default: Queue()].waiting.append(time) }
         while true {
             let isOverdue = .now >= deadline || Task.isCancelled
-            let hasBegun = lines.withLock { lines in
-                var line = lines[key, default: Line()]
-                guard isOverdue || line.active == 0 && line.waiting.min() == time else { return false }
-                if let index = line.waiting.firstIndex(of: time) { line.waiting.remove(at: index) }
-                line.active += 1
-                lines[key] = line
+            let hasBegun = queues.withLock { queues in
+                var queue = queues[key, default: Queue()]
+                guard isOverdue || queue.active == 0 && queue.waiting.min() == time else { return false }
+                if let index = queue.waiting.firstIndex(of: time) { queue.waiting.remove(at: index) }
+                queue.active += 1
+                queues[key] = queue
                 return true
             }
             if hasBegun { return }
@@ -40,9 +40,9 @@ final class MailTurns: Sendable {
     /// Takes the turn without waiting.
     /// - Returns: false if the turn is taken.
     func beginIfIdle(_ key: String) -> Bool {
-        lines.withLock { lines in
-            guard lines[key] == nil else { return false }
-            lines[key] = Line(active: 1)
+        queues.withLock { queues in
+            guard queues[key] == nil else { return false }
+            queues[key] = Queue(active: 1)
             return true
         }
     }
@@ -52,13 +52,13 @@ final class MailTurns: Sendable {
     }
 
     func end(_ key: String) {
-        lines.withLock { lines in
-            guard var line = lines[key] else { return }
-            line.active -= 1
-            lines[key] = line.active == 0 && line.waiting.isEmpty ? nil : line
+        queues.withLock { queues in
+            guard var queue = queues[key] else { return }
+            queue.active -= 1
+            queues[key] = queue.active == 0 && queue.waiting.isEmpty ? nil : queue
         }
     }
 
     /// Whether no mail about the booking is in progress or waits.
-    func isIdle(_ requestID: String) -> Bool { lines.withLock { $0[requestID] == nil } }
+    func isIdle(_ requestID: String) -> Bool { queues.withLock { $0[requestID] == nil } }
 }

@@ -6,7 +6,7 @@ import Testing
 @testable import CarameloNotifier
 
 @Suite("A passenger's last mail", .enabled(if: MailServer.isThere, serverIsMissing))
-struct TrueMailTests {
+struct OutdatedMailTests {
     private let server: MailServer
     private let intake = IntakeInMemory()
     /// An hour ago, so that its events have waited.
@@ -28,7 +28,7 @@ struct TrueMailTests {
         // In the future, so that no slow start makes it old.
         let outcome = confirmed(at: Timestamp.now.advanced(bySeconds: 3_600)).on("AV1")
         _ = try await replica().disposition(on: delivery(outcome))
-        #expect(intake.seen.questions == 0)
+        #expect(intake.snapshot.queryCount == 0)
         #expect(try calendar("SEQUENCE") == ["0"] && calendar("DTSTART") == ["20310315T020500Z"])
     }
 
@@ -36,7 +36,7 @@ struct TrueMailTests {
     func lost() async throws {
         intake.lose(booked.requestID)
         _ = try await replica().disposition(on: delivery(booked))
-        #expect(try mails().isEmpty && intake.seen.questions == 1)
+        #expect(try mails().isEmpty && intake.snapshot.queryCount == 1)
     }
 
     @Test("is the cancellation, once, in whatever order the events come", arguments: 0..<3)
@@ -52,10 +52,10 @@ struct TrueMailTests {
     }
 
     @Test("is a renewed confirmation with the price, at the present address")
-    func renewed() async throws {
-        var present = booked.on("AV2", hours: -28)
-        present.email = "juan2@example.com"
-        intake.store(present)
+    func updated() async throws {
+        var current = booked.on("AV2", hours: -28)
+        current.email = "juan2@example.com"
+        intake.store(current)
         _ = try await replica().disposition(on: delivery(booked))
         let mail = try #require(try mails().first)
         #expect(mail.to == "juan2@example.com" && mail.subject.hasPrefix("¡SALE ANTES!"))
@@ -64,11 +64,11 @@ struct TrueMailTests {
 
     @Test("warns of an earlier departure that a later change would hide", arguments: [true, false])
     func hiddenEarlier(_ isInOrder: Bool) async throws {
-        let (early, present) = (booked.on("AV1", hours: -7), booked.on("AV1", hours: -6))
-        intake.store(present)
+        let (early, current) = (booked.on("AV1", hours: -7), booked.on("AV1", hours: -6))
+        intake.store(current)
         let events = [
             delivery(booked.change(to: early, .flightRescheduled)),
-            delivery(early.change(to: present, .flightRescheduled, number: 2)),
+            delivery(early.change(to: current, .flightRescheduled, number: 2)),
         ]
         _ = try await replica().handle(isInOrder ? events : events.reversed())
         #expect(try mails().count == (isInOrder ? 1 : 2))
@@ -86,13 +86,13 @@ struct TrueMailTests {
     }
 
     @Test("goes to no erased address, and a welcome to no corrected one", arguments: [nil, "ana@example.com"])
-    func erased(_ present: String?) async throws {
-        intake.store(confirmed(email: present))
+    func erased(_ current: String?) async throws {
+        intake.store(confirmed(email: current))
         let welcome = CustomerRegistered(
             requestID: "request-1", bookingNumber: 1042, occurredAt: booked.occurredAt, email: "juan@example.com",
             passengerName: "Juan Pérez")
         _ = try await replica().handle([delivery(booked), delivery(welcome)])
-        #expect(try mails().map(\.to) == (present.map { [$0] } ?? []))
+        #expect(try mails().map(\.to) == (current.map { [$0] } ?? []))
     }
 
     @Test("is no welcome if the booking is cancelled by then")
@@ -108,18 +108,18 @@ struct TrueMailTests {
     @Test("follows an outdated one that has overtaken another replica's", arguments: [true, false])
     func race(_ isCancelled: Bool) async throws {
         let (slow, fast) = (try replica(), try replica())
-        let present = isCancelled ? booked.seatLost : booked.on("AV1", hours: 2)
-        intake.store(present)
+        let current = isCancelled ? booked.seatLost : booked.on("AV1", hours: 2)
+        intake.store(current)
         _ = try await fast.disposition(
-            on: isCancelled ? delivery(present) : delivery(booked.change(to: present, .flightRescheduled)))
+            on: isCancelled ? delivery(current) : delivery(booked.change(to: current, .flightRescheduled)))
         // The slow replica had asked before the change.
         intake.store(booked)
         _ = try await slow.disposition(on: delivery(booked))
-        intake.store(present)
+        intake.store(current)
         for _ in 1...2 { await slow.followUps.check() }
         await fast.followUps.check()
-        try #require(intake.seen.followUps.count == 1)
-        _ = try await fast.disposition(on: delivery(JSON.encode(intake.seen.followUps[0]), FollowUp.routingKey))
+        try #require(intake.snapshot.followUps.count == 1)
+        _ = try await fast.disposition(on: delivery(JSON.encode(intake.snapshot.followUps[0]), FollowUp.routingKey))
         let state = isCancelled ? "vuelo cancelado" : "nueva hora de vuelo"
         #expect(try states() == [state, "confirmada", state])
         #expect(try Set(mails().map(\.messageID)).count == 3)
@@ -133,18 +133,18 @@ struct TrueMailTests {
     }
 
     @Test("waits a while for booking-intake, then goes unchecked and is compared later")
-    func silence() async throws {
+    func outage() async throws {
         let replica = try replica()
         intake.store(booked.seatLost)
-        intake.beSilent(for: .seconds(60))
-        #expect(word(try await replica.disposition(on: delivery(booked))) == "for days")
-        intake.beSilent(for: .seconds(1_000))
-        #expect(word(try await replica.disposition(on: delivery(booked))) == "done")
+        intake.setOutage(for: .seconds(60))
+        #expect(summary(try await replica.disposition(on: delivery(booked))) == "for days")
+        intake.setOutage(for: .seconds(1_000))
+        #expect(summary(try await replica.disposition(on: delivery(booked))) == "done")
         await replica.followUps.check()
-        intake.beSilent(for: nil)
+        intake.setOutage(for: nil)
         await replica.followUps.check()
         #expect(try states() == ["confirmada"])
-        #expect(intake.seen.followUps.map(\.booking.status) == [.cancelled])
+        #expect(intake.snapshot.followUps.map(\.booking.status) == [.cancelled])
     }
 
     @Test("updates one calendar entry, also when it is sent again")
@@ -156,8 +156,8 @@ struct TrueMailTests {
             (booked, delivery(booked)), (moved, delivery(booked.change(to: moved, .flightCancelled))), (moved, resend),
             (moved, resend), (moved.seatLost, delivery(moved.seatLost)),
         ]
-        for (present, event) in steps {
-            intake.store(present)
+        for (current, event) in steps {
+            intake.store(current)
             _ = try await replica.disposition(on: event)
         }
         #expect(try states() == ["confirmada", "cambio de vuelo", "confirmada", "vuelo cancelado"])

@@ -4,7 +4,7 @@ import CarameloHistory
 import CarameloTime
 import Testing
 
-@Suite("The words for refused sales and contact details") struct SellingWordsTests {
+@Suite("The words for refused sales and contact details") struct SaleTextTests {
     @Test func everyRefusalHasWords() {
         for reason in SaleRefusal.allCases.map(\.rawValue) {
             #expect(
@@ -19,7 +19,7 @@ import Testing
         var after = HistoryStep.Details()
         after.language = "en"
         after.phone = "300 555 0101"
-        let words = HistoryWords(language: .english, clock: try LocalClock(timeZone: "America/Bogota"))
-        #expect(words.details(from: before, to: after) == ["Phone: 300 555 0101", "Language: Spanish → English"])
+        let formatter = HistoryWords(language: .english, clock: try LocalClock(timeZone: "America/Bogota"))
+        #expect(formatter.details(from: before, to: after) == ["Phone: 300 555 0101", "Language: Spanish → English"])
     }
 }

@@ -6,7 +6,7 @@ enum Headline: CaseIterable, Comparable {
 }
 
 /// What a paragraph of a mail says.
-enum News: CaseIterable {
+enum Notice: CaseIterable {
     case welcome, confirmed, rejected, cancelled
     /// The flight is cancelled, and the booking with it.
     case seatLost
@@ -43,8 +43,8 @@ extension Notification {
     }
 
     /// The paragraphs, in their order.
-    var news: [News] {
-        var news: [News] =
+    var notices: [Notice] {
+        var notices: [Notice] =
             switch headline {
             case nil: [.welcome]
             // The booking that it was to replace stays cancelled.
@@ -52,16 +52,16 @@ extension Notification {
             case .rejected: [.rejected]
             case .cancelled: [.cancelled]
             case .flightCancelled: [.seatLost, .refund]
-            case .confirmed: [.confirmed] + newsOfFlight
-            case .confirmedOnOtherFlight: newsOfFlight + [.confirmed]
-            case .otherFlight, .otherDeparture: newsOfFlight
+            case .confirmed: [.confirmed] + flightNotices
+            case .confirmedOnOtherFlight: flightNotices + [.confirmed]
+            case .otherFlight, .otherDeparture: flightNotices
             case .changed where booking.isReplaced: [.replaced]
-            case .changed: isExchange ? [.exchanged] + newsOfFlight : [.changed]
+            case .changed: isExchange ? [.exchanged] + flightNotices : [.changed]
             }
-        if kind == .resent { news.append(.resent) }
-        if kind == .followUp { news.append(.followUp) }
-        if before.email != nil { news.append(.addressCorrected) }
-        return news
+        if kind == .resent { notices.append(.resent) }
+        if kind == .followUp { notices.append(.followUp) }
+        if before.email != nil { notices.append(.addressCorrected) }
+        return notices
     }
 
     /// Whether it is the confirmation of a booking that replaces another booking.
@@ -71,7 +71,7 @@ extension Notification {
     private var hasOtherFlight: Bool { before.flightID?.isEmpty == false }
 
     /// What has happened to the flight, followed by any advice.
-    var newsOfFlight: [News] {
+    var flightNotices: [Notice] {
         if isRebooking { return [.rebooked, .alternatives] }
         if hasOtherFlight { return [.otherFlight] }
         return before.departsAt == nil ? [] : [.otherDeparture, .alternatives]

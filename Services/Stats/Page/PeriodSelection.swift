@@ -3,7 +3,7 @@ import CarameloLanguages
 import CarameloWebPages
 
 /// The period that a page shows, as its URL selects it.
-struct TimeChoice {
+struct PeriodSelection {
     enum Span: String, CaseIterable {
         case today, week, month, year
 
@@ -31,12 +31,12 @@ struct TimeChoice {
     let days: ClosedRange<Day>
     let today: Day
     /// Whether to compare with the same days a year earlier, instead of the preceding period.
-    let looksBackAYear: Bool
+    let comparesWithLastYear: Bool
 
     /// - Throws: a `CommandReply` for dates that can't be read.
     init(_ query: Form, today: Day) throws(CommandReply) {
         self.today = today
-        looksBackAYear = query["before"] == "year"
+        comparesWithLastYear = query["before"] == "year"
         guard query["from"] != nil || query["to"] != nil else {
             let span = query["time"].flatMap(Span.init) ?? .month
             self.span = span
@@ -57,8 +57,8 @@ struct TimeChoice {
     }
 
     /// The days to compare with.
-    var before: ClosedRange<Day> {
-        if looksBackAYear { return days.lowerBound.aYearBefore...days.upperBound.aYearBefore }
+    var comparisonDays: ClosedRange<Day> {
+        if comparesWithLastYear { return days.lowerBound.aYearBefore...days.upperBound.aYearBefore }
         return days.lowerBound.advanced(by: -length)...days.lowerBound.advanced(by: -1)
     }
 
@@ -76,7 +76,7 @@ struct TimeChoice {
 
     /// The URL parameters that select the same period.
     var form: Form {
-        let before: Form = looksBackAYear ? ["before": "year"] : [:]
+        let before: Form = comparesWithLastYear ? ["before": "year"] : [:]
         if let span { return ["time": span.rawValue] + before }
         return ["from": days.lowerBound.description, "to": days.upperBound.description] + before
     }

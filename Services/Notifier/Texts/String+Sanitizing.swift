@@ -3,31 +3,31 @@ import CarameloSMTP
 extension String {
     /// User input, sanitised for mails: one line, with nothing that a mail client turns into a link. Clients look for
     /// dots and colons inside words, as in `example.com` and `https://`, so a space is inserted after each.
-    var asMailed: String {
+    var sanitizedForMail: String {
         var text = String.UnicodeScalarView()
         for scalar in onOneLine.unicodeScalars {
-            if let last = text.last, Self.marks.contains(last), scalar != " " { text.append(" ") }
+            if let last = text.last, Self.linkPunctuation.contains(last), scalar != " " { text.append(" ") }
             text.append(scalar)
         }
         return String(text)
     }
 
     /// A passenger's name, sanitised for mails and cut to a plausible length.
-    var asMailedName: String {
-        let name = asMailed
+    var sanitizedName: String {
+        let name = sanitizedForMail
         return name.count > Self.maxNameLength ? name.prefix(Self.maxNameLength - 1) + "…" : name
     }
 
     /// Whether a request's id can stand in a mail unchanged, so that it can be copied. A dot could make it a link,
     /// unless only a number follows, as for the members of a group.
-    var isHarmlessID: Bool {
+    var isSafeID: Bool {
         let parts = split(separator: ".", omittingEmptySubsequences: false)
         let isPlain = parts[0].allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) }
         return isPlain && (parts.count == 1 || (parts.count == 2 && parts[0] != "www" && UInt(parts[1]) != nil))
     }
 
     /// Browsers treat the last three as dots, too.
-    private static let marks: Set<Unicode.Scalar> = [".", ":", "\u{3002}", "\u{FF0E}", "\u{FF61}"]
+    private static let linkPunctuation: Set<Unicode.Scalar> = [".", ":", "\u{3002}", "\u{FF0E}", "\u{FF61}"]
     private static let maxNameLength = 64
 
     /// An e-mail address for logs: `j***@example.com`.

@@ -4,7 +4,7 @@ import CarameloHistory
 import CarameloTime
 import Testing
 
-@Suite("The words of a booking's story") struct HistoryWordsTests {
+@Suite("The words of a booking's story") struct HistoryTextTests {
     private let english: HistoryWords
     private let spanish: HistoryWords
     /// 31 December, 21:00 in Bogotá.

@@ -27,7 +27,7 @@ extension WebSite {
             let token = (context.form["token"] ?? "").trimmed
             let session = try authenticator.logIn(name, token: token, from: context.address)
             service.logger.info("logged in to the page", metadata: ["name": "\(name.printable)"])
-            var response = Response.redirect(to: Self.ownPage(context.form["to"]))
+            var response = Response.redirect(to: Self.localTarget(context.form["to"]))
             response.headers += authenticator.cookie(session, isSecure: context.isSecure)
             return response
         } catch {
@@ -65,7 +65,7 @@ extension WebSite {
                 }
                 if let problem { alert(problem) }
                 tag("form", ["method": "post", "action": "/login", "class": "stack"]) {
-                    hidden("to", Self.ownPage(target ?? context.form["to"] ?? context.query["to"]))
+                    hidden("to", Self.localTarget(target ?? context.form["to"] ?? context.query["to"]))
                     field(
                         context.localized("Your name", "Su nombre"), "name", context.form["name"],
                         ["autocomplete": "username", "required": ""])
@@ -81,7 +81,7 @@ extension WebSite {
     }
 
     /// The page to open after the login: one of ours, never another site.
-    private static func ownPage(_ text: String?) -> String {
+    private static func localTarget(_ text: String?) -> String {
         guard let text, text.hasPrefix("/"), !text.hasPrefix("//"), !text.hasPrefix("/login"),
             text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7f && $0 != UInt8(ascii: "\\") })
         else { return "/" }
