@@ -58,7 +58,8 @@ struct Notification: Sendable {
 
     /// Whether the passenger was moved because her flight was cancelled.
     var isRebooking: Bool {
-        before.flightID != nil && (kind == .change(.flightCancelled) || (kind == .outcome && booking.movedFrom != nil))
+        let wasMovedWhilePending = kind == .outcome && booking.movedFrom != nil
+        return before.flightID != nil && (kind == .change(.flightCancelled) || wasMovedWhilePending)
     }
 }
 

@@ -64,7 +64,8 @@ struct Notifications: Sendable {
             return logAndAcknowledge(notification, mail: "left out: " + skipReason)
         }
         backlog.recordMail()
-        if delivery.mayBeBundled || (notification.kind == .resent && delivery.priority == .high) {
+        let isResendInUrgentQueue = notification.kind == .resent && delivery.priority == .high
+        if delivery.mayBeBundled || isResendInUrgentQueue {
             return .done([delivery.unbundled(to: notification.queue)])
         }
         if delivery.wait > Self.maxWait { return delivery.requeued }

@@ -114,7 +114,8 @@ extension Delta {
         var grouped: Set<Int> = []
         for delta in deltas {
             // A batch may contain duplicates.
-            guard delta.groupingKey[0] == BookingOutcome.Status.confirmed.rawValue,
+            let isConfirmation = delta.groupingKey[0] == BookingOutcome.Status.confirmed.rawValue
+            guard isConfirmation,
                 grouped.insert(delta.bookings[0]).inserted, groups[delta.groupingKey]?.add(delta) != false
             else {
                 others.append(delta)

@@ -43,6 +43,7 @@ struct Rebuild: AsyncParsableCommand {
     /// complete.
     private func missing(_ redis: RedisConnection) async throws -> (left: Int, total: Int)? {
         let state = try await redis.evaluate(Scripts.state).elements ?? []
+        // See `Scripts.state`: there must be a generation, and no rebuild that has yet to be requested.
         guard state.count == 5, state[0] != .null, state[1] == .null else { return (0, 0) }
         guard let left = state[4].int, left > 0, let first = state[2].int, let last = state[3].int else { return nil }
         return (left, 2 * (last - first + 1))

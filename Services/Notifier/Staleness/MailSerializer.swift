@@ -26,7 +26,8 @@ final class MailSerializer: Sendable {
             let isOverdue = .now >= deadline || Task.isCancelled
             let hasBegun = queues.withLock { queues in
                 var queue = queues[key, default: Queue()]
-                guard isOverdue || queue.active == 0 && queue.waiting.min() == time else { return false }
+                let isNext = queue.active == 0 && queue.waiting.min() == time
+                guard isOverdue || isNext else { return false }
                 if let index = queue.waiting.firstIndex(of: time) { queue.waiting.remove(at: index) }
                 queue.active += 1
                 queues[key] = queue

@@ -23,7 +23,8 @@ extension String {
     var isSafeID: Bool {
         let parts = split(separator: ".", omittingEmptySubsequences: false)
         let isPlain = parts[0].allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) }
-        return isPlain && (parts.count == 1 || (parts.count == 2 && parts[0] != "www" && UInt(parts[1]) != nil))
+        let hasMemberSuffix = parts.count == 2 && parts[0] != "www" && UInt(parts[1]) != nil
+        return isPlain && (parts.count == 1 || hasMemberSuffix)
     }
 
     /// Browsers treat the last three as dots, too.

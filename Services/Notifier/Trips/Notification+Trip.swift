@@ -5,7 +5,7 @@ extension BookingOutcome {
     var isReplaced: Bool { standing == .replaced }
 
     /// Whether the booking is confirmed, and its flight, if it has one, is still to come.
-    var isUpcoming: Bool { status == .confirmed && departsAt.map { $0 > .now } ?? true }
+    var isUpcoming: Bool { status == .confirmed && (departsAt.map { $0 > .now } ?? true) }
 }
 
 extension Notification {

@@ -53,7 +53,8 @@ extension Notifications {
         at time: Timestamp
     ) -> Notification? {
         var part = member.news.map { Notification($0, of: current, at: event.occurredAt) } ?? .outcome(current)
-        let id = event.kind == .resent || (event.kind == .followUp && member.state == .mailed) ? event.id : part.id
+        let followsUpMailedMember = event.kind == .followUp && member.state == .mailed
+        let id = event.kind == .resent || followsUpMailedMember ? event.id : part.id
         if event.kind == .resent {
             // A cancelled or rejected booking is resent with the bookings that ended with it.
             let hasEndedAlike = current.status != .confirmed && current.status == event.booking.status

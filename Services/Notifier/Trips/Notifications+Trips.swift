@@ -67,7 +67,7 @@ extension Notifications {
 
     private func isOverdue(_ delivery: Delivery) -> Bool {
         let isRetry = delivery.attempts > 0 && !delivery.isReplay
-        return isRetry || delivery.timeWaited(for: .trip) ?? .zero > Self.expectedWait
+        return isRetry || (delivery.timeWaited(for: .trip) ?? .zero) > Self.expectedWait
     }
 
     /// Ends an event that needs no mail. If a replica had the event before, that replica may have sent an outdated

@@ -29,7 +29,13 @@ final class MailBacklog: Sendable {
     }
 
     /// Whether no mail is queued, and none has arrived for a while.
-    var isIdle: Bool { state.withLock { !$0.exists && $0.lastMail.map { .now - $0 > Self.maxWait } != false } }
+    var isIdle: Bool {
+        state.withLock { state in
+            if state.exists { return false }
+            guard let lastMail = state.lastMail else { return true }
+            return .now - lastMail > Self.maxWait
+        }
+    }
 
     /// Inspects the queues. The prefetch equals the number of workers, so a message is ready only if all are busy.
     func measure(_ broker: some BackgroundBroker) async {

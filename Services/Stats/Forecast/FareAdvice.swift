@@ -31,10 +31,8 @@ struct FareAdvice {
         self.kind = kind
         let halfWidth = expected.high - expected.expected
         var trackRecord = (right: 0, times: 0)
-        for sum in demand.backtestTotals(of: Self.days).reversed().enumerated().filter({ $0.offset.isMultiple(of: 7) })
-            .map(
-                \.element)
-        {
+        let latestFirst = demand.backtestTotals(of: Self.days).reversed()
+        for (daysBack, sum) in latestFirst.enumerated() where daysBack.isMultiple(of: 7) {
             let usual = Self.usual(demand.history[..<sum.today])
             guard kind != .keep, Self.kind(sum.forecast - halfWidth, sum.forecast + halfWidth, usual) == kind else {
                 continue
@@ -46,7 +44,8 @@ struct FareAdvice {
     }
 
     private static func kind(_ low: Double, _ high: Double, _ usual: Double) -> Advice.Kind {
-        high < 0.9 * usual ? .promotion : low > 1.1 * usual ? .raise : .keep
+        if high < 0.9 * usual { return .promotion }
+        return low > 1.1 * usual ? .raise : .keep
     }
 
     private static func usual(_ history: ArraySlice<Double>) -> Double {

@@ -24,7 +24,8 @@ extension Pages {
         let after = change.after
         func part(_ name: String, _ old: String?, _ new: String?) -> String? {
             // The entry of a cancellation has no new values, but removes nothing.
-            if old == new || new == nil && after.cancelled == true { return nil }
+            let isOmittedByCancellation = new == nil && after.cancelled == true
+            if old == new || isOmittedByCancellation { return nil }
             let new = new ?? context.localized("(none)", "(sin valor)")
             return "\(name) \(old.map { "\($0) → " } ?? "")\(new)"
         }

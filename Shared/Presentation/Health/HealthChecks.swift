@@ -24,7 +24,8 @@ struct HealthChecks {
         let names = step.queues
         let counts = names.map { missing.contains($0) ? 0 : queues[$0]?.consumers }
         // One queue without a consumer stops the step, whatever the others have.
-        let consumers = counts.contains(0) || !counts.contains(nil) ? counts.compactMap(\.self).min() : nil
+        let isMinimumKnown = counts.contains(0) || !counts.contains(nil)
+        let consumers = isMinimumKnown ? counts.compactMap(\.self).min() : nil
         let messages = messages(in: names)
         let isStuck = isFailing(step.service) || isUnready(step) || stalls.contains { step.queues.contains($0.queue) }
         let state: HealthReport.State =

@@ -63,7 +63,9 @@ package struct HealthReplies: Sendable {
     }
 
     /// Whether a replica consumes the service's health queue.
-    func isListening(_ reporter: HealthReporter) -> Bool { queues[QueueName.health(of: reporter)]?.consumers ?? 0 > 0 }
+    func isListening(_ reporter: HealthReporter) -> Bool {
+        (queues[QueueName.health(of: reporter)]?.consumers ?? 0) > 0
+    }
 
     private func replicas(of reporter: HealthReporter) -> Int {
         min(max(queues[QueueName.health(of: reporter)]?.consumers ?? 1, 1), Self.maxReplicas)

@@ -16,7 +16,8 @@ extension QueryClient {
                 members += found
                 after = page.next
                 // A group's numbers are close together. A page without members only continues the search by name.
-                if after == nil || found.isEmpty && !members.isEmpty { break }
+                let isPastGroup = found.isEmpty && !members.isEmpty
+                if after == nil || isPastGroup { break }
             }
         } catch {
             return .failure(error)

@@ -71,8 +71,8 @@ extension Currency {
         let followsPoint = text.prefix { !$0.isNumber }.last.map(".,".contains) == true
         if followsPoint, before.count == 1, source != .option { (before, number) = ("", "0" + before + number) }
         for mark in [before, after] where !isMarked(by: mark) {
-            throw Self.isMark(mark) && !mark.contains(where: "-−(),".contains)
-                ? .foreignMark(mark) : mark.contains(where: \.isLetter) ? .unknownMark : .malformed
+            if Self.isMark(mark), !mark.contains(where: "-−(),".contains) { throw .foreignMark(mark) }
+            throw mark.contains(where: \.isLetter) ? .unknownMark : .malformed
         }
         // Programs write zero as `$.00`.
         if followsPoint, !before.isEmpty, number.contains(where: { $0 != "0" }) { throw .pointAfterMark }

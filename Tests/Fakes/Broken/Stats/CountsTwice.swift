@@ -61,7 +61,8 @@ extension Report {
             let destination = outcome.destination ?? ""
             // Colombia has no daylight saving time.
             let day = Day(of: outcome.confirmedAt ?? outcome.occurredAt, secondsFromGMT: -5 * 3600)
-            guard query.destination ?? destination == destination, query.from ?? day <= day, query.to ?? day >= day,
+            guard (query.destination ?? destination) == destination, (query.from ?? day) <= day,
+                (query.to ?? day) >= day,
                 query.publisher == nil || query.publisher == outcome.publisher
             else { continue }
             add(outcome, &lines[destination, default: Line(destination: destination)])
