@@ -6,7 +6,7 @@ extension Handlers {
     func jobs(_ broker: BrokerAccess, databaseURL: String, settings: Settings) -> [BackgroundJob] {
         let sweeper = Sweeper(store: store, timeout: .seconds(settings.fastRetry ? 12 : 120))
         let checkpoints = CheckpointPublisher(store: store, interval: .seconds(settings.fastRetry ? 1 : 10))
-        let watch = InboxWatch(inbox: inbox)
+        let monitor = InboxMonitor(inbox: inbox)
         let registry = ConsumerRegistry(store: store)
         // While one executor waits for the broker, the other uses the database.
         var second = executor
@@ -18,22 +18,22 @@ extension Handlers {
             }
         }
         return executors + store.serverChecks(broker.health) + [
-            BackgroundJob("waiting commands", retryDelay: InboxWatch.longInterval, wokenBy: inbox.waiting) {
-                let delay = try await watch.round(broker)
+            BackgroundJob("waiting commands", retryDelay: InboxMonitor.longInterval, wokenBy: inbox.waiting) {
+                let delay = try await monitor.runOnce(broker)
                 let age = Duration.seconds(2 * ServiceHealth.stallSeconds)
-                broker.health.reportStall(of: QueueName.aftersales, .service, await watch.stall, age: age)
+                broker.health.reportStall(of: QueueName.aftersales, .service, await monitor.stall, age: age)
                 return .after(delay)
             },
-            BackgroundJob("consumer reports", every: .seconds(1)) { try await registry.round(broker) },
-            BackgroundJob("heartbeat", every: .seconds(1), work: store.beat),
+            BackgroundJob("consumer reports", every: .seconds(1)) { try await registry.runOnce(broker) },
+            BackgroundJob("heartbeat", every: .seconds(1), work: store.runHeartbeat),
             BackgroundJob("refused events", every: .seconds(1)) {
-                try await RefusedEvents(store: store).round(broker.offer)
+                try await RefusedEvents(store: store).runOnce(broker.offer)
             },
             BackgroundJob("logins", every: .seconds(5), startsAtOnce: true, work: logins.reload),
             BackgroundJob("checkpoints", every: checkpoints.interval / 2, startsAtOnce: true) {
-                try await checkpoints.round(broker)
+                try await checkpoints.runOnce(broker)
             },
-            BackgroundJob("stuck bookings", every: sweeper.timeout) { try await sweeper.round(broker) },
+            BackgroundJob("stuck bookings", every: sweeper.timeout) { try await sweeper.runOnce(broker) },
             BackgroundJob("old notes", every: .seconds(3_600), startsAtOnce: true, work: store.deleteExpiredRows),
             BackgroundJob("indexes", retryDelay: .seconds(60)) {
                 await store.buildIndexes(url: databaseURL, files: settings.files)

@@ -47,7 +47,7 @@ struct Maintenance: ParsableArguments {
         if let publishSince {
             return Self.plan(store, done: "the events were published", failed: "some events were not published") {
                 let totals = try await Republication(store: store, since: publishSince).run($0)
-                return ["events": "\(totals.published)", "left_out": "\(totals.leftOut)"]
+                return ["events": "\(totals.published)", "left_out": "\(totals.skipped)"]
             }
         }
         guard let lostSince else { return nil }

@@ -7,7 +7,7 @@ import CarameloRuntime
 struct Mails: Sendable {
     let store: BookingStore
 
-    var handlers: [Handler] { [Handler(\.bookingResend, resend), Handler(batches: \.mailReported, keep)] }
+    var handlers: [Handler] { [Handler(\.bookingResend, resend), Handler(batches: \.mailReported, storeReports)] }
 
     /// `booking.resend`: hands the booking, as it is now, to notifier.
     private func resend(_ command: Received<BookingResend>) async throws -> Disposition {
@@ -21,7 +21,7 @@ struct Mails: Sendable {
             throw CommandReply.failed(.notConfirmed, "the booking has no address")
         }
         // Points stay with the address under which the booking was confirmed.
-        if let first = booking.settlement?.details, first.email?.lowercased() != booking.email?.lowercased() {
+        if let first = booking.decision?.details, first.email?.lowercased() != booking.email?.lowercased() {
             outcome.loyaltyPoints = nil
         }
         outcome.setZones(booking.zones)
@@ -43,7 +43,7 @@ struct Mails: Sendable {
     }
 
     /// `mail.reported`: stores the reports for the history. Duplicates, and those of unknown bookings, are dropped.
-    private func keep(_ batch: [Received<MailReports>]) async throws -> [Disposition] {
+    private func storeReports(_ batch: [Received<MailReports>]) async throws -> [Disposition] {
         let reports = batch.flatMap(\.message.mails)
         let input = [
             InputColumn("booking_number", "bigint", .ints(reports.map(\.bookingNumber))),

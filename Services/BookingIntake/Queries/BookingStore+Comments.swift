@@ -33,7 +33,7 @@ extension BookingStore {
     }
 
     /// The statistics of the comments for a report: in total, and for each of its periods.
-    func opinions(_ query: ReportQuery, _ clock: LocalClock) async throws -> OpinionAnswer {
+    func commentStatistics(_ query: ReportQuery, _ clock: LocalClock) async throws -> OpinionAnswer {
         let publisher = PostgresBinding(.text(query.publisher))
         // With periods, group by the half hour: in the report's time zone a day begins at a full hour or at half past.
         let rows = try await run(
@@ -81,7 +81,7 @@ extension BookingStore {
     }
 }
 
-/// Adds up the rows that `opinions` selects.
+/// Adds up the rows that `commentStatistics` selects.
 private struct CommentSum {
     private var counts: [Sentiment: Int] = [:]
     private var ratings = 0

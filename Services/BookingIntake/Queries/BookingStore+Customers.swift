@@ -20,7 +20,7 @@ extension BookingStore {
             guard let number = below else { break }
             let found = try await candidates(forAddress: address, below: number)
             sold += found.bookings.filter { $0.has(address: address) && [.confirmed, .cancelled].contains($0.status) }
-            below = found.rest
+            below = found.nextUpperBound
         }
         // Without a correction, the address has got its first confirmation just now.
         let corrected = sold.filter { $0.customer != address.lowercased() }

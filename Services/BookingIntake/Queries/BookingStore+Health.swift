@@ -16,7 +16,7 @@ extension BookingStore {
         }
         let now = try await run("SELECT (date_part('epoch', now()) * 1000)::bigint AS now_ms")[0].time("now_ms")
         let incidents = try await incidents()
-        if let note = incidents.note(at: now) { notes.append(note) }
+        if let note = incidents.healthNote(at: now) { notes.append(note) }
         var health = ServiceHealth(of: .bookingIntake, at: now)
         let note = notes.isEmpty ? nil : notes.joined(separator: "; ")
         health.dependencies = [ServiceHealth.Dependency("PostgreSQL", problem: nil, note: note)]

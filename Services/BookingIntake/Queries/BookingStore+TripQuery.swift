@@ -18,8 +18,8 @@ extension BookingStore {
         let isLast = page.count == found.count && found.count < Self.maxPageSize
         var trip = TripBookings(
             groupID: member.groupID, bookings: page.map(\.reply), next: isLast ? nil : page.last.map { "\($0.number)" })
-        let isWhole = query.after == nil && found.count < Self.maxPageSize
-        let all = isWhole ? found : try await members(of: member.tripID)
+        let isWholeTrip = query.after == nil && found.count < Self.maxPageSize
+        let all = isWholeTrip ? found : try await members(of: member.tripID)
         trip.outOfOrder = FlightConflict.listed(Trip(all.map(\.booking)).conflicts.map(\.flights))
         if query.withNumericIDs == true {
             trip.hasNumericIDs = try await !run("SELECT FROM bookings WHERE \(.hasNumericID) LIMIT 1").isEmpty

@@ -21,20 +21,20 @@ extension BookingStore {
         guard members.count > 1 else { return nil }
         let transaction = try await transactionTime(of: booking, upTo: time)
         let changes = try await changes(of: members.map(\.number), at: transaction)
-        var news: [Int: TripMember.News] = [:]
+        var notices: [Int: TripMember.News] = [:]
         for member in members {
-            news[member.number] = member.news(at: transaction, changes: changes[member.number] ?? [])
+            notices[member.number] = member.notice(at: transaction, changes: changes[member.number] ?? [])
         }
-        let states = try await mailStates(of: news)
+        let states = try await mailStates(of: notices)
         let conflicts = Trip(trip.map(\.booking)).conflictsByNumber
         return members.compactMap { member in
-            let news = news[member.number]
-            let isAffected = time != nil && (news != nil || member.number == booking.number)
+            let notice = notices[member.number]
+            let isAffected = time != nil && (notice != nil || member.number == booking.number)
             guard member.status == .confirmed || member.status == .pending || isAffected else { return nil }
-            let state = news == nil ? .mailed : states[member.number] ?? .unmailed
+            let state = notice == nil ? .mailed : states[member.number] ?? .unmailed
             var entry = TripMember(requestID: member.requestID, state: member.status == .pending ? .pending : state)
             entry.version = member.latest?.version
-            entry.news = news
+            entry.news = notice
             entry.outOfOrder = conflicts[member.number]?.first
             return entry
         }
@@ -42,7 +42,7 @@ extension BookingStore {
 
     /// When the transaction began that caused the booking's latest event up to this time.
     private func transactionTime(of booking: StoredBooking, upTo time: Timestamp?) async throws -> Timestamp {
-        guard let time, time != booking.settlement?.at else { return booking.request.acceptedAt }
+        guard let time, time != booking.decision?.at else { return booking.request.acceptedAt }
         if let cancellation = booking.cancellation, cancellation.at <= time { return booking.outcomeTransaction }
         let rows = try await run(
             """
@@ -69,11 +69,11 @@ extension BookingStore {
     }
 
     /// The final results that notifier has reported, by booking number.
-    private func mailStates(of news: [Int: TripMember.News]) async throws -> [Int: TripMember.State] {
+    private func mailStates(of notices: [Int: TripMember.News]) async throws -> [Int: TripMember.State] {
         let input = [
-            InputColumn("number", "bigint", .ints(news.map(\.key))),
-            InputColumn("event_id", "text", .texts(news.map(\.value.eventID))),
-            InputColumn("is_outcome", "boolean", .bools(news.map { $0.value.reason == nil })),
+            InputColumn("number", "bigint", .ints(notices.map(\.key))),
+            InputColumn("event_id", "text", .texts(notices.map(\.value.eventID))),
+            InputColumn("is_outcome", "boolean", .bools(notices.map { $0.value.reason == nil })),
         ]
         // A confirmation or rejection may have been reported under the id of its mail instead of its event.
         let rows = try await run(

@@ -12,7 +12,7 @@ struct FlightSearch: Sendable {
 
     /// A query with its place in the batch, and with its days as times.
     private struct Search {
-        let place: Int
+        let index: Int
         let query: FlightsQuery
         let time: Range<Timestamp>?
         let after: FlightCursor?
@@ -26,10 +26,10 @@ struct FlightSearch: Sendable {
     func handle(_ batch: [Received<FlightsQuery>]) async throws -> [Disposition] {
         let queries = batch.map(\.message)
         let origins = try await store.destinations(named: queries.compactMap { $0.days == nil ? nil : $0.origin })
-        let searches = queries.enumerated().map { place, query in
+        let searches = queries.enumerated().map { index, query in
             let clock = clock.ofPlace(in: query.origin.flatMap { origins[$0]?.timeZone })
             return Search(
-                place: place, query: query, time: query.days.map(clock.time),
+                index: index, query: query, time: query.days.map(clock.time),
                 after: query.after.flatMap { FlightCursor($0) })
         }
         let statements = Dictionary(grouping: searches, by: \.filters).values.map(Self.statement)
@@ -42,7 +42,7 @@ struct FlightSearch: Sendable {
     /// - Parameter searches: have the same filters, so that the statement's plan can use the matching index.
     private static func statement(for searches: [Search]) -> PostgresStatement {
         let inputs = [
-            InputColumn("place", "int", .ints(searches.map(\.place))),
+            InputColumn("place", "int", .ints(searches.map(\.index))),
             InputColumn("origin", "text", .texts(searches.map(\.query.origin))),
             InputColumn("destination", "text", .texts(searches.map(\.query.destination))),
             InputColumn("from_ms", "bigint", .times(searches.map(\.time?.lowerBound))),

@@ -30,7 +30,7 @@ struct Ledger {
                 CASE WHEN e.is_refund THEN e.cancelled_by ELSE \(.requestAuthor(of: "e")) END AS author
             FROM (
                 SELECT * FROM (
-                    SELECT *, \(isWanted) AS is_wanted,
+                    SELECT *, \(matchesFilters) AS is_wanted,
                         row_number() OVER (ORDER BY at, number, is_refund ROWS UNBOUNDED PRECEDING) AS place
                     FROM \(entries(limit: "ORDER BY 1, 2 LIMIT \(constant: Self.maxScan)"))
                     ORDER BY at, number, is_refund LIMIT \(constant: Self.maxScan)) scanned
@@ -38,14 +38,14 @@ struct Ledger {
                 ORDER BY at, number, is_refund LIMIT \(constant: Self.maxPageSize)) e
             ORDER BY e.at, e.number, e.is_refund
             """)
-        let wanted = try rows.filter { try $0.bool("is_wanted") }.map { row in
+        let matching = try rows.filter { try $0.bool("is_wanted") }.map { row in
             var entry = try LedgerEntry(row)
             entry.by = AuthorName.shown(try row.optionalString("author"), to: publisher)
             return entry
         }
-        let page = Array(wanted.prefix(Page.count(of: wanted)))
+        let page = Array(matching.prefix(Page.count(of: matching)))
         var end: LedgerEntry?
-        if page.count < wanted.count {
+        if page.count < matching.count {
             end = page.last
         } else if let last = rows.last, try rows.count == Self.maxPageSize || last.int("place") == Self.maxScan {
             end = try LedgerEntry(last)
@@ -68,7 +68,7 @@ struct Ledger {
                     coalesce(sum(total_price) FILTER (WHERE is_refund), 0) AS refunded,
                     count(replaced_by) FILTER (WHERE is_refund) AS exchanges,
                     coalesce(sum(total_price) FILTER (WHERE is_refund AND replaced_by IS NOT NULL), 0) AS exchanged
-                FROM \(entries()) WHERE \(isWanted) GROUP BY flight_id, destination) by_flight
+                FROM \(entries()) WHERE \(matchesFilters) GROUP BY flight_id, destination) by_flight
             GROUP BY origin, destination ORDER BY sum(sold - refunded) DESC, destination, origin
             LIMIT \(constant: BookingStore.maxPageSize)
             """)
@@ -115,7 +115,7 @@ struct Ledger {
     }
 
     /// The query's filters. As in the report, a test destination counts only if the query names that destination.
-    private var isWanted: PostgresStatement {
+    private var matchesFilters: PostgresStatement {
         let destination: PostgresStatement =
             query.destination.map { "destination = \($0)" } ?? "NOT starts_with(destination, \(Contract.testPrefix))"
         return query.publisher.map { "(\(destination) AND publisher = \($0)) IS TRUE" } ?? "(\(destination))"

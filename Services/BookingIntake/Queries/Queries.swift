@@ -34,12 +34,12 @@ struct Queries: Sendable {
             Handler(\.queryPassengers) { $0.reply(ifFound: try await store.passengers($0.message)) },
             Handler(\.queryChanges) { $0.reply(try await store.auditLog($0.message)) },
             Handler(\.queryComments) { $0.reply(try await store.comments($0.message, clock)) },
-            Handler(\.queryOpinions) { $0.reply(try await store.opinions($0.message, clock)) },
+            Handler(\.queryOpinions) { $0.reply(try await store.commentStatistics($0.message, clock)) },
             Handler(\.queryCustomer) { $0.reply(ifFound: try await store.customer($0.message)) },
             Handler(\.queryAlike) {
                 $0.reply(AlikeAnswer(bookings: try await store.possibleDuplicates(of: $0.message.rows)))
             },
-            Handler(\.querySettled, settled),
+            Handler(\.querySettled, checksums),
         ]
     }
 
@@ -84,13 +84,13 @@ struct Queries: Sendable {
         return query.reply(list)
     }
 
-    private func settled(_ query: Received<SettledQuery>) async throws -> Disposition {
+    private func checksums(_ query: Received<SettledQuery>) async throws -> Disposition {
         let last = try await store.lastBooking()
         let chunk = query.message.chunk
-        var answer = SettledAnswer(lastBooking: last, settled: try await store.settled(chunk: chunk))
+        var reply = SettledAnswer(lastBooking: last, settled: try await store.checksums(ofChunk: chunk))
         let next = try await store.firstBooking(from: (chunk + 1) * SettledChunk.size)
-        answer.nextChunk = next.map { $0 / SettledChunk.size }
-        return query.reply(answer)
+        reply.nextChunk = next.map { $0 / SettledChunk.size }
+        return query.reply(reply)
     }
 
     private func quotes(_ batch: [Received<QuoteRequest>]) async throws -> [Disposition] {

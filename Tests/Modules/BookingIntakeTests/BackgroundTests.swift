@@ -15,7 +15,7 @@ struct BackgroundTests {
         _ sweeper: Sweeper, backlogs: [String: Int?] = [:]
     ) async throws -> [OutgoingMessage] {
         let broker = RecordingBroker(backlogs: backlogs)
-        try await sweeper.round(broker)
+        try await sweeper.runOnce(broker)
         return broker.messages
     }
 
@@ -24,7 +24,7 @@ struct BackgroundTests {
         try await Intake.with { intake in
             let numbers = [100_000, 200_000, 750_001]
             for number in numbers {
-                _ = try await intake.stored("SELECT setval('bookings_number_seq', \(number), false)")
+                _ = try await intake.selectInt("SELECT setval('bookings_number_seq', \(number), false)")
                 try await intake.handle(SampleRequest().message)
             }
             let sweeper = Sweeper(store: intake.store, timeout: .seconds(3_600))
@@ -82,7 +82,7 @@ struct BackgroundTests {
                 "INSERT INTO commands SELECT md5(n::text)::uuid, now() - age * interval '30 days' \(rows)")
             try await intake.store.deleteExpiredRows()
             for table in ["askers", "group_askers", "commands"] {
-                #expect(try await intake.stored("SELECT count(*) FROM \(table)") == 1, "\(table)")
+                #expect(try await intake.selectInt("SELECT count(*) FROM \(table)") == 1, "\(table)")
             }
         }
     }
@@ -96,9 +96,9 @@ struct BackgroundTests {
                 store: intake.store, interval: .seconds(3_600))
             let behind = RecordingBroker(backlogs: [QueueName.checkpoints: 1])
             let idle = RecordingBroker()
-            try await publisher.round(behind)
+            try await publisher.runOnce(behind)
             try await intake.execute("UPDATE checkpoints SET made_at = now() - interval '2 hours'")
-            for _ in 1...2 { try await publisher.round(idle) }
+            for _ in 1...2 { try await publisher.runOnce(idle) }
             #expect(behind.messages.isEmpty)
             let checkpoints = try idle.messages.bodies(RoutingKey.figuresSettled, as: FiguresCheckpoint.self)
             #expect(checkpoints.map(\.lastBooking) == [2])

@@ -41,7 +41,7 @@ struct BatchTests {
     /// Checks which bookings meet a condition.
     private func expect(_ ids: String, where condition: String, in intake: Intake) async throws {
         let found = "SELECT string_agg(request_id, ' ' ORDER BY request_id) FROM bookings WHERE \(condition)"
-        #expect(try await intake.stored("SELECT count(*) WHERE (\(found)) = '\(ids)'") == 1, "\(condition)")
+        #expect(try await intake.selectInt("SELECT count(*) WHERE (\(found)) = '\(ids)'") == 1, "\(condition)")
     }
 
     @Test("groups get their seats in their order, and a rejected one leaves them to the next", arguments: [1, 3, 99])
@@ -61,9 +61,9 @@ struct BatchTests {
             try await expect("w1", where: "reason = 'flight_full'", in: intake)
             #expect(try await intake.seatsTaken("A") == 6)
             #expect(try dispositions[3].answer(as: GroupAnswer.self).bookings.map(\.requestID) == ["w3", "w2", "w1"])
-            let answer = try await intake.price(dispositions[0])[0].answer(as: GroupAnswer.self)
-            #expect(answer.bookings.map(\.requestID) == ["z2", "z1"])
-            let transactions = try await intake.stored("SELECT count(DISTINCT xmin::text) FROM groups")
+            let reply = try await intake.price(dispositions[0])[0].answer(as: GroupAnswer.self)
+            #expect(reply.bookings.map(\.requestID) == ["z2", "z1"])
+            let transactions = try await intake.selectInt("SELECT count(DISTINCT xmin::text) FROM groups")
             #expect(transactions == (groups.count + batchSize - 1) / batchSize)
         }
     }
@@ -83,13 +83,13 @@ struct BatchTests {
             ]
             let dispositions = try await handle(groups, by: batchSize, in: intake)
             #expect(dispositions.map(\.messages.count) == [2, 0, 2, 0, 0, 0, 2])
-            for place in [1, 4, 5] {
-                #expect(try dispositions[place].answer(as: CommandReply.self).code == .requestIDReused)
+            for index in [1, 4, 5] {
+                #expect(try dispositions[index].answer(as: CommandReply.self).code == .requestIDReused)
             }
             try await expect("a1 a2 b1 c1 e1 e2", where: "true", in: intake)
             try await expect("b1 c1", where: "group_id = 'c'", in: intake)
             #expect(try await intake.seatsTaken("A") == 6)
-            #expect(try await intake.stored("SELECT count(*) FROM groups") == 3)
+            #expect(try await intake.selectInt("SELECT count(*) FROM groups") == 3)
         }
     }
 
@@ -101,10 +101,10 @@ struct BatchTests {
                 group("g\(number)", (1...50).map { request("g\(number)-\($0)") }.joined(separator: ", "))
             }
             _ = try await intake.handle(groups)
-            #expect(try await intake.stored("SELECT count(DISTINCT xmin::text) FROM groups") == 2)
+            #expect(try await intake.selectInt("SELECT count(DISTINCT xmin::text) FROM groups") == 2)
             #expect(try await intake.seatsTaken("A") == 600)
             let last = "SELECT max(substr(group_id, 2)::int) FROM bookings WHERE status = 'pending'"
-            #expect(try await intake.stored(last) == 12)
+            #expect(try await intake.selectInt(last) == 12)
         }
     }
 
@@ -142,12 +142,12 @@ struct BatchTests {
                     events += try disposition.messages.bodies("booking.changed", as: BookingChanged.self)
                 }
             }
-            let told = events.map { "\($0.change) \($0.booking.passengerName ?? "") \($0.booking.flightID ?? "")" }
-            #expect(told == ["1 b B", "1 One A", "2 Two A", "3 Two B"])
+            let summaries = events.map { "\($0.change) \($0.booking.passengerName ?? "") \($0.booking.flightID ?? "")" }
+            #expect(summaries == ["1 b B", "1 One A", "2 Two A", "3 Two B"])
             try await expect("a b d", where: "status = 'cancelled'", in: intake)
             #expect(try await intake.seatsTaken("A") == 0)
             #expect(try await intake.seatsTaken("B") == 1)
-            #expect(try await intake.stored("SELECT bookings FROM customers") == 1)
+            #expect(try await intake.selectInt("SELECT bookings FROM customers") == 1)
             #expect(try await intake.store.changesInOutbox(olderThan: .seconds(-1)).isEmpty)
         }
     }
@@ -164,7 +164,7 @@ struct BatchTests {
             let events = try messages.bodies("booking.changed", as: BookingChanged.self)
             #expect(events.map(\.booking.passengerName) == (0..<600).map { "Name \($0)" })
             #expect(events.map(\.change) == (0..<600).map { $0 / 50 + 1 })
-            #expect(try await intake.stored("SELECT count(*) FROM inbox") == 0)
+            #expect(try await intake.selectInt("SELECT count(*) FROM inbox") == 0)
         }
     }
 
@@ -206,19 +206,19 @@ struct BatchTests {
         try await Intake.with { intake in
             let requests = (1...12).map { _ in SampleRequest() }
             for request in requests { try await intake.book(request) }
-            let commands = requests.enumerated().map { place, request in
-                var command = place < 6 ? request.renaming("Ana") : request.command("booking.cancel.tests")
-                command.message.appID = place.isMultiple(of: 2) ? "even" : "odd"
+            let commands = requests.enumerated().map { index, request in
+                var command = index < 6 ? request.renaming("Ana") : request.command("booking.cancel.tests")
+                command.message.appID = index.isMultiple(of: 2) ? "even" : "odd"
                 return command
             }
             _ = try await intake.handle(commands)
             // One for the changes, and one for the cancellations.
-            #expect(try await intake.stored("SELECT count(DISTINCT (xmin::text, cmin::text)) FROM bookings") == 2)
+            #expect(try await intake.selectInt("SELECT count(DISTINCT (xmin::text, cmin::text)) FROM bookings") == 2)
             let authors = """
                 SELECT count(*) FROM bookings LEFT JOIN booking_changes ON booking_number = number
                 WHERE coalesce(cancelled_by, by) = CASE number % 2 WHEN 1 THEN 'even' ELSE 'odd' END || ' (unverified)'
                 """
-            #expect(try await intake.stored(authors) == 12)
+            #expect(try await intake.selectInt(authors) == 12)
         }
     }
 }

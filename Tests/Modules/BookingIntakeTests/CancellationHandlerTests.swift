@@ -19,9 +19,9 @@ struct CancellationHandlerTests {
             let rejected = SampleRequest(flight: "none")
             try await intake.book(rejected)
             #expect(try await intake.handle(rejected.cancellation).answer().code == .notConfirmed)
-            var unasked = rejected.cancellation
-            unasked.message.replyTo = nil
-            let disposition = try await intake.handle(unasked)
+            var withoutReplyTo = rejected.cancellation
+            withoutReplyTo.message.replyTo = nil
+            let disposition = try await intake.handle(withoutReplyTo)
             #expect(!disposition.isStored && disposition.deadLetterReason == nil)
         }
     }
@@ -56,7 +56,7 @@ struct CancellationHandlerTests {
                 if isPending { try await intake.price(accepted) }
                 #expect(try await intake.seatsTaken("F1") == 0)
             }
-            #expect(try await intake.stored("SELECT count(*) FROM bookings WHERE status = 'cancelled'") == 4)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings WHERE status = 'cancelled'") == 4)
             try await intake.handle(SampleMessage("booking.group_cancel", #"{"group_id": "g9"}"#))
             try await intake.ageInbox()
             #expect(try await intake.inboxReplies().map(\.code) == [.notFound])
@@ -73,7 +73,8 @@ struct CancellationHandlerTests {
             var bodies: [String?: Set<[UInt8]>] = [:]
             for (index, order) in orders.enumerated() {
                 // With a known number the price can come before its request.
-                let number = try await intake.stored("SELECT setval('bookings_number_seq', \(index * 10 + 10), false)")
+                let number = try await intake.selectInt(
+                    "SELECT setval('bookings_number_seq', \(index * 10 + 10), false)")
                 var request = SampleRequest()
                 request.email = "p\(index)@example.com"
                 let accepted = BookingAccepted(
@@ -98,12 +99,13 @@ struct CancellationHandlerTests {
                 }
             }
             let cancelled = orders.count - kept.count
-            #expect(try await intake.stored("SELECT count(*) FROM bookings") == orders.count)
-            #expect(try await intake.stored("SELECT count(*) FROM bookings WHERE status = 'cancelled'") == cancelled)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings") == orders.count)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings WHERE status = 'cancelled'") == cancelled)
             #expect(
-                try await intake.stored("SELECT sum(points)::bigint FROM customers") == orders.count * 500 + kept.count
+                try await intake.selectInt("SELECT sum(points)::bigint FROM customers") == orders.count * 500 + kept
+                    .count
                     * 34)
-            #expect(try await intake.stored("SELECT sum(bookings)::bigint FROM customers") == kept.count)
+            #expect(try await intake.selectInt("SELECT sum(bookings)::bigint FROM customers") == kept.count)
             #expect(bodies.count == orders.count + cancelled && bodies.values.allSatisfy { $0.count == 1 })
         }
     }

@@ -68,7 +68,7 @@ struct EpochTests {
                 let disposition = try await intake.handle(message)
                 messages += try await disposition.messages + intake.price(disposition).flatMap(\.messages)
             }
-            let suffix = ".e\(try await intake.stored("SELECT epoch FROM epochs"))"
+            let suffix = ".e\(try await intake.selectInt("SELECT epoch FROM epochs"))"
             #expect(messages.compactMap(\.message.messageID).filter { !$0.hasSuffix(suffix) } == [])
             #expect(Set(messages.compactMap(\.message.type)).count == 7)
             #expect(try messages.bodies(RoutingKey.bookingChanged, as: BookingChanged.self)[0].change > 10)
@@ -78,16 +78,16 @@ struct EpochTests {
     }
 
     @Test("a replica that has seen more than the one that began an epoch reports the loss", arguments: [true, false])
-    func secondWitness(isFailover: Bool) async throws {
+    func secondReplica(isFailover: Bool) async throws {
         try await Intake.with { intake in
             let idle = anotherReplica(intake)
             try await idle.migrate()
             let accepted = try await intake.handle(SampleRequest().message)
             try await intake.execute("DELETE FROM bookings")
             try await intake.execute(isFailover ? failover : restart)
-            try await idle.beat()
+            try await idle.runHeartbeat()
             #expect(try await intake.store.incidents().loss == nil)
-            for _ in 1...3 { try await intake.store.beat() }
+            for _ in 1...3 { try await intake.store.runHeartbeat() }
             #expect(
                 try await causes(intake) == (isFailover ? ["failover, lost"] : ["interruption, lost", "loss, lost"]))
             let price = try await intake.price(accepted)[0]
@@ -101,7 +101,7 @@ struct EpochTests {
             try await intake.execute(failover)
             try await intake.execute("ALTER TABLE epochs DROP CONSTRAINT epochs_pkey")
             await #expect(throws: DependencyUnavailable.self) { try await intake.book() }
-            #expect(try await intake.stored("SELECT count(*) FROM bookings") == 0)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings") == 0)
         }
     }
 
@@ -124,7 +124,7 @@ struct EpochTests {
             #expect(try await intake.store.stuck(from: 0, olderThan: .seconds(-60)).map(\.number) == [last + 1])
             #expect(try await intake.store.lowestPending(from: 0) == last + 1 - 10_000)
             try await intake.handle(SampleMessage(RoutingKey.customerForget, #"{"email": "juan@example.com"}"#))
-            #expect(try await intake.stored("SELECT count(*) FROM bookings WHERE email IS NULL") == 2)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings WHERE email IS NULL") == 2)
 
             intake.handlers.rebuilds.begin(RecordingBroker())
             var request: RebuildRequest? = RebuildRequest(generation: 1, first: 0, last: last / RebuildRequest.partSize)
@@ -140,10 +140,10 @@ struct EpochTests {
     }
 
     @Test("chunks that lie in a gap get no turn in checkpoints")
-    func turns() {
+    func chunkRotation() {
         let size = SettledChunk.size
         let gaps = [NumberGap(first: 5, last: 4 * size), NumberGap(first: 6 * size, last: 900 * size - 1)]
-        let chunks = (0..<5).compactMap { CheckpointPublisher.chunk(inTurn: $0, below: 901, gaps) }
+        let chunks = (0..<5).compactMap { CheckpointPublisher.chunk(forCheckpoint: $0, below: 901, gaps) }
         #expect(chunks == [0, 4, 5, 900, 0])
     }
 }

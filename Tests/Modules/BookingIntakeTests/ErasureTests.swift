@@ -30,11 +30,12 @@ struct ErasureTests {
             #expect(preview.bookings == 4 && preview.pending == [requests[4].id])
             #expect(preview.upcoming == [requests[0].id, requests[3].id])
             for rows in ["forgotten", "erasures", "bookings WHERE email IS NULL", "customers WHERE bookings <> 3"] {
-                #expect(try await intake.stored("SELECT count(*) FROM \(rows)") == 0, "\(rows)")
+                #expect(try await intake.selectInt("SELECT count(*) FROM \(rows)") == 0, "\(rows)")
             }
             #expect(try await intake.forget("ana@example.com") == preview)
-            #expect(try await intake.stored("SELECT bookings FROM forgotten") == 4)
-            #expect(try await intake.stored("SELECT count(erased_by) FROM bookings WHERE erased_at IS NOT NULL") == 4)
+            #expect(try await intake.selectInt("SELECT bookings FROM forgotten") == 4)
+            #expect(
+                try await intake.selectInt("SELECT count(erased_by) FROM bookings WHERE erased_at IS NOT NULL") == 4)
         }
     }
 
@@ -49,11 +50,11 @@ struct ErasureTests {
             let sent = try await intake.executeInbox().flatMap(\.disposition.messages)
             let replies = try sent.bodies(RoutingKey.customerForgotten, as: CustomerForgotten.self)
             #expect(replies.map(\.bookings) == [2, 2, 2])
-            #expect(try await intake.stored("SELECT count(*) FROM forgotten") == (isPreview ? 0 : 1))
-            #expect(try await intake.stored("SELECT count(*) FROM erasures") == (isPreview ? 0 : 1))
+            #expect(try await intake.selectInt("SELECT count(*) FROM forgotten") == (isPreview ? 0 : 1))
+            #expect(try await intake.selectInt("SELECT count(*) FROM erasures") == (isPreview ? 0 : 1))
             try await intake.execute("UPDATE erasures SET at = at - interval '61 minutes'")
             try await intake.store.deleteExpiredRows()
-            #expect(try await intake.stored("SELECT count(*) FROM erasures") == 0)
+            #expect(try await intake.selectInt("SELECT count(*) FROM erasures") == 0)
         }
     }
 
@@ -70,8 +71,8 @@ struct ErasureTests {
             #expect(
                 try sent.bodies(RoutingKey.customerForgotten, as: CustomerForgotten.self).first?.pending == [pending.id]
             )
-            #expect(try await intake.stored("SELECT count(email) FROM bookings") == 2)
-            #expect(try await intake.stored("SELECT count(*) FROM customers WHERE bookings = 2") == 1)
+            #expect(try await intake.selectInt("SELECT count(email) FROM bookings") == 2)
+            #expect(try await intake.selectInt("SELECT count(*) FROM customers WHERE bookings = 2") == 1)
             #expect(try await intake.forget("ana@example.com").bookings == 2)
         }
     }
@@ -91,7 +92,7 @@ struct ErasureTests {
 
             let booking = try await intake.booking(first)
             #expect(booking.email == "eva@example.com" && booking.passengerName == first.name)
-            #expect(try await intake.stored("SELECT count(*) FROM comments") == 1)
+            #expect(try await intake.selectInt("SELECT count(*) FROM comments") == 1)
             let events = try await intake.store.changesInOutbox(olderThan: .seconds(-1))
             #expect(
                 events.compactMap(\.booking.email).sorted() == [
@@ -99,7 +100,7 @@ struct ErasureTests {
                 ])
             #expect(try await intake.handle(first.message).answer(as: BookingOutcome.self).email == "eva@example.com")
             #expect(try await intake.handle(first.cancellation).answer() == .done)
-            #expect(try await intake.stored("SELECT points FROM customers WHERE email = 'eva@example.com'") == 534)
+            #expect(try await intake.selectInt("SELECT points FROM customers WHERE email = 'eva@example.com'") == 534)
         }
     }
 
@@ -112,11 +113,11 @@ struct ErasureTests {
                 try await intake.handle(request.moving(to: name + "@example.com"), isPublished: false)
             }
             #expect(try await intake.forget("ana@example.com").bookings == 2)
-            #expect(try await intake.stored("SELECT count(*) FROM customers") == 2)
+            #expect(try await intake.selectInt("SELECT count(*) FROM customers") == 2)
             #expect(try await intake.forget("eva@example.com").bookings == 1)
             for text in ["typo@", "ana@", "eva@"] { #expect(try await intake.tables(containing: text) == 0, "\(text)") }
-            #expect(try await intake.stored("SELECT points FROM customers WHERE NOT 3 = ANY(latest)") == 568)
-            #expect(try await intake.stored("SELECT count(*) FROM commands") == 0)
+            #expect(try await intake.selectInt("SELECT points FROM customers WHERE NOT 3 = ANY(latest)") == 568)
+            #expect(try await intake.selectInt("SELECT count(*) FROM commands") == 0)
             #expect(try await intake.store.changesInOutbox(olderThan: .seconds(-1)).count == 3)
         }
     }
@@ -129,13 +130,13 @@ struct ErasureTests {
             ("\u{212A}im@example.com", "kim@example.com", "ki\u{301}m@example.com"),
             ("A_%b@example.com", "a_%B@example.com", "ax%b@example.com"),
         ])
-    func spellings(stored: String, asked: String, other: String) async throws {
+    func letterCase(stored: String, requested: String, other: String) async throws {
         try await Intake.with { intake in
             let changed = request("first@example.com")
             for request in [request(stored), request(other), changed] { try await intake.book(request) }
             try await intake.handle(changed.moving(to: stored))
-            #expect(try await intake.forget(asked).bookings == 2)
-            #expect(try await intake.stored("SELECT sum(number)::bigint FROM bookings WHERE email IS NOT NULL") == 2)
+            #expect(try await intake.forget(requested).bookings == 2)
+            #expect(try await intake.selectInt("SELECT sum(number)::bigint FROM bookings WHERE email IS NOT NULL") == 2)
         }
     }
 
@@ -159,8 +160,8 @@ struct ErasureTests {
             try await intake.execute("UPDATE bookings SET passenger_name = NULL, email = NULL WHERE email LIKE 'gone%'")
 
             #expect(try await intake.forget(single.email).bookings == 4)
-            #expect(try await intake.stored("SELECT count(*) FROM bookings WHERE content_hash <> 0") == 1)
-            #expect(try await intake.stored("SELECT content_hash FROM groups") == 0)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings WHERE content_hash <> 0") == 1)
+            #expect(try await intake.selectInt("SELECT content_hash FROM groups") == 0)
             for message in messages {
                 let disposition = try await intake.handle(message)
                 let reply = try JSON.object(try #require(disposition.replies.first).body)
@@ -170,9 +171,9 @@ struct ErasureTests {
             #expect(try await intake.handle(single.message).answer().code == .requestIDReused)
             let other = SampleMessage("booking.group", group.replacing("eva@", with: "luis@"))
             #expect(try await intake.handle(other).answer().code == .requestIDReused)
-            #expect(try await intake.stored("SELECT count(*) FROM bookings") == 6)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings") == 6)
             #expect(try await intake.tables(containing: "juan@") == 0)
-            #expect(try await intake.stored("SELECT count(passenger_name) FROM bookings") == 1)
+            #expect(try await intake.selectInt("SELECT count(passenger_name) FROM bookings") == 1)
         }
     }
 
@@ -186,10 +187,10 @@ struct ErasureTests {
                 request.command("booking.change", #""passenger_name": "Eva", "flight_id": "none""#),
             ]
             _ = try await intake.handle(commands)
-            #expect(try await intake.stored("SELECT count(DISTINCT command) FROM repeatable_commands") == 2)
+            #expect(try await intake.selectInt("SELECT count(DISTINCT command) FROM repeatable_commands") == 2)
             #expect(try await intake.forget(request.email).emptied == [request.id])
             #expect(try await intake.handle(commands).map { try $0.answer() } == [.erased, .erased])
-            #expect(try await intake.stored("SELECT count(*) FROM repeatable_commands") == 0)
+            #expect(try await intake.selectInt("SELECT count(*) FROM repeatable_commands") == 0)
         }
     }
 
@@ -238,7 +239,7 @@ extension Intake {
 
     /// Counts the tables that have a text in any row, in any letter case.
     fileprivate func tables(containing text: String) async throws -> Int {
-        try await stored(
+        try await selectInt(
             """
             SELECT count(*) FROM pg_tables WHERE schemaname = 'public'
                 AND query_to_xml('SELECT * FROM ' || tablename, false, false, '')::text ILIKE '%\(text)%'

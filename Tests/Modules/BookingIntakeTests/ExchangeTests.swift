@@ -9,7 +9,7 @@ import Testing
 @Suite("trip.exchange", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct ExchangeTests {
     @Test("the new bookings join the trip at the held price, and the old bookings are cancelled as exchanged")
-    func dearerDate() async throws {
+    func moreExpensiveDate() async throws {
         try await Intake.with { intake in
             try await intake.bookFamily()
             try await intake.offer("friday", day: 11, seats: 2, #""base_fare": 40000000"#)
@@ -21,13 +21,13 @@ struct ExchangeTests {
             #expect(cancelled.map(\.rawReason) == ["exchanged", "exchanged"])
             #expect(cancelled.allSatisfy { $0.replacedBy == $0.requestID + "2" })
 
-            let answer = try await intake.price(accepted)[0].answer(as: ExchangeAnswer.self)
-            #expect(answer.groupID == "g" && answer.bookings.allSatisfy { $0.totalPrice == 40_000_000 + usualTax })
+            let reply = try await intake.price(accepted)[0].answer(as: ExchangeAnswer.self)
+            #expect(reply.groupID == "g" && reply.bookings.allSatisfy { $0.totalPrice == 40_000_000 + usualTax })
             #expect(try await intake.trip().suffix(2).map(\.replaces) == Family.outward)
             #expect(try await [intake.seatsTaken("out"), intake.seatsTaken("friday")] == [0, 2])
 
             let duplicate = try await intake.handle(exchange)
-            #expect(try duplicate.messages.isEmpty && duplicate.answer(as: ExchangeAnswer.self) == answer)
+            #expect(try duplicate.messages.isEmpty && duplicate.answer(as: ExchangeAnswer.self) == reply)
             #expect(try await intake.handle(Family.group).answer(as: GroupAnswer.self).bookings.count == 4)
             #expect(try await intake.ask("booking.group_cancel", #"{"group_id": "g"}"#).ok)
             #expect(try await intake.familyFlights().isEmpty)
@@ -38,8 +38,8 @@ struct ExchangeTests {
     func sameFlight() async throws {
         try await Intake.with { intake in
             try await intake.bookFamily()
-            let answer = try await intake.exchange(Family.exchange(["ana-out"], to: "out") { $0.hasPet = true })
-            #expect(answer.bookings.map(\.status) == [.confirmed])
+            let reply = try await intake.exchange(Family.exchange(["ana-out"], to: "out") { $0.hasPet = true })
+            #expect(reply.bookings.map(\.status) == [.confirmed])
             #expect(try await intake.seatsTaken("out") == 2)
         }
     }
@@ -49,21 +49,21 @@ struct ExchangeTests {
         try await Intake.with { intake in
             try await intake.bookFamily()
             try await intake.offer("small", day: 11, seats: 1)
-            let (trip, points) = (try await intake.trip(), try await intake.stored("SELECT points FROM customers"))
+            let (trip, points) = (try await intake.trip(), try await intake.selectInt("SELECT points FROM customers"))
             let table = [
                 (Family.exchange(Family.outward, to: "small"), ["group", "flight_full"]),
                 (Family.exchange(["ana-out"], to: "small", suffix: "3") { $0.expectedTotal = 1 }, ["price_changed"]),
                 (Family.exchange(["ana-out"], to: "small", suffix: "4") { $0.passengerAge = 200 }, ["invalid_request"]),
             ]
             for (exchange, reasons) in table {
-                let answer = try await intake.exchange(exchange)
-                #expect(answer.groupID == "g" && answer.bookings.map(\.rawReason) == reasons)
-                #expect(try await intake.exchange(exchange) == answer)
+                let reply = try await intake.exchange(exchange)
+                #expect(reply.groupID == "g" && reply.bookings.map(\.rawReason) == reasons)
+                #expect(try await intake.exchange(exchange) == reply)
             }
             #expect(try await intake.trip() == trip)
-            #expect(try await intake.stored("SELECT points FROM customers") == points)
+            #expect(try await intake.selectInt("SELECT points FROM customers") == points)
             #expect(try await [intake.seatsTaken("out"), intake.seatsTaken("small")] == [2, 0])
-            #expect(try await intake.stored("SELECT count(*) FROM bookings WHERE is_unmailed") == 4)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings WHERE is_unmailed") == 4)
         }
     }
 
@@ -84,7 +84,7 @@ struct ExchangeTests {
                 (SampleMessage("trip.exchange.other", foreign), "not_found"),
             ]
             for (exchange, code) in table { #expect(try await intake.handle(exchange).code == code) }
-            #expect(try await intake.stored("SELECT count(*) FROM bookings") == 6)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings") == 6)
         }
     }
 

@@ -80,7 +80,8 @@ struct HoldTests {
                 try await intake.execute("UPDATE holds SET expires_at = now() - interval '\(hours) hours'")
                 try await intake.store.deleteExpiredRows()
                 #expect(
-                    try await intake.stored("SELECT count(*) + (SELECT count(*) FROM holds) FROM held_seats") == rows)
+                    try await intake.selectInt("SELECT count(*) + (SELECT count(*) FROM holds) FROM held_seats") == rows
+                )
             }
         }
     }

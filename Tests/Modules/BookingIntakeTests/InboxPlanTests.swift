@@ -22,12 +22,12 @@ struct InboxPlanTests {
                 SELECT sum(pg_stat_get_xact_tuples_returned(indexrelid))::bigint AS entries
                 FROM pg_index WHERE indrelid = 'inbox'::regclass
                 """
-            let (turns, entries) = try await intake.store.inTransaction { connection throws(PostgresError) in
+            let (cursors, entries) = try await intake.store.inTransaction { connection throws(PostgresError) in
                 let before = try connection.run(entriesRead)[0].int("entries")
-                let turns = try connection.wakeFollowers(of: [-7])
-                return (turns, try connection.run(entriesRead)[0].int("entries") - before)
+                let cursors = try connection.wakeFollowers(of: [-7])
+                return (cursors, try connection.run(entriesRead)[0].int("entries") - before)
             }
-            #expect(turns.map(\.publisher) == ["shop"])
+            #expect(cursors.map(\.publisher) == ["shop"])
             #expect((1..<20).contains(entries))
         }
     }

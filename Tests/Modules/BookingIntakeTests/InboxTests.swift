@@ -31,7 +31,7 @@ struct InboxTests {
             #expect(try await intake.inboxReplies().map(\.rawCode) == [nil, nil, nil, "not_confirmed"])
             let booking = try await intake.booking(late)
             #expect(booking.status == .cancelled && booking.passengerName == "Second")
-            #expect(try await intake.stored("SELECT count(*) FROM inbox") == 0)
+            #expect(try await intake.selectInt("SELECT count(*) FROM inbox") == 0)
         }
     }
 
@@ -41,12 +41,12 @@ struct InboxTests {
             try await intake.handle(SampleRequest().cancellation)
             try await intake.ageInbox()
             let broker = InboxBroker(consumers: 2)
-            let watches = [InboxWatch(inbox: intake.handlers.inbox), InboxWatch(inbox: intake.handlers.inbox)]
-            for _ in 1...3 { try await watches[0].round(broker) }
+            let monitors = [InboxMonitor(inbox: intake.handlers.inbox), InboxMonitor(inbox: intake.handlers.inbox)]
+            for _ in 1...3 { try await monitors[0].runOnce(broker) }
             try await intake.handlers.executor.executeDueCommands(broker)
             #expect(broker.conclusions.isEmpty)
             try await eventually("both replicas have confirmed") {
-                for watch in watches { try await watch.round(broker) }
+                for monitor in monitors { try await monitor.runOnce(broker) }
                 try await intake.handlers.executor.executeDueCommands(broker)
                 return !broker.conclusions.isEmpty
             }
@@ -107,7 +107,7 @@ struct InboxTests {
             #expect(first.map(\.messages.count) == [2, 2, 0])
             #expect(second.flatMap(\.messages).map(\.message) == first.flatMap(\.messages).map(\.message))
             #expect(second.map(\.deadLetterReason) == [nil, nil, "not_confirmed"])
-            #expect(try await intake.stored("SELECT count(*) FROM booking_changes") == 1)
+            #expect(try await intake.selectInt("SELECT count(*) FROM booking_changes") == 1)
             #expect(try await intake.store.changesInOutbox(olderThan: .seconds(-1)).isEmpty)
         }
     }
@@ -175,7 +175,7 @@ struct InboxTests {
             #expect(try await intake.ask(RoutingKey.destinationSet, fare) == .done)
             try await intake.ageInbox()
             try await intake.executeInbox()
-            #expect(try await intake.stored("SELECT seats FROM flights") == 7)
+            #expect(try await intake.selectInt("SELECT seats FROM flights") == 7)
         }
     }
 }

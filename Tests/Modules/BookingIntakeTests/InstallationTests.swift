@@ -52,9 +52,9 @@ struct InstallationTests {
         try await Intake.with(sale: SaleSettings(pointAmount: 100)) { intake in
             let requests = [SampleRequest(), SampleRequest()]
             for request in requests { try await intake.book(request) }
-            #expect(try await intake.stored("SELECT points FROM customers") == 500 + 2 * usualPrice / 100)
+            #expect(try await intake.selectInt("SELECT points FROM customers") == 500 + 2 * usualPrice / 100)
             for request in requests { try await intake.handle(request.cancellation) }
-            #expect(try await intake.stored("SELECT points FROM customers") == 500)
+            #expect(try await intake.selectInt("SELECT points FROM customers") == 500)
         }
     }
 

@@ -66,8 +66,8 @@ extension Intake {
     /// Executes all commands of the inbox that can be executed now.
     @discardableResult
     func executeInbox(_ broker: InboxBroker = InboxBroker()) async throws -> [InboxBroker.Conclusion] {
-        let watch = InboxWatch(inbox: handlers.inbox)
-        try await watch.round(broker)
+        let monitor = InboxMonitor(inbox: handlers.inbox)
+        try await monitor.runOnce(broker)
         repeat {
             do {
                 while try await handlers.executor.executeBatch(broker) {}
@@ -76,7 +76,7 @@ extension Intake {
             }
             // A queue must have been empty after the millisecond in which a command was stored.
             try await Task.sleep(for: .milliseconds(2))
-            try await watch.round(broker)
+            try await monitor.runOnce(broker)
         } while try await hasClaimableCommand()
         return broker.conclusions
     }

@@ -117,7 +117,7 @@ struct Intake: Sendable {
     func buildIndexes() async { await store.buildIndexes(url: url, files: TLSFiles()) }
 
     /// The integer that a statement selects.
-    func stored(_ sql: String) async throws -> Int { try await query(sql)[0].int(0) }
+    func selectInt(_ sql: String) async throws -> Int { try await query(sql)[0].int(0) }
 
     func execute(_ sql: String) async throws { _ = try await query(sql) }
 

@@ -23,7 +23,7 @@ struct LockTests {
                 for _ in 1...8 {
                     try await intake.handlers.executor.executeDueCommands(broker)
                     try await intake.ageInbox()
-                    try await InboxWatch(inbox: intake.handlers.inbox).round(broker)
+                    try await InboxMonitor(inbox: intake.handlers.inbox).runOnce(broker)
                 }
                 #expect(try broker.conclusions.map { try $0.disposition.answer() } == [CommandReply.done])
             }
@@ -88,7 +88,7 @@ struct LockTests {
                 #expect(try await intake.price(.done(accepted)).map(\.isSetAside) == [true, false])
             }
             try await intake.price(.done(accepted))
-            #expect(try await intake.stored("SELECT sum(bookings) FROM customers") == 3)
+            #expect(try await intake.selectInt("SELECT sum(bookings) FROM customers") == 3)
         }
     }
 }

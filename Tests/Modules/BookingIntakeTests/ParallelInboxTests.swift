@@ -117,8 +117,8 @@ struct ParallelInboxTests {
             try await intake.deliver(cancellations)
             try await intake.executeInbox(InboxBroker(consumers: nil))
             _ = try await overtake(schedules[1], by: [], passing: 1, in: intake)
-            #expect(try await intake.stored("SELECT count(*) FROM flights WHERE cancelled_at IS NOT NULL") == 2)
-            #expect(try await intake.stored("SELECT count(*) FROM flights WHERE destination = 'Cali'") == 1)
+            #expect(try await intake.selectInt("SELECT count(*) FROM flights WHERE cancelled_at IS NOT NULL") == 2)
+            #expect(try await intake.selectInt("SELECT count(*) FROM flights WHERE destination = 'Cali'") == 1)
         }
     }
 
@@ -139,7 +139,7 @@ struct ParallelInboxTests {
     }
 
     @Test("publishers take turns, whatever their backlogs")
-    func turns() async throws {
+    func fairQueuing() async throws {
         try await Intake.with { intake in
             let requests = (0..<300).map { _ in SampleRequest() }
             for disposition in try await intake.handle(requests.map(\.message)) { try await intake.price(disposition) }
@@ -194,10 +194,10 @@ struct ParallelInboxTests {
                 SELECT '\(QueueName.aftersales)', '', '', false, 'retry', now() + interval '1 day', 'flood'
                 FROM generate_series(1, 100000)
                 """)
-            try await InboxWatch(inbox: intake.handlers.inbox).round(InboxBroker())
+            try await InboxMonitor(inbox: intake.handlers.inbox).runOnce(InboxBroker())
             async let waiting = intake.deliver([request.renaming("Ana")])
             #expect(try await intake.schedule("F1", seats: 1).answer() == CommandReply.done)
-            #expect(try await intake.stored("SELECT count(*) FROM inbox") == 100_000)
+            #expect(try await intake.selectInt("SELECT count(*) FROM inbox") == 100_000)
             try await intake.execute("DELETE FROM inbox")
             try await intake.executeInbox()
             #expect(try await waiting.map(\.isStored) == [true])

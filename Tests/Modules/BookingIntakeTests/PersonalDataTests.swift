@@ -84,7 +84,7 @@ struct PersonalDataTests {
                 var found: Set<String> = []
                 for name in try await textColumns(intake) {
                     let count = "SELECT count(*) FROM \(name.prefix { $0 != "." }) WHERE \(name)::text LIKE '%marker%'"
-                    if try await intake.stored(count) > 0 { found.insert(name) }
+                    if try await intake.selectInt(count) > 0 { found.insert(name) }
                 }
                 return found
             }

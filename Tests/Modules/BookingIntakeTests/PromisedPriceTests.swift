@@ -25,7 +25,7 @@ struct PromisedPriceTests {
             #expect(outcomes.map(\.totalPrice) == [usualPrice, usualPrice, other.total])
             #expect(outcomes.map(\.discount) == [0, 0, other.discount])
             #expect(outcomes.compactMap(\.loyaltyPoints).map { $0 % 500 } == [34, 34, 25])
-            #expect(try await intake.stored("SELECT count(*) FROM announcements") == 0)
+            #expect(try await intake.selectInt("SELECT count(*) FROM announcements") == 0)
         }
     }
 }

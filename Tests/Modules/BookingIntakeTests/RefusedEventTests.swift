@@ -26,7 +26,7 @@ struct RefusedEventTests {
     private func attempt(_ intake: Intake, isAccepted: Bool) async throws -> [String] {
         try await intake.execute("UPDATE refused_keys SET attempted_at = now() - interval '1 hour', failures = 9")
         let ids = Mutex<[String]>([])
-        try await RefusedEvents(store: intake.store).round { events in
+        try await RefusedEvents(store: intake.store).runOnce { events in
             ids.withLock { $0 += events.compactMap(\.message.messageID) }
             return events.map { _ in isAccepted }
         }
@@ -57,7 +57,8 @@ struct RefusedEventTests {
             for event in events { try await intake.handle(refusal(event.message.type ?? "", of: event.message.body)) }
             try await intake.handle(SampleMessage(RoutingKey.customerForget, #"{"email": "\#(request.email)"}"#))
             try await intake.handle(refusal("late", of: try #require(events.last).message.body))
-            #expect(try await intake.stored("SELECT count(*) FROM refused_events WHERE body ~ '\(request.email)'") == 0)
+            #expect(
+                try await intake.selectInt("SELECT count(*) FROM refused_events WHERE body ~ '\(request.email)'") == 0)
             #expect(
                 try await attempt(intake, isAccepted: true).sorted() == [
                     "booking.cancelled", "booking.changed", "booking.confirmed", "late",

@@ -77,7 +77,7 @@ struct RepeatedCommandTests {
             for _ in 1...2 { #expect(try await intake.handle(first).answer() == .done) }
             try await intake.handle(request.command("booking.comment", #""text": "Fine.", "rating": 5"#))
             #expect(try await intake.handle(first).answer() == (id == "7" ? .superseded : .done))
-            #expect(try await intake.stored("SELECT rating FROM comments") == (id == "7" ? 5 : 1))
+            #expect(try await intake.selectInt("SELECT rating FROM comments") == (id == "7" ? 5 : 1))
         }
     }
 }

@@ -14,11 +14,11 @@ struct ReplacementTests {
         try await Intake.with { intake in
             try await intake.bookFamily()
             let exchange = Family.exchange(["ana-out"], to: "") { ($0.flightID, $0.email) = (nil, "New@example.com") }
-            let answer = try await intake.exchange(exchange)
+            let reply = try await intake.exchange(exchange)
             let new = try #require(try await intake.trip().last)
             #expect(new.flightID == "out" && new.firstBooking == false)
             #expect(try await intake.seatsTaken("out") == 2)
-            #expect(try await intake.handle(exchange).answer(as: ExchangeAnswer.self) == answer)
+            #expect(try await intake.handle(exchange).answer(as: ExchangeAnswer.self) == reply)
             #expect(try await intake.ask("booking.cancel", #"{"request_id": "ana-out"}"#).replacedBy == "ana-out2")
             let rows = try await intake.handle(SampleMessage("query.sales", JSON.encode(SalesQuery()))).answer(
                 as: SalesList.self

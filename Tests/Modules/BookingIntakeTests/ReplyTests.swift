@@ -18,8 +18,8 @@ struct ReplyTests {
         try await Intake.with { intake in
             let fields =
                 #""passenger_name": "Ana", "passenger_age": "30", "email": "a@example.com", "destination": "Cali""#
-            let answer = try await intake.ask("booking.group", group(of: 1, fields), as: GroupAnswer.self)
-            #expect(answer.bookings.map { $0.problems?.map(\.field) } == [["passenger_age"]])
+            let reply = try await intake.ask("booking.group", group(of: 1, fields), as: GroupAnswer.self)
+            #expect(reply.bookings.map { $0.problems?.map(\.field) } == [["passenger_age"]])
         }
         try await Intake.with { intake in
             try await intake.bookFamily()
@@ -40,9 +40,9 @@ struct ReplyTests {
                 "expires_at", "expected_total", "hold_id",
             ]
             let body = group(of: 50, names.map { #""\#($0)": []"# }.joined(separator: ","))
-            let answer = try await intake.ask("booking.group", body, as: GroupAnswer.self)
-            #expect(answer.bookings.count == 50 && answer.bookings[0].problems?.count ?? 0 > 5)
-            #expect(JSON.encode(answer).count <= Contract.maximumBodySize)
+            let reply = try await intake.ask("booking.group", body, as: GroupAnswer.self)
+            #expect(reply.bookings.count == 50 && reply.bookings[0].problems?.count ?? 0 > 5)
+            #expect(JSON.encode(reply).count <= Contract.maximumBodySize)
         }
     }
 
@@ -53,8 +53,8 @@ struct ReplyTests {
         struct Answer: Decodable { let ignored: [String]? }
         try await Intake.with { intake in
             let body = #"{"destination": "Cali", "date": "2041-03-15"}"#
-            let answer = try await intake.ask(key, body, as: Answer.self)
-            #expect(answer.ignored == ["date"])
+            let reply = try await intake.ask(key, body, as: Answer.self)
+            #expect(reply.ignored == ["date"])
         }
     }
 
@@ -64,23 +64,23 @@ struct ReplyTests {
             func conflicts() async throws -> [FlightConflict]? {
                 try await intake.ask("query.trip", #"{"group_id": "g"}"#, as: TripBookings.self).outOfOrder
             }
-            func toCall(_ flight: String) async throws -> [String] {
+            func affectedPassengers(_ flight: String) async throws -> [String] {
                 let query = #"{"flight_id": "\#(flight)", "out_of_order": true}"#
                 return try await intake.ask("query.passengers", query, as: PassengerList.self).passengers
                     .map(\.requestID)
             }
             try await intake.bookFamily()
             #expect(try await conflicts() == nil)
-            #expect(try await toCall("out") == [])
+            #expect(try await affectedPassengers("out") == [])
             try await intake.offer("late", day: 25)
             #expect(try await intake.ask("flight.cancel", #"{"flight_id": "out", "move_to": "late"}"#).ok)
             #expect(try await conflicts() == [FlightConflict(earlier: "late", later: "back")])
-            for flight in ["out", "late"] { #expect(try await toCall(flight) == Family.outward) }
-            #expect(try await toCall("back") == Family.homeward)
+            for flight in ["out", "late"] { #expect(try await affectedPassengers(flight) == Family.outward) }
+            #expect(try await affectedPassengers("back") == Family.homeward)
 
             try await intake.offer("back", day: 28)
             #expect(try await conflicts() == nil)
-            #expect(try await toCall("out") == [])
+            #expect(try await affectedPassengers("out") == [])
         }
     }
 

@@ -54,7 +54,7 @@ struct RepublicationTests {
 
             let all = try await again(since: Timestamp(milliseconds: 0), intake)
             #expect(all.lines == lines(before + after))
-            #expect(all.totals == Republication.Totals(published: 11, leftOut: 0))
+            #expect(all.totals == Republication.Totals(published: 11, skipped: 0))
             #expect(try await again(since: since, intake).lines == lines(after))
         }
     }
@@ -68,7 +68,7 @@ struct RepublicationTests {
             let kept = try await send([other.renaming("Ana")], to: intake)
             try await intake.handle(SampleMessage(RoutingKey.customerForget, #"{"email": "juan@example.com"}"#))
             let all = try await again(since: Timestamp(milliseconds: 0), intake)
-            #expect(all.lines == lines(kept) && all.totals == Republication.Totals(published: 1, leftOut: 3))
+            #expect(all.lines == lines(kept) && all.totals == Republication.Totals(published: 1, skipped: 3))
         }
     }
 

@@ -50,7 +50,7 @@ struct RequestTests {
             #expect(try again.answer(as: BookingOutcome.self) == first && again.messages.isEmpty)
             request.age += 1
             #expect(try await intake.handle(request.message).answer().code == .requestIDReused)
-            #expect(try await intake.stored("SELECT count(*) FROM bookings") == 1)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings") == 1)
         }
     }
 

@@ -28,7 +28,7 @@ struct ServerRequirementTests {
     func encoding() async throws {
         try await withDatabase("TEMPLATE template0 ENCODING 'LATIN1' LOCALE 'C'") { name in
             let store = store(servers.databaseURL(name))
-            let error = await #expect(throws: ServerRequirements.NotMet.self) { try await store.migrate() }
+            let error = await #expect(throws: ServerRequirements.RequirementError.self) { try await store.migrate() }
             #expect(error?.description.contains("LATIN1") == true)
             try await store.run("CREATE TABLE schema_versions (version int PRIMARY KEY)")
             try await store.migrate()
@@ -41,7 +41,7 @@ struct ServerRequirementTests {
         try await withDatabase { name in
             try await servers.administer("CREATE ROLE \(name) LOGIN")
             let store = store(servers.databaseURL(name).replacing("postgres@", with: name + "@"))
-            let error = await #expect(throws: ServerRequirements.NotMet.self) { try await store.migrate() }
+            let error = await #expect(throws: ServerRequirements.RequirementError.self) { try await store.migrate() }
             let grant = "GRANT USAGE, CREATE ON SCHEMA public TO \(name)"
             #expect(error?.description.hasSuffix(grant) == true)
             try await self.store(servers.databaseURL(name)).run("GRANT CREATE ON SCHEMA public TO PUBLIC")

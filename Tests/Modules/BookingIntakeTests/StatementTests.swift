@@ -58,10 +58,10 @@ struct StatementTests {
         try await Intake.with { intake in
             let index = "indexrelid = '\(name)'::regclass"
             let valid = "SELECT count(*) FROM pg_index WHERE indisvalid AND \(index)"
-            #expect(try await intake.stored(valid) == 1)
+            #expect(try await intake.selectInt(valid) == 1)
             try await intake.execute("UPDATE pg_index SET indisvalid = false WHERE \(index)")
             await intake.buildIndexes()
-            #expect(try await intake.stored(valid) == 1)
+            #expect(try await intake.selectInt(valid) == 1)
         }
     }
 
@@ -102,7 +102,7 @@ struct StatementTests {
                 """
             let message = SampleMessage("booking.record", record.body)
             #expect(try await intake.handle(message).answer() == .done)
-            #expect(try await intake.stored("SELECT total_price FROM bookings WHERE first_booking") == 105)
+            #expect(try await intake.selectInt("SELECT total_price FROM bookings WHERE first_booking") == 105)
             let booked = try await intake.book().requestID
             let request = try BookingRecord.read(record.body).request
             let rows = [AlikeQuery.Row(request, confirmedAt: Timestamp("2020-01-01T00:00:00Z")), .init(request)]
@@ -141,7 +141,7 @@ struct StatementTests {
                 #expect(try sent.bodies(RoutingKey.customerForgotten, as: CustomerForgotten.self).first?.bookings == 1)
             }
             for rows in ["comments", "customers", "bookings WHERE email IS NOT NULL"] {
-                #expect(try await intake.stored("SELECT count(*) FROM \(rows)") == 0, "\(rows)")
+                #expect(try await intake.selectInt("SELECT count(*) FROM \(rows)") == 0, "\(rows)")
             }
         }
     }

@@ -50,7 +50,7 @@ struct TripTests {
 
             try await intake.handle(SampleMessage("customer.forget", #"{"email": "\#(request.email)"}"#))
             for table in ["bookings", "booking_changes"] {
-                #expect(try await intake.stored("SELECT count(*) FROM \(table) t WHERE t::text LIKE '%+57%'") == 0)
+                #expect(try await intake.selectInt("SELECT count(*) FROM \(table) t WHERE t::text LIKE '%+57%'") == 0)
             }
             #expect(try await change(#""phone": "+57 4""#).code == "erased")
         }

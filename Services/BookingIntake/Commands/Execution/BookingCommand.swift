@@ -6,11 +6,11 @@ import CarameloRuntime
 /// and ``UnitOfWork`` stores the decisions of many commands together.
 protocol BookingCommand: OrderedCommand {
     /// - Parameter bookings: those of the footprint. They are all stored, and visible to the sender.
-    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision
 }
 
 /// The reply to a ``BookingCommand``, and what has to be stored.
-struct Decision {
+struct CommandDecision {
     let reply: CommandReply
     var changes: [Change] = []
     var cancellations: [Booking] = []
@@ -23,8 +23,8 @@ struct Decision {
 extension BookingCommand {
     func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) -> Execution {
         let seats = work.state.seats
-        do throws(Obstacle) {
-            let decision = try decide(on: work.state.find(footprint.changes, for: received.publisher), in: &work)
+        do throws(DecisionError) {
+            let decision = try decide(on: work.state.find(accessSet.writes, for: received.publisher), in: &work)
             work.decided.append((delivery, received.author, decision))
             return .reply(decision.reply)
         } catch {

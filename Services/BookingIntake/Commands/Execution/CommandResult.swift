@@ -10,7 +10,7 @@ struct CommandResult: Sendable {
     /// Whether a refusal leaves nothing to do, so that it needs no dead letter.
     var isHarmless = false
     /// The bookings whose latest outcome is published.
-    var settled: [StoredBooking] = []
+    var outcomesToPublish: [StoredBooking] = []
     /// Those of them that this execution has cancelled, for the metrics.
     var cancelled: [StoredBooking] = []
     var changes: [BookingChanged] = []
@@ -52,7 +52,7 @@ struct StoredResult: Codable, Sendable {
     init(_ result: CommandResult) {
         reply = result.reply
         isHarmless = result.isHarmless
-        settled = result.settled.map(\.number)
+        settled = result.outcomesToPublish.map(\.number)
         changes = result.changes.map(ChangeID.init)
         requested = result.requested.isEmpty ? nil : result.requested.map(\.number)
         exchange = result.exchange
@@ -74,7 +74,8 @@ struct StoredResult: Codable, Sendable {
         var result = CommandResult(reply)
         result.isHarmless = isHarmless
         if !settled.isEmpty {
-            result.settled = try await store.bookings(where: "number = ANY(\(settled)::bigint[]) ORDER BY number")
+            result.outcomesToPublish = try await store.bookings(
+                where: "number = ANY(\(settled)::bigint[]) ORDER BY number")
         }
         if !changes.isEmpty { result.changes = try await store.changesInOutbox(changes) }
         if let requested {
@@ -94,7 +95,7 @@ extension CommandResult {
         if let failure { return .deadLetter(reason: failure.reason, detail: failure.detail) }
         if let reply, !reply.ok, !isHarmless { return .answer(delivery, reply) }
         var messages = store.messages(for: changes, causedBy: delivery)
-        messages += settled.flatMap { $0.latestEvents(causedBy: delivery) }
+        messages += outcomesToPublish.flatMap { $0.latestEvents(causedBy: delivery) }
         messages += requested.filter { $0.status == .pending }.map { .event($0.accepted, causedBy: delivery) }
         var replies = replies + (reply.map { Reply.to(delivery, $0) } ?? [])
         if let exchange, requested.isEmpty || !exchange.bookings.contains(where: { $0.status == .pending }) {

@@ -11,7 +11,7 @@ protocol OrderedCommand: Sendable {
     init(received: Received<Message>)
     var received: Received<Message> { get }
 
-    var footprint: Footprint { get }
+    var accessSet: AccessSet { get }
     /// The fields of bookings that the command sets, and that a late duplicate must not set again.
     var edits: [Edit] { get }
 

@@ -7,28 +7,28 @@ extension UnitOfWork {
     /// come in any order, and deadlock with requests and prices.
     /// - Parameter footprints: any number of batched footprints, or a single other footprint.
     init(
-        locking footprints: [Footprint], sale: SaleSettings, logger: Logger, on connection: isolated PostgresConnection
+        locking accessSets: [AccessSet], sale: SaleSettings, logger: Logger, on connection: isolated PostgresConnection
     ) throws(PostgresError) {
         let clock = connection.enqueue("SELECT \(milliseconds: "now()") AS now_ms")
         self.init(sale: sale, logger: logger, state: Reservations(now: .now))
-        for footprint in footprints where !footprint.creates.isEmpty {
-            connection.lockGroups(ofBookings: state.requestIDs(of: footprint.changes))
+        for accessSet in accessSets where !accessSet.creates.isEmpty {
+            connection.lockGroups(ofBookings: state.requestIDs(of: accessSet.writes))
         }
-        try lockBookings(of: footprints.flatMap { $0.changes + $0.creates }, on: connection)
+        try lockBookings(of: accessSets.flatMap { $0.writes + $0.creates }, on: connection)
         var cancelled: [Booking] = []
         var flights: [String?] = []
-        for footprint in footprints {
-            switch footprint.seats {
+        for accessSet in accessSets {
+            switch accessSet.seats {
             case .untouched:
                 break
             case .freed:
-                cancelled += state.bookings(of: footprint.changes)
+                cancelled += state.bookings(of: accessSet.writes)
             case .moved(let target):
-                let moving = state.bookings(of: footprint.changes).filter { !$0.isOnFlight(target) }
+                let moving = state.bookings(of: accessSet.writes).filter { !$0.isOnFlight(target) }
                 flights += moving.flatMap { [$0.flightID, target] }
             case .exchanged(let targets):
-                cancelled += state.bookings(of: footprint.changes)
-                flights += footprint.flights(ofExchangeFor: targets, in: state)
+                cancelled += state.bookings(of: accessSet.writes)
+                flights += accessSet.flights(ofExchangeFor: targets, in: state)
             case .scheduled(let flight, let departure):
                 let stored = try connection.run("SELECT \(milliseconds: "departure_of(\(flight))") AS departs_ms")
                 if let former = try stored[0].optionalTime("departs_ms"), former != departure {

@@ -16,7 +16,7 @@ struct UnitOfWork {
     /// The earlier edits of the current round's bookings.
     var editLog = EditLog()
     /// The decisions of the current round.
-    var decided: [(delivery: Delivery, author: String, decision: Decision)] = []
+    var decided: [(delivery: Delivery, author: String, decision: CommandDecision)] = []
 
     func rows(of bookings: [Booking]) -> [StoredBooking] { bookings.compactMap { rows[$0.requestID] } }
 
@@ -28,11 +28,11 @@ struct UnitOfWork {
     }
 
     /// Begins a new round at each command about a booking that the current round has.
-    func rounds<Command>(of commands: [Command], footprint: (Command) -> Footprint) -> [[Command]] {
+    func rounds<Command>(of commands: [Command], accessSet: (Command) -> AccessSet) -> [[Command]] {
         var rounds: [[Command]] = [[]]
         var current: Set<String> = []
         for command in commands {
-            let requestIDs = state.requestIDs(of: footprint(command).changes)
+            let requestIDs = state.requestIDs(of: accessSet(command).writes)
             if !current.isDisjoint(with: requestIDs) {
                 rounds.append([])
                 current = []
@@ -64,7 +64,7 @@ struct UnitOfWork {
             result.cancelled = rows(of: decision.cancellations.filter { $0.status == .confirmed })
             // A message that release 0.3 has left in the queue may have taken effect without its events.
             let repeated = decision.cancellations.filter { delivery.isRepeat && $0.status == .cancelled }
-            result.settled = result.cancelled + rows(of: repeated)
+            result.outcomesToPublish = result.cancelled + rows(of: repeated)
             executions[delivery.id] = .done(result)
         }
         decided = []

@@ -6,10 +6,10 @@ struct BookingCancelCommand: BookingCommand {
     static let route = RouteTable.routes.bookingCancel
     let received: Received<BookingCancel>
 
-    var footprint: Footprint { Footprint(changes: [.booking(message.requestID)], seats: .freed) }
+    var accessSet: AccessSet { AccessSet(writes: [.booking(message.requestID)], seats: .freed) }
 
-    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
         try work.state.cancel(bookings, by: received.publisher)
-        return Decision(reply: done, cancellations: bookings)
+        return CommandDecision(reply: done, cancellations: bookings)
     }
 }

@@ -6,11 +6,11 @@ struct BookingChangeCommand: BookingCommand {
     static let route = RouteTable.routes.bookingChange
     let received: Received<BookingChange>
 
-    var footprint: Footprint { message.footprint(on: [message.requestID]) }
+    var accessSet: AccessSet { message.accessSet(on: [message.requestID]) }
 
     var edits: [Edit] { [Edit(message, in: delivery)] }
 
-    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
         var ignored = received.ignored
         if !ignored.isEmpty, let row = work.rows[message.requestID] {
             ignored = BookingChange.differences(among: ignored, in: received.contents, from: row.current)
@@ -21,10 +21,10 @@ struct BookingChangeCommand: BookingCommand {
 
 extension BookingChange {
     /// The footprint of this change when it is applied to some bookings.
-    func footprint(on requestIDs: [String]) -> Footprint {
-        Footprint(
-            changes: requestIDs.map(Subject.booking), reads: email.map { [.person(email: $0)] } ?? [],
-            seats: flightID.map(Footprint.Seats.moved) ?? .untouched)
+    func accessSet(on requestIDs: [String]) -> AccessSet {
+        AccessSet(
+            writes: requestIDs.map(Subject.booking), reads: email.map { [.person(email: $0)] } ?? [],
+            seats: flightID.map(AccessSet.Seats.moved) ?? .untouched)
     }
 }
 
@@ -34,14 +34,16 @@ extension UnitOfWork {
     mutating func decide(
         _ change: BookingChange, on bookings: [Booking], by publisher: String?, ignoring ignored: [String],
         move: BookingState.Action = .changeFlight
-    ) throws(Obstacle) -> Decision {
-        if bookings.contains(where: { editLog[$0].isApplied }) { return Decision(reply: .repeated.ignoring(ignored)) }
+    ) throws(DecisionError) -> CommandDecision {
+        if bookings.contains(where: { editLog[$0].isApplied }) {
+            return CommandDecision(reply: .repeated.ignoring(ignored))
+        }
         let edited = bookings.map { ($0, editLog[$0]) }
         let changes = try state.change(edited, as: change, by: publisher, move: move)
-        if changes.isEmpty { return Decision(reply: .superseded.ignoring(ignored)) }
+        if changes.isEmpty { return CommandDecision(reply: .superseded.ignoring(ignored)) }
         // A booking that is missing from the changes has later values in all of the fields.
         let outdated =
             changes.count < bookings.count ? PassengerDetails(change).fields.map(\.name) : changes.flatMap(\.outdated)
-        return Decision(reply: .done.ignoring(ignored + outdated), changes: changes)
+        return CommandDecision(reply: .done.ignoring(ignored + outdated), changes: changes)
     }
 }

@@ -15,7 +15,7 @@ struct CustomerForgetCommand: OrderedCommand {
 
     let received: Received<CustomerForget>
 
-    var footprint: Footprint { Footprint(changes: [.erasures, .person(email: message.email)], seats: .untouched) }
+    var accessSet: AccessSet { AccessSet(writes: [.erasures, .person(email: message.email)], seats: .untouched) }
 
     private var address: ErasedAddress { ErasedAddress(message.email) }
 
@@ -83,15 +83,15 @@ struct CustomerForgetCommand: OrderedCommand {
         let found = try connection.matches(
             of: address, after: progress.lastBooking, upTo: end, isLocking: !received.isPreview)
         let lookup = connection.lookUpCommands(
-            about: (found.own + found.former).flatMap(\.subjects), before: delivery.id)
+            about: (found.current + found.former).flatMap(\.subjects), before: delivery.id)
         if let earlier = try connection.commands(foundBy: lookup).values.joined().max() { return earlier }
 
         progress.lastBooking = end
         progress.isFinished = end == last
-        progress.add(emptied: found.own.map(\.requestID))
+        progress.add(emptied: found.current.map(\.requestID))
         progress.pending.add(found.pending.map(\.requestID))
         progress.upcoming.add(
-            found.own.filter { $0.status == .confirmed && ($0.departsAt ?? now) > now }.map(\.requestID))
+            found.current.filter { $0.status == .confirmed && ($0.departsAt ?? now) > now }.map(\.requestID))
         if !received.isPreview { try connection.erase(found, by: received.author) }
         return nil
     }

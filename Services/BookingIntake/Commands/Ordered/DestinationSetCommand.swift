@@ -8,7 +8,7 @@ struct DestinationSetCommand: OrderedCommand {
     static let route = RouteTable.routes.destinationSet
     let received: Received<DestinationSet>
 
-    var footprint: Footprint { Footprint(changes: [.destination(message.destination)], seats: .untouched) }
+    var accessSet: AccessSet { AccessSet(writes: [.destination(message.destination)], seats: .untouched) }
 
     func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
         -> Execution

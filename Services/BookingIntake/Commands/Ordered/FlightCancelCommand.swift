@@ -7,10 +7,10 @@ struct FlightCancelCommand: OrderedCommand {
     static let route = RouteTable.routes.flightCancel
     let received: Received<FlightCancel>
 
-    var footprint: Footprint {
+    var accessSet: AccessSet {
         let targets = message.alternatives
-        return Footprint(
-            changes: ([message.flightID] + targets).map(Subject.seats),
+        return AccessSet(
+            writes: ([message.flightID] + targets).map(Subject.seats),
             seats: .vacated(flight: message.flightID, to: targets), followsSchedules: true)
     }
 
@@ -25,7 +25,8 @@ struct FlightCancelCommand: OrderedCommand {
             var result = CommandResult(.cancelled(moved: 0, cancelled: 0).ignoring(received.ignored))
             // A message that release 0.3 has left in the queue may have taken effect without its events.
             if delivery.isRepeat, message.preview != true {
-                result.settled = try connection.bookings(where: "flight_id = \(id) AND reason = 'flight_cancelled'")
+                result.outcomesToPublish = try connection.bookings(
+                    where: "flight_id = \(id) AND reason = 'flight_cancelled'")
             }
             return .done(result)
         }
@@ -59,7 +60,7 @@ struct FlightCancelCommand: OrderedCommand {
         result.replies = rejected.flatMap { $0.replies(to: addresses[$0.number], causedBy: delivery) }
         let confirmed = work.rows(of: rebooking.stranded.filter { $0.status == .confirmed })
         result.cancelled = try connection.cancel(flight: StoredKey(message.flightID), with: confirmed, by: author)
-        result.settled = rejected + result.cancelled
+        result.outcomesToPublish = rejected + result.cancelled
 
         var before = flight.stored.terms
         before.destination = nil

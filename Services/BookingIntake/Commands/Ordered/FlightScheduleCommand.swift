@@ -7,9 +7,9 @@ struct FlightScheduleCommand: OrderedCommand {
     static let route = RouteTable.routes.flightSchedule
     let received: Received<FlightSchedule>
 
-    var footprint: Footprint {
-        Footprint(
-            changes: [.flight(message.flightID)], reads: [.destination(message.destination)],
+    var accessSet: AccessSet {
+        AccessSet(
+            writes: [.flight(message.flightID)], reads: [.destination(message.destination)],
             seats: .scheduled(flight: message.flightID, departure: message.departsAt))
     }
 

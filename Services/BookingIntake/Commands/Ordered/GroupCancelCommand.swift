@@ -6,10 +6,10 @@ struct GroupCancelCommand: BookingCommand {
     static let route = RouteTable.routes.bookingGroupCancel
     let received: Received<GroupCancel>
 
-    var footprint: Footprint { Footprint(changes: [.group(message.groupID)], seats: .freed) }
+    var accessSet: AccessSet { AccessSet(writes: [.group(message.groupID)], seats: .freed) }
 
-    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
         try work.state.cancel(group: bookings, by: received.publisher)
-        return Decision(reply: done, cancellations: bookings)
+        return CommandDecision(reply: done, cancellations: bookings)
     }
 }

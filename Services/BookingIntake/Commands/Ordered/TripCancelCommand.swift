@@ -6,11 +6,11 @@ struct TripCancelCommand: BookingCommand {
     static let route = RouteTable.routes.tripCancel
     let received: Received<TripCancel>
 
-    var footprint: Footprint { Footprint(changes: message.requestIDs.map(Subject.booking), seats: .freed) }
+    var accessSet: AccessSet { AccessSet(writes: message.requestIDs.map(Subject.booking), seats: .freed) }
 
-    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
         try bookings.requireOneTrip(namedIn: "request_ids")
         try work.state.cancel(bookings, as: .cancelUnflown, by: received.publisher)
-        return Decision(reply: done, cancellations: bookings)
+        return CommandDecision(reply: done, cancellations: bookings)
     }
 }

@@ -6,11 +6,11 @@ struct TripChangeCommand: BookingCommand {
     static let route = RouteTable.routes.tripChange
     let received: Received<TripChange>
 
-    var footprint: Footprint { message.change.footprint(on: message.requestIDs) }
+    var accessSet: AccessSet { message.change.accessSet(on: message.requestIDs) }
 
     var edits: [Edit] { Edit.all(of: message, in: delivery) }
 
-    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
         try bookings.requireOneTrip(namedIn: "request_ids")
         return try work.decide(
             message.change, on: bookings, by: received.publisher, ignoring: received.ignored, move: .rebook)

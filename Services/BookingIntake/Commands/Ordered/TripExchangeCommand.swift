@@ -13,16 +13,16 @@ struct TripExchangeCommand: OrderedCommand {
 
     private var requests: [ReceivedRequest] { message.requests.map(\.request) }
 
-    var footprint: Footprint {
-        Footprint(
-            changes: message.requests.map { .booking($0.replaces) }, creates: requests.map { .booking($0.requestID) },
+    var accessSet: AccessSet {
+        AccessSet(
+            writes: message.requests.map { .booking($0.replaces) }, creates: requests.map { .booking($0.requestID) },
             seats: .exchanged(for: requests.map(\.contents.flightID)))
     }
 
     func execute(in work: inout UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
         -> Execution
     {
-        if !work.state.bookings(of: footprint.creates).isEmpty { return try answerDuplicate(in: work, on: connection) }
+        if !work.state.bookings(of: accessSet.creates).isEmpty { return try replyToDuplicate(in: work, on: connection) }
         let pairs: [(replaced: Booking, request: ReceivedRequest)]
         do { pairs = try work.state.exchange(message, by: received.publisher) } catch { return Execution(error) }
         let replaced = pairs.map(\.replaced)
@@ -45,13 +45,13 @@ struct TripExchangeCommand: OrderedCommand {
             connection.takePointsBack(of: work.rows(of: replaced))
             result.cancelled = try connection.markCancelled(work.rows(of: replaced).map { ($0, received.author) })
         }
-        result.settled = isBooked ? result.cancelled : result.requested
-        result.exchange = try answer(with: result.requested, in: work, on: connection)
+        result.outcomesToPublish = isBooked ? result.cancelled : result.requested
+        result.exchange = try exchangeReply(with: result.requested, in: work, on: connection)
         return .done(result)
     }
 
     /// A duplicate publishes nothing, and gets the current state of its bookings.
-    private func answerDuplicate(in work: UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
+    private func replyToDuplicate(in work: UnitOfWork, on connection: isolated PostgresConnection) throws(PostgresError)
         -> Execution
     {
         let stored = try connection.members(ofGroups: [message.id])[message.id] ?? []
@@ -64,19 +64,19 @@ struct TripExchangeCommand: OrderedCommand {
         }
         guard isDuplicate else { return .reply(Self.reused) }
         var result = CommandResult()
-        result.exchange = try answer(with: stored, in: work, on: connection)
+        result.exchange = try exchangeReply(with: stored, in: work, on: connection)
         return .done(result)
     }
 
     /// The state of the exchange. While it is pending, the sender's address is stored for the final reply.
-    private func answer(
+    private func exchangeReply(
         with bookings: [StoredBooking], in work: UnitOfWork, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> ExchangeAnswer {
         if bookings.hasPending {
             try connection.storeReplyAddresses(ofGroups: [(message.id, delivery, received.ignored)])
         }
-        let groupID = work.state.bookings(of: footprint.changes).first?.groupID
-        return try connection.answer(toExchangeOf: bookings, inGroup: groupID, ignoring: received.ignored)
+        let groupID = work.state.bookings(of: accessSet.writes).first?.groupID
+        return try connection.reply(toExchangeOf: bookings, inGroup: groupID, ignoring: received.ignored)
     }
 }
 

@@ -7,14 +7,14 @@ import Metrics
 final class BookingCounters: Sendable {
     private struct Destination: Sendable {
         let confirmed: Counter
-        let takings: Counter
+        let sales: Counter
         let cancelled: Counter
         let refunds: Counter
 
         init(_ name: String) {
             let labels = [("destination", name)]
             confirmed = Counter(label: "caramelo.confirmed.bookings", dimensions: labels)
-            takings = Counter(label: "caramelo.takings.cents", dimensions: labels)
+            sales = Counter(label: "caramelo.takings.cents", dimensions: labels)
             cancelled = Counter(label: "caramelo.cancelled.bookings", dimensions: labels)
             refunds = Counter(label: "caramelo.refunds.cents", dimensions: labels)
         }
@@ -39,13 +39,13 @@ final class BookingCounters: Sendable {
     /// Counts bookings that were confirmed just now, even if a requested cancellation followed at once.
     func confirmed(_ bookings: [StoredBooking]) {
         for booking in bookings {
-            guard let settledAt = booking.settlement?.at else { continue }
-            duration.recordMilliseconds(max(0, settledAt.milliseconds - booking.request.acceptedAt.milliseconds))
+            guard let confirmedAt = booking.decision?.at else { continue }
+            duration.recordMilliseconds(max(0, confirmedAt.milliseconds - booking.request.acceptedAt.milliseconds))
         }
         for (destination, sum) in Self.sums(of: bookings) {
             let counters = counters(of: destination)
             counters.confirmed.increment(by: sum.count)
-            counters.takings.increment(by: sum.cents)
+            counters.sales.increment(by: sum.cents)
         }
         cancelled(bookings.filter { $0.status == .cancelled })
     }
@@ -69,7 +69,7 @@ final class BookingCounters: Sendable {
     private static func sums(of bookings: [StoredBooking]) -> [String: (count: Int, cents: Int)] {
         bookings.reduce(into: [:]) { sums, booking in
             let (count, cents) = sums[booking.destination ?? "", default: (0, 0)]
-            sums[booking.destination ?? ""] = (count + 1, cents + (booking.settlement?.totalPrice ?? 0))
+            sums[booking.destination ?? ""] = (count + 1, cents + (booking.decision?.totalPrice ?? 0))
         }
     }
 

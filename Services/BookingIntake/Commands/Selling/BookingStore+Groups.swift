@@ -33,7 +33,7 @@ extension BookingStore {
             let first = try await book(Array(commands[..<(commands.count / 2)]))
             return try await first + book(Array(commands[first.count...]))
         }
-        if let highest = new.values.joined().map(\.number).max() { witness.saw(booking: highest) }
+        if let highest = new.values.joined().map(\.number).max() { highWaterMark.record(booking: highest) }
         var results: [GroupBooking?] = []
         for command in commands {
             if let members = new[command.delivery.id] {
@@ -69,7 +69,7 @@ extension BookingStore {
                 command.message.requests.compactMap { bookings[$0.requestID] }
             }
             try connection.storeMembers(new.flatMap(members))
-            for changed in try connection.seat(new.map(members), logger: logger) {
+            for changed in try connection.sellSeats(new.map(members), logger: logger) {
                 bookings[changed.requestID] = changed
             }
             try connection.storeReplyAddresses(ofGroups: new.filter { members(of: $0).hasPending }.map(\.awaited))

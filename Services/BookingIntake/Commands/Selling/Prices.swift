@@ -15,20 +15,20 @@ struct Prices: Sendable {
     }
 
     private func handle(_ batch: [ReceivedEvent<BookingPriced>], lockWait: Duration) async throws -> [Disposition?] {
-        let settled = try await store.settle(batch.map(\.message), lockWait: lockWait)
-        counters.confirmed(settled.confirmed.compactMap { settled.bookings[$0] })
-        let groups = Set(settled.bookings.values.compactMap(\.booking.partyID))
+        let result = try await store.applyPrices(batch.map(\.message), lockWait: lockWait)
+        counters.confirmed(result.confirmed.compactMap { result.bookings[$0] })
+        let groups = Set(result.bookings.values.compactMap(\.booking.partyID))
         var groupReplies = groups.isEmpty ? [] : try await store.replies(toGroups: groups, causedBy: batch[0].delivery)
-        let isAnyUnknown = batch.contains { settled.bookings[$0.message.bookingNumber] == nil }
+        let isAnyUnknown = batch.contains { result.bookings[$0.message.bookingNumber] == nil }
         let gaps = isAnyUnknown ? try await store.gaps() : []
-        var inOutbox = settled.bookings.values.filter { $0.status != .pending }.map(\.booking.number)
+        var inOutbox = result.bookings.values.filter { $0.status != .pending }.map(\.booking.number)
         return batch.map { event -> Disposition in
             let (priced, delivery) = (event.message, event.delivery)
             if gaps.contains(where: { ($0.first...$0.last).contains(priced.bookingNumber) }) {
                 logger.warning("received a price for a lost booking", metadata: ["request_id": "\(priced.requestID)"])
                 return .done()
             }
-            guard let booking = settled.bookings[priced.bookingNumber], booking.requestID == priced.requestID
+            guard let booking = result.bookings[priced.bookingNumber], booking.requestID == priced.requestID
             else { return .retry("no booking \(priced.bookingNumber) of request \(priced.requestID) is stored") }
             // The price arrived before its request was inserted. Retry.
             if booking.status == .pending { return .retry("the booking is still being stored") }
@@ -38,7 +38,7 @@ struct Prices: Sendable {
                     "request_id": "\(booking.requestID)", "booking_number": "\(booking.number)",
                     "status": "\(booking.status)",
                 ])
-            var replies = booking.replies(to: settled.replyAddresses[booking.number], causedBy: delivery)
+            var replies = booking.replies(to: result.replyAddresses[booking.number], causedBy: delivery)
             var messages = booking.events(causedBy: delivery)
             // The first disposition carries what concerns the whole batch: the outbox entry and the groups' replies.
             if let first = messages.first, !inOutbox.isEmpty {

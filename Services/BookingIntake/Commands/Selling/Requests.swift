@@ -17,23 +17,23 @@ struct Requests: Sendable {
     }
 
     private func handle(_ batch: [Entry], lockWait: Duration) async throws -> [Disposition?] {
-        let acceptances = try await store.accept(batch, lockWait: lockWait)
+        let result = try await store.accept(batch, lockWait: lockWait)
         return batch.map { entry in
-            guard let booking = acceptances.bookings[entry.message.requestID] else {
+            guard let booking = result.bookings[entry.message.requestID] else {
                 return .retry("the request was neither stored nor found")
             }
-            return disposition(on: entry, booking, acceptances)
+            return disposition(on: entry, booking, result)
         }
     }
 
-    private func disposition(on entry: Entry, _ booking: StoredBooking, _ acceptances: Acceptances) -> Disposition {
+    private func disposition(on entry: Entry, _ booking: StoredBooking, _ result: RequestBatchResult) -> Disposition {
         let delivery = entry.delivery
-        if acceptances.conflicts.contains(delivery.id) {
+        if result.conflicts.contains(delivery.id) {
             logger.warning(
                 "request_id reused for a different request", metadata: ["request_id": "\(booking.requestID)"])
             return .answer(delivery, .failed(.requestIDReused, "another request has used this request_id before"))
         }
-        let isNew = acceptances.creators.contains(delivery.id)
+        let isNew = result.creators.contains(delivery.id)
         if isNew {
             counters.stored(booking, by: delivery)
             logger.debug(

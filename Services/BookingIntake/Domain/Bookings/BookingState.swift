@@ -31,7 +31,7 @@ enum BookingState: Equatable, Sendable {
         case change
         case changeName
         /// Of the e-mail address or the phone number.
-        case changeAddress
+        case changeContact
         case changeFlight
         /// Another flight by `trip.change`, with which the airline also moves a passenger who has missed the flight.
         case rebook
@@ -42,7 +42,7 @@ enum BookingState: Equatable, Sendable {
     enum Permission: Equatable, Sendable {
         case allowed
         /// The command waits until the booking is decided.
-        case later
+        case deferred
         case refused(CommandReply)
     }
 
@@ -52,13 +52,13 @@ enum BookingState: Equatable, Sendable {
         // It is remembered, and carried out with the confirmation.
         case (.pending, .cancel), (.pending, .cancelUnflown): .allowed
         case (.pending, .resend): .refused(.failed(.notConfirmed, "the booking is still pending"))
-        case (.pending, _): .later
+        case (.pending, _): .deferred
 
         case (.confirmed, _): .allowed
 
         case (.flown, .changeFlight), (.flown, .cancelUnflown), (.flown, .exchange): Self.departed
         case (.flown, .cancel), (.flown, .changeName), (.flown, .rebook): isPublisher ? Self.departed : .allowed
-        case (.flown, .change), (.flown, .changeAddress), (.flown, .comment), (.flown, .resend): .allowed
+        case (.flown, .change), (.flown, .changeContact), (.flown, .comment), (.flown, .resend): .allowed
 
         case (.cancelled, .cancel), (.cancelled, .cancelUnflown), (.cancelled, .resend): .allowed
         case (.cancelled(byAirline: true), .comment): .allowed
@@ -70,7 +70,7 @@ enum BookingState: Equatable, Sendable {
         case (.rejected, .resend): .allowed
         case (.rejected, _): .refused(Self.wasRejected)
 
-        case (.erased, .changeName), (.erased, .changeAddress), (.erased, .comment), (.erased, .resend),
+        case (.erased, .changeName), (.erased, .changeContact), (.erased, .comment), (.erased, .resend),
             (.erased, .exchange):
             .refused(.erased)
         case (.erased, .cancel), (.erased, .cancelUnflown): .allowed

@@ -30,14 +30,14 @@ struct PassengerField: Sendable {
             isPublished: true, inRequest: { $0.passengerName }, inChange: \.passengerName,
             inDetails: \.passengerName, inOutcome: \.passengerName),
         PassengerField(
-            column: "email", revisionColumn: "email_revision", action: .changeAddress, isPersonal: true,
+            column: "email", revisionColumn: "email_revision", action: .changeContact, isPersonal: true,
             isPublished: true, inRequest: { $0.email }, inChange: \.email, inDetails: \.email, inOutcome: \.email),
         PassengerField(
             column: "flight_id", revisionColumn: "flight_revision", action: .changeFlight, isPersonal: false,
             isPublished: true, inRequest: { $0.flightID }, inChange: \.flightID, inDetails: \.flightID,
             inOutcome: \.flightID),
         PassengerField(
-            column: "phone", revisionColumn: "phone_revision", action: .changeAddress, isPersonal: true,
+            column: "phone", revisionColumn: "phone_revision", action: .changeContact, isPersonal: true,
             isPublished: false, inRequest: { $0.phone }, inChange: \.phone, inDetails: \.phone, inOutcome: \.phone),
         PassengerField(
             column: "language", revisionColumn: "language_revision", action: .change, isPersonal: false,
@@ -69,7 +69,7 @@ extension PassengerDetails {
     /// `nil` if there is no value.
     var orNil: Self? { self == Self() ? nil : self }
 
-    var withoutPerson: Self {
+    var withoutPersonalData: Self {
         var details = self
         for field in PassengerField.personal { details[field] = nil }
         return details

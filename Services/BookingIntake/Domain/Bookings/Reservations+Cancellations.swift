@@ -5,16 +5,16 @@ extension Reservations {
     /// booking keeps its seat until it is confirmed and cancelled.
     mutating func cancel(
         _ bookings: [Booking], as action: BookingState.Action = .cancel, by publisher: String?
-    ) throws(Obstacle) {
-        if bookings.allSatisfy({ $0.status == .rejected }) { throw .needless(BookingState.wasRejected) }
-        for booking in bookings { try allow([action], on: booking, by: publisher) }
+    ) throws(DecisionError) {
+        if bookings.allSatisfy({ $0.status == .rejected }) { throw .nothingToDo(BookingState.wasRejected) }
+        for booking in bookings { try requireAllowed([action], on: booking, by: publisher) }
         for booking in bookings where booking.status == .confirmed { seats.freeSeat(on: booking.flightID) }
     }
 
     /// Cancels what is left of a group. Its replacements are members too, and `flight.cancel` may have rejected some
     /// members.
-    mutating func cancel(group members: [Booking], by publisher: String?) throws(Obstacle) {
-        if members.allSatisfy({ $0.status == .rejected }) { throw .needless(BookingState.wasRejected) }
+    mutating func cancel(group members: [Booking], by publisher: String?) throws(DecisionError) {
+        if members.allSatisfy({ $0.status == .rejected }) { throw .nothingToDo(BookingState.wasRejected) }
         let left = members.filter { $0.status != .rejected && $0.replacedBy == nil }
         if !left.isEmpty { try cancel(left, by: publisher) }
     }

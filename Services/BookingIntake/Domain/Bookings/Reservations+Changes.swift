@@ -19,9 +19,9 @@ extension Reservations {
     mutating func change(
         _ bookings: [(booking: Booking, earlier: EarlierEdits)], as command: BookingChange, by publisher: String?,
         move: BookingState.Action
-    ) throws(Obstacle) -> [Change] {
+    ) throws(DecisionError) -> [Change] {
         if command.passengerName != nil { try bookings.map(\.booking).requireOneName() }
-        let outdated = bookings.flatMap { $0.earlier.revisions.fields(reaching: command.revision) }
+        let outdated = bookings.flatMap { $0.earlier.revisions.fields(atOrAbove: command.revision) }
         var changes: [Change] = []
         for (booking, var earlier) in bookings {
             earlier.superseded.formUnion(outdated)
@@ -38,7 +38,7 @@ extension Reservations {
     mutating func change(
         _ booking: Booking, as command: BookingChange, after earlier: EarlierEdits, by publisher: String?,
         move: BookingState.Action = .changeFlight
-    ) throws(Obstacle) -> Change? {
+    ) throws(DecisionError) -> Change? {
         var change = Change(booking: booking, revisions: earlier.revisions)
         for field in PassengerField.all {
             guard let value = command[keyPath: field.inChange] else { continue }
@@ -52,7 +52,7 @@ extension Reservations {
             if differs { change.before[field] = former ?? "" }
         }
         let actions = change.before.fields.map { $0.action == .changeFlight ? move : $0.action }
-        try allow([.change] + actions, on: booking, by: publisher)
+        try requireAllowed([.change] + actions, on: booking, by: publisher)
         if change.values.fields.isEmpty { return nil }
         // The stored address is exempt, because publishers send unchanged fields along.
         if change.before.email != nil, let email = change.values.email, !AddressSyntax.isUsable(email) {
@@ -67,7 +67,7 @@ extension Reservations {
         return change
     }
 
-    private mutating func moveSeat(of booking: Booking, to flightID: String, isByAirline: Bool) throws(Obstacle) {
+    private mutating func moveSeat(of booking: Booking, to flightID: String, isByAirline: Bool) throws(DecisionError) {
         if booking.isRecord { throw .refused(.failed(.notConfirmed, "a booking of another system has no flight")) }
         let (current, new) = (seats[booking.flightID]?.stored, seats[flightID])
         let demand = SeatDemand(destination: booking.destination, origin: current?.origin, isByAirline: isByAirline)

@@ -1,14 +1,14 @@
 import CarameloContract
 
 /// Why a command about bookings does not take effect now.
-enum Obstacle: Error, Equatable {
+enum DecisionError: Error, Equatable {
     /// The booking or group is not stored. Its request may still be queued.
     case unknown(Subject)
     /// The booking has no outcome yet.
     case pending(Subject)
     case refused(CommandReply)
     /// A refusal that leaves nothing to do, and therefore needs no dead letter.
-    case needless(CommandReply)
+    case nothingToDo(CommandReply)
 }
 
 /// The bookings and seats on which commands are decided. A `publisher` is the name in a command's routing key, and nil
@@ -38,7 +38,7 @@ struct Reservations {
 
     /// The bookings that a command names, at least one for each subject. Another publisher's booking is refused before
     /// an unknown booking is awaited, so that a publisher cannot delay the commands of others.
-    func find(_ subjects: [Subject], for publisher: String?) throws(Obstacle) -> [Booking] {
+    func find(_ subjects: [Subject], for publisher: String?) throws(DecisionError) -> [Booking] {
         let found = subjects.map { (subject: $0, bookings: bookings(of: [$0])) }
         for (subject, bookings) in found where !bookings.allSatisfy({ $0.isVisible(to: publisher) }) {
             throw .refused(.notFound(subject))
@@ -48,12 +48,14 @@ struct Reservations {
     }
 
     /// Checks that the booking's state allows all actions.
-    func allow(_ actions: [BookingState.Action], on booking: Booking, by publisher: String?) throws(Obstacle) {
+    func requireAllowed(_ actions: [BookingState.Action], on booking: Booking, by publisher: String?)
+        throws(DecisionError)
+    {
         for state in booking.states(hasDeparted: booking.departsAt.map { $0 <= now } ?? false) {
             for action in actions {
                 switch state.permits(action, isPublisher: publisher != nil) {
                 case .allowed: continue
-                case .later: throw .pending(.booking(booking.requestID))
+                case .deferred: throw .pending(.booking(booking.requestID))
                 case .refused(let reply): throw .refused(reply)
                 }
             }

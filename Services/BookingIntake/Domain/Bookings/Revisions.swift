@@ -4,7 +4,7 @@ struct Revisions {
     var values: [String: Int] = [:]
 
     /// The names of the fields that already have this revision or a later revision.
-    func fields(reaching revision: Int?) -> [String] {
+    func fields(atOrAbove revision: Int?) -> [String] {
         revision.map { revision in values.filter { $0.value >= revision }.map(\.key) } ?? []
     }
 

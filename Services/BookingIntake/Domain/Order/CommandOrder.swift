@@ -8,7 +8,7 @@ struct CommandOrder: Sendable {
     /// The commands that change each subject, by the subject's key.
     var commands: [String: [Int]] = [:]
     /// For each command of the batch that waits behind another, the number of that other command.
-    private var behind: [Int: Int] = [:]
+    private var predecessors: [Int: Int] = [:]
 
     init(finished: Set<Int> = []) { self.finished = finished }
 
@@ -17,14 +17,15 @@ struct CommandOrder: Sendable {
     /// - Parameter previous: an earlier command about the same subject, if the caller knows of one.
     mutating func predecessor(of number: Int, dependingOn subjects: [Subject], previous: Int? = nil) -> Int? {
         let earlier = subjects.flatMap { commands[$0.key] ?? [] } + (previous.map { [$0] } ?? [])
-        behind[number] = earlier.filter { $0 < number && !finished.contains($0) }.map { behind[$0] ?? $0 }.max()
-        return behind[number]
+        predecessors[number] = earlier.filter { $0 < number && !finished.contains($0) }.map { predecessors[$0] ?? $0 }
+            .max()
+        return predecessors[number]
     }
 
     /// After a command has moved bookings, their other commands count among those of the new flight's passengers.
-    mutating func recordMoves(of footprint: Footprint, in state: Reservations) {
-        guard case .moved(let flight) = footprint.seats else { return }
-        let others = state.bookings(of: footprint.changes).flatMap(\.subjects).flatMap { commands[$0.key] ?? [] }
+    mutating func recordMoves(of accessSet: AccessSet, in state: Reservations) {
+        guard case .moved(let flight) = accessSet.seats else { return }
+        let others = state.bookings(of: accessSet.writes).flatMap(\.subjects).flatMap { commands[$0.key] ?? [] }
         commands[Subject.passengers(flight: flight).key, default: []] += others
     }
 }

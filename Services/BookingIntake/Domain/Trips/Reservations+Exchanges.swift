@@ -3,16 +3,16 @@ import CarameloContract
 extension Reservations {
     /// Allows an exchange for all of its bookings or for none. ``Sale`` then decides on the seats and the prices.
     /// - Returns: each replaced booking, and the request that continues it.
-    func exchange(_ exchange: TripExchange, by publisher: String?) throws(Obstacle) -> [(
+    func exchange(_ exchange: TripExchange, by publisher: String?) throws(DecisionError) -> [(
         replaced: Booking, request: ReceivedRequest
     )] {
         let replaced = try find(exchange.requests.map { .booking($0.replaces) }, for: publisher)
         try replaced.requireOneTrip(namedIn: "requests")
-        for booking in replaced { try allow([.exchange], on: booking, by: publisher) }
+        for booking in replaced { try requireAllowed([.exchange], on: booking, by: publisher) }
         let pairs = zip(replaced, exchange.requests).map { ($0, $1.request.continuing($0.details)) }
         guard exchange.keepsFare else { return pairs }
         let problems = pairs.enumerated().flatMap { index, pair in
-            pair.0.obstaclesToKeepingFare(in: pair.1.contents).map { field, problem in
+            pair.0.problemsWithKeptFare(in: pair.1.contents).map { field, problem in
                 Problem(field: "requests[\(index)].\(field)", problem: "\(problem) with keep_fare", code: .notAllowed)
             }
         }
@@ -23,13 +23,13 @@ extension Reservations {
 
 extension Booking {
     /// A fare belongs to the seat that was sold.
-    fileprivate func obstaclesToKeepingFare(in request: BookingContents) -> [(field: String, problem: String)] {
-        var obstacles: [(field: String, problem: String)] = []
+    fileprivate func problemsWithKeptFare(in request: BookingContents) -> [(field: String, problem: String)] {
+        var problems: [(field: String, problem: String)] = []
         if let other = request.destination, other != destination {
-            obstacles.append(("destination", "must stay the same"))
+            problems.append(("destination", "must stay the same"))
         }
-        if let other = request.flightID, !isOnFlight(other) { obstacles.append(("flight_id", "must stay the same")) }
-        if request.holdID != nil { obstacles.append(("hold_id", "is not allowed")) }
-        return obstacles
+        if let other = request.flightID, !isOnFlight(other) { problems.append(("flight_id", "must stay the same")) }
+        if request.holdID != nil { problems.append(("hold_id", "is not allowed")) }
+        return problems
     }
 }

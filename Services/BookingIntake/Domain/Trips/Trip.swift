@@ -35,14 +35,14 @@ extension Booking {
 extension [Booking] {
     /// Refuses a command whose bookings belong to different trips.
     /// - Parameter field: the field of the command that names the bookings.
-    func requireOneTrip(namedIn field: String) throws(Obstacle) {
+    func requireOneTrip(namedIn field: String) throws(DecisionError) {
         guard let other = first(where: { $0.tripID != self[0].tripID }) else { return }
         let problem = "must name bookings of one trip, but \(self[0].requestID) and \(other.requestID) are in two trips"
         throw .refused(.invalid([Problem(field: field, problem: problem, code: .notAllowed)]))
     }
 
     /// Refuses one new name for different passengers.
-    func requireOneName() throws(Obstacle) {
+    func requireOneName() throws(DecisionError) {
         if Set(compactMap(\.passengerName)).count <= 1 { return }
         let problem = "can be set only for bookings that have the same name"
         throw .refused(.invalid([Problem(field: "passenger_name", problem: problem, code: .notAllowed)]))

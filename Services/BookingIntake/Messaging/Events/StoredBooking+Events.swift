@@ -18,17 +18,17 @@ extension StoredBooking {
     /// The events of all outcomes so far, and those that accompany a confirmation.
     func events(causedBy cause: Delivery?) -> [OutgoingMessage] {
         if booking.isRecord { return outcomes.suffix(1).map { .event($0.recorded.inEpoch($0.epoch), causedBy: cause) } }
-        return outcomes.flatMap { events(of: $0, causedBy: cause) } + companions(causedBy: cause)
+        return outcomes.flatMap { events(of: $0, causedBy: cause) } + accompanyingEvents(causedBy: cause)
     }
 
     /// The events that accompany its confirmation.
-    func companions(causedBy cause: Delivery?) -> [OutgoingMessage] {
+    func accompanyingEvents(causedBy cause: Delivery?) -> [OutgoingMessage] {
         var messages: [OutgoingMessage] = []
         if let registration {
             messages.append(
-                .event(registration.inEpoch(settlement?.epoch), to: Exchange.customerEvents, causedBy: cause))
+                .event(registration.inEpoch(decision?.epoch), to: Exchange.customerEvents, causedBy: cause))
         }
-        if let award { messages.append(.event(award.inEpoch(settlement?.epoch), causedBy: cause, isForUs: false)) }
+        if let award { messages.append(.event(award.inEpoch(decision?.epoch), causedBy: cause, isForUs: false)) }
         return messages
     }
 
@@ -50,7 +50,7 @@ extension StoredBooking {
 
     /// The outcome for our own services; nil if they get the public event.
     private func copyForServices(of outcome: BookingOutcome) -> BookingOutcome? {
-        let isUnmailed = settlement?.isUnmailed == true
+        let isUnmailed = decision?.isUnmailed == true
         guard !hasKnownDestination || isUnmailed || zones != nil else { return nil }
         var copy = hasKnownDestination ? outcome : outcome.withoutDestination
         // notifier sends no mail without an address.
@@ -62,11 +62,11 @@ extension StoredBooking {
 
     /// `customer.registered`, if this is the first confirmed booking of the address.
     private var registration: CustomerRegistered? {
-        guard let settlement, settlement.isFirstBooking == true else { return nil }
+        guard let decision, decision.isFirstBooking == true else { return nil }
         let details = originalDetails
         guard let email = details.email, let name = details.passengerName else { return nil }
         var event = CustomerRegistered(
-            requestID: booking.requestID, bookingNumber: booking.number, occurredAt: settlement.at, email: email,
+            requestID: booking.requestID, bookingNumber: booking.number, occurredAt: decision.at, email: email,
             passengerName: name)
         event.language = details.language
         return event
@@ -74,10 +74,10 @@ extension StoredBooking {
 
     /// `loyalty.awarded`, if the booking earned points.
     private var award: LoyaltyAwarded? {
-        guard let settlement, let points = settlement.loyaltyPoints, points > 0, let email = originalDetails.email
+        guard let decision, let points = decision.loyaltyPoints, points > 0, let email = originalDetails.email
         else { return nil }
         return LoyaltyAwarded(
-            requestID: booking.requestID, bookingNumber: booking.number, occurredAt: settlement.at, email: email,
+            requestID: booking.requestID, bookingNumber: booking.number, occurredAt: decision.at, email: email,
             points: points)
     }
 }

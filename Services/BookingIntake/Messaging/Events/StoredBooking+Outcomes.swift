@@ -49,7 +49,7 @@ extension StoredBooking {
 
     /// The details with which the booking was decided. If that address is erased, the present address replaces it.
     var originalDetails: PassengerDetails {
-        guard var details = settlement?.details else { return booking.details }
+        guard var details = decision?.details else { return booking.details }
         details.email = details.email ?? booking.email
         return details
     }
@@ -57,24 +57,24 @@ extension StoredBooking {
     private var confirmation: BookingOutcome {
         var outcome = commonFields(.confirmed)
         outcome.baseFare = booking.fare?.baseFare
-        outcome.discount = settlement?.discount
+        outcome.discount = decision?.discount
         outcome.tax = booking.fare?.tax
         outcome.petTax = booking.fare?.petTax
-        outcome.totalPrice = settlement?.totalPrice
+        outcome.totalPrice = decision?.totalPrice
         outcome.currency = currency
-        outcome.loyaltyPoints = settlement?.loyaltyPoints
-        outcome.firstBooking = settlement?.isFirstBooking
+        outcome.loyaltyPoints = decision?.loyaltyPoints
+        outcome.firstBooking = decision?.isFirstBooking
         if booking.publisher != nil { outcome.departsAt = booking.confirmedDeparture }
-        outcome.setRoute(settlement?.schedule)
-        outcome.movedFrom = settlement?.movedFrom
-        if let held = settlement?.heldDeparture, held != booking.confirmedDeparture { outcome.heldDepartsAt = held }
+        outcome.setRoute(decision?.schedule)
+        outcome.movedFrom = decision?.movedFrom
+        if let held = decision?.heldDeparture, held != booking.confirmedDeparture { outcome.heldDepartsAt = held }
         return outcome
     }
 
     private var rejection: BookingOutcome {
         var outcome = commonFields(.rejected)
         outcome.rawReason = booking.reason
-        outcome.currentTotal = settlement?.currentTotal
+        outcome.currentTotal = decision?.currentTotal
         outcome.problems = request.problems.flatMap(StoredProblems.read)
         return outcome
     }
@@ -82,7 +82,7 @@ extension StoredBooking {
     private func commonFields(_ status: BookingOutcome.Status) -> BookingOutcome {
         var outcome = BookingOutcome(
             status: status, requestID: booking.requestID, bookingNumber: booking.number,
-            occurredAt: settlement?.at ?? request.acceptedAt)
+            occurredAt: decision?.at ?? request.acceptedAt)
         outcome.set(PassengerField.published, from: originalDetails)
         outcome.passengerAge = booking.passengerAge
         outcome.destination = booking.destination
@@ -93,7 +93,7 @@ extension StoredBooking {
         outcome.replaces = booking.replaces
         // The outcomes of release 0.1 had no flight.
         if booking.publisher == nil { outcome.flightID = nil }
-        return outcome.inEpoch(settlement?.epoch)
+        return outcome.inEpoch(decision?.epoch)
     }
 }
 

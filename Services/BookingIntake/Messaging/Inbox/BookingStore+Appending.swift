@@ -12,10 +12,10 @@ extension BookingStore {
     /// redelivered after they were appended.
     /// - Returns: where the new commands of each publisher begin.
     /// - Throws: ``LeaseLost``.
-    func appendToInbox(_ batch: [Delivery], labels: [InboxLabel]) async throws -> [Turn] {
+    func appendToInbox(_ batch: [Delivery], labels: [InboxLabel]) async throws -> [ClaimCursor] {
         guard let first = batch.first else { return [] }
         let messages = Array(zip(batch.map { StoredMessage($0) }, labels))
-        guard let term = first.term else { return try await run(Self.insertion(messages[...])).map(Turn.init) }
+        guard let term = first.term else { return try await run(Self.insertion(messages[...])).map(ClaimCursor.init) }
         let fingerprints = batch.map(\.fingerprint)
         let repeats = batch.prefix(while: \.isRepeat).count
         let isAnonymous = first.message.messageID == nil && first.message.correlationID == nil
@@ -36,7 +36,7 @@ extension BookingStore {
             return try connection.run(Self.insertion(messages.dropFirst(known)))
         }
         guard let appended else { throw LeaseLost() }
-        return try appended.map(Turn.init)
+        return try appended.map(ClaimCursor.init)
     }
 
     /// The length of the longest end of `stored` with which `redelivered` begins.
@@ -57,7 +57,7 @@ extension BookingStore {
         ]
         let input =
             stored + InboxLabel.input(messages.map(\.1)) + [InputColumn("place", "int", .ints(Array(messages.indices)))]
-        return Turn.of(
+        return ClaimCursor.of(
             """
             INSERT INTO inbox (\(stored.names), publisher, subject, affects)
             SELECT \(stored.names), publisher, subject, \(InboxLabel.affects) FROM \(input.allRows) ORDER BY place

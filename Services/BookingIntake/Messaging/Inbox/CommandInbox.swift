@@ -8,7 +8,7 @@ import CarameloRuntime
 /// 1. One replica at a time consumes each of ``queues``, and appends their messages to the table `inbox`, each with an
 ///    ``InboxLabel``.
 /// 2. The ``InboxExecutor`` of every replica claims commands, and executes those whose predecessors are done.
-/// 3. ``InboxWatch`` notices when a wait is over, and finds commands that other replicas have appended.
+/// 3. ``InboxMonitor`` notices when a wait is over, and finds commands that other replicas have appended.
 ///
 /// A cancellation without a publisher's name comes through the queue of its request, and is appended from there.
 final class CommandInbox: MessageStore {

@@ -9,17 +9,17 @@ actor ConsumerRegistry {
     private let store: BookingStore
     private var reported: (ids: [String?], at: ContinuousClock.Instant)?
 
-    private static let seconds = 5
+    private static let reportSeconds = 5
     /// A consumer may miss one report.
     private static let isOverdue: PostgresStatement =
-        "checked_at < \(ago: .seconds(seconds)) AND (silent_seconds > 0 OR checked_at < \(ago: .seconds(2 * seconds)))"
+        "checked_at < \(ago: .seconds(reportSeconds)) AND (silent_seconds > 0 OR checked_at < \(ago: .seconds(2 * reportSeconds)))"
 
     init(store: BookingStore) { self.store = store }
 
     /// Reports new consumers at once, and the others every few seconds.
-    func round(_ broker: any StoreBroker) async throws {
+    func runOnce(_ broker: any StoreBroker) async throws {
         let ids = QueueDrain.requestQueues.map(broker.consumerID)
-        if let reported, reported.ids == ids, .now - reported.at < .seconds(Self.seconds) { return }
+        if let reported, reported.ids == ids, .now - reported.at < .seconds(Self.reportSeconds) { return }
         try await store.run(
             """
             INSERT INTO consumers (id, queue)
@@ -40,7 +40,7 @@ actor ConsumerRegistry {
             "SELECT id FROM consumers WHERE queue = \(queue) ORDER BY silent_seconds, checked_at DESC OFFSET \(count)"
         try await store.run(
             """
-            UPDATE consumers SET checked_at = now(), silent_seconds = silent_seconds + \(Self.seconds),
+            UPDATE consumers SET checked_at = now(), silent_seconds = silent_seconds + \(Self.reportSeconds),
                 misses = CASE WHEN id IN (\(surplus)) THEN misses + 1 ELSE 0 END
             WHERE queue = \(queue) AND \(Self.isOverdue)
             """)

@@ -43,6 +43,6 @@ extension PostgresStatement {
     }
 
     /// Whether a row of `inbox i` waits behind a command that is gone.
-    static let isFreedFollower: PostgresStatement =
+    static let hasDeletedPredecessor: PostgresStatement =
         "i.state = 'predecessor' AND (SELECT number FROM inbox WHERE number = i.behind) IS NULL"
 }

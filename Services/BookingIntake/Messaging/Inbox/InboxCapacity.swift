@@ -18,7 +18,7 @@ final class InboxCapacity: Sendable {
     /// After this time the messages go back to their queue, well before the watchdog or the broker ends the consumer.
     private static let maxWait = Duration.seconds(120)
 
-    /// By queue: what ``InboxWatch`` has counted last, and what this replica has appended since.
+    /// By queue: what ``InboxMonitor`` has counted last, and what this replica has appended since.
     private let usages = Locked<[String: Usage]>([:])
 
     func record(_ counted: [String: Usage]) { usages.withLock { $0 = counted } }

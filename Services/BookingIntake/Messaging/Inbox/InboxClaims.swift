@@ -5,7 +5,7 @@ import CarameloRuntime
 /// A publisher that has commands to claim, and the lowest number among them.
 ///
 /// A claim starts at that number. So it never passes the deleted rows that a dump's snapshot keeps in the index.
-struct Turn: Sendable {
+struct ClaimCursor: Sendable {
     let publisher: String
     let first: Int
 
@@ -18,7 +18,7 @@ struct Turn: Sendable {
     }
 }
 
-extension Turn {
+extension ClaimCursor {
     init(_ row: PostgresRow) throws(PostgresError) {
         self.init(publisher: try row.string("publisher"), first: try row.int("first"))
     }
@@ -32,7 +32,7 @@ final class InboxClaims: Sendable {
     private struct State {
         /// The publishers in the order of their turns.
         var order: [String] = []
-        var firsts: [String: Int] = [:]
+        var firstNumbers: [String: Int] = [:]
         /// The commands that this replica's executors are working on.
         var held: Set<Int> = []
         /// The commands whose batch has failed, and whose claims could not be released yet.
@@ -42,7 +42,7 @@ final class InboxClaims: Sendable {
     /// The limits of a batch. Its bookings are locked while it is executed.
     private static let batch = (commands: 128, bytes: 2 << 20, publishers: 16)
     /// After so many starts without an end a command is executed alone, to find the one that ends the process.
-    private static let startsTogether = 2
+    private static let maxStartsInBatch = 2
 
     static let end: PostgresStatement = "clock_timestamp() + interval '2 seconds'"
     /// Ends a claim, whose start then does not count.
@@ -62,12 +62,12 @@ final class InboxClaims: Sendable {
 
     var isIdle: Bool { state.withLock { $0.order.isEmpty && $0.held.isEmpty } }
 
-    func add(_ turns: [Turn]) {
-        if turns.isEmpty { return }
+    func add(_ cursors: [ClaimCursor]) {
+        if cursors.isEmpty { return }
         state.withLock { state in
-            for turn in turns {
-                if state.firsts[turn.publisher] == nil { state.order.append(turn.publisher) }
-                state.firsts[turn.publisher] = min(turn.first, state.firsts[turn.publisher] ?? .max)
+            for cursor in cursors {
+                if state.firstNumbers[cursor.publisher] == nil { state.order.append(cursor.publisher) }
+                state.firstNumbers[cursor.publisher] = min(cursor.first, state.firstNumbers[cursor.publisher] ?? .max)
             }
         }
         due.ring()
@@ -79,23 +79,23 @@ final class InboxClaims: Sendable {
     ///     does, so that a crash counts against one suspect only.
     ///   - work: gets the commands in the order of their numbers, and returns the turns that it has caused.
     /// - Returns: false if it was no publisher's turn.
-    func withBatch(takesSuspects: Bool, _ work: ([InboxEntry]) async throws -> [Turn]) async throws -> Bool {
+    func withBatch(takesSuspects: Bool, _ work: ([InboxEntry]) async throws -> [ClaimCursor]) async throws -> Bool {
         try await releaseInterrupted()
-        let (turns, held) = state.withLock { state in
+        let (cursors, held) = state.withLock { state in
             let publishers = state.order.prefix(Self.batch.publishers)
             state.order.removeFirst(publishers.count)
-            return (publishers.map { ($0, state.firsts.removeValue(forKey: $0) ?? 0) }, Array(state.held))
+            return (publishers.map { ($0, state.firstNumbers.removeValue(forKey: $0) ?? 0) }, Array(state.held))
         }
-        if turns.isEmpty { return false }
-        let entries = try await claim(turns, except: held, takesSuspects: takesSuspects)
+        if cursors.isEmpty { return false }
+        let entries = try await claim(cursors, except: held, takesSuspects: takesSuspects)
         let numbers = entries.map(\.number)
         state.withLock { $0.held.formUnion(numbers) }
         do {
             let next = entries.isEmpty ? [] : try await work(entries)
             state.withLock { $0.held.subtract(numbers) }
             // The other executor has passed over any further suspects.
-            let suspects = entries.filter { $0.starts > Self.startsTogether }
-            add(next + suspects.map { Turn(publisher: $0.publisher, first: $0.number + 1) })
+            let suspects = entries.filter { $0.starts > Self.maxStartsInBatch }
+            add(next + suspects.map { ClaimCursor(publisher: $0.publisher, first: $0.number + 1) })
             return true
         } catch {
             state.withLock { state in
@@ -115,10 +115,11 @@ final class InboxClaims: Sendable {
     }
 
     /// Each publisher gets an equal share of the batch. A publisher with further commands gets another turn.
-    private func claim(_ turns: [(publisher: String, first: Int)], except held: [Int], takesSuspects: Bool) async throws
+    private func claim(_ cursors: [(publisher: String, first: Int)], except held: [Int], takesSuspects: Bool)
+        async throws
         -> [InboxEntry]
     {
-        let share = PostgresBinding(.int(Self.batch.commands / turns.count))
+        let share = PostgresBinding(.int(Self.batch.commands / cursors.count))
         let rows = try await store.inStatements { connection throws(PostgresError) in
             connection.commitAsynchronously()
             connection.avoidBitmapScans()
@@ -126,18 +127,18 @@ final class InboxClaims: Sendable {
                 """
                 WITH candidates AS (
                     SELECT i.*, t.turn, row_number() OVER (PARTITION BY t.turn ORDER BY i.number) AS place
-                    FROM unnest(\(turns.map(\.publisher))::text[], \(turns.map(\.first))::bigint[])
+                    FROM unnest(\(cursors.map(\.publisher))::text[], \(cursors.map(\.first))::bigint[])
                         WITH ORDINALITY AS t(name, first, turn),
                     LATERAL (
                         SELECT number, publisher, starts, octet_length(body) AS bytes FROM inbox
                         WHERE (publisher, number) >= (t.name, t.first) AND publisher <= t.name
                             AND \(Self.isClaimable) AND number <> ALL(\(held)::bigint[])
-                            AND (\(takesSuspects)::boolean OR starts < \(constant: Self.startsTogether))
+                            AND (\(takesSuspects)::boolean OR starts < \(constant: Self.maxStartsInBatch))
                             AND (publisher = '' OR (number > \(InboxLabel.firstMissing)) IS NOT TRUE)
                         ORDER BY publisher, number LIMIT \(share)::bigint + 1 FOR NO KEY UPDATE SKIP LOCKED) i
                 ), ranked AS (
                     SELECT number AS first, publisher, row_number() OVER batch AS rank,
-                        place <= \(share)::bigint AND max(starts) OVER batch < \(constant: Self.startsTogether)
+                        place <= \(share)::bigint AND max(starts) OVER batch < \(constant: Self.maxStartsInBatch)
                             AND sum(bytes) OVER batch <= \(constant: Self.batch.bytes) AS fits
                     FROM candidates WINDOW batch AS (ORDER BY place, turn)
                 ), claimed AS (
@@ -148,7 +149,7 @@ final class InboxClaims: Sendable {
                 ORDER BY rank
                 """)
         }
-        add(try rows.filter { try $0.optionalInt("number") == nil }.map(Turn.init))
+        add(try rows.filter { try $0.optionalInt("number") == nil }.map(ClaimCursor.init))
         return try rows.filter { try $0.optionalInt("number") != nil }.map(InboxEntry.init).sorted {
             $0.number < $1.number
         }

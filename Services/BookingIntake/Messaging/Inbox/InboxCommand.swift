@@ -30,8 +30,8 @@ enum InboxCommand: Sendable {
     /// The message with its vetted `reply_to`; `nil` if it is refused.
     var delivery: Delivery? { if case .unknown(let delivery) = self { delivery } else { valid?.delivery } }
 
-    var footprint: Footprint {
-        valid?.footprint ?? Footprint(changes: delivery.map(Self.subjects) ?? [], seats: .untouched)
+    var accessSet: AccessSet {
+        valid?.accessSet ?? AccessSet(writes: delivery.map(Self.subjects) ?? [], seats: .untouched)
     }
 
     /// The subject of a command of a later release is the first of these fields that the command has.

@@ -47,25 +47,25 @@ struct InboxEntry: Sendable {
 }
 
 /// A claimed command.
-struct Step: Sendable {
+struct ClaimedCommand: Sendable {
     let entry: InboxEntry
     let command: InboxCommand
-    let footprint: Footprint
+    let accessSet: AccessSet
 
     /// Reads the command. The events of a command that has taken effect are published however often that takes.
     init(_ entry: InboxEntry, logins: Logins) {
         self.entry = entry
         let isPoison = entry.starts > InboxEntry.maxStarts && entry.result?.isFailure != false
         command = isPoison ? .poison : InboxCommand(entry.delivery, logins: logins)
-        footprint = command.footprint
+        accessSet = command.accessSet
     }
 
-    var awaitsSchedules: Bool { footprint.followsSchedules && !entry.hasWaited }
+    var awaitsSchedules: Bool { accessSet.followsSchedules && !entry.hasWaited }
 
     /// Whether a command for several bookings names another publisher's booking. Such a command is refused out of turn.
     /// Otherwise it could wait because of its sender's own booking, and delay the other publisher meanwhile.
     func namesForeignBooking(in state: Reservations) -> Bool {
-        let named = footprint.bookingsNamed
+        let named = accessSet.bookingsNamed
         guard named.count > 1, let publisher = command.valid?.publisher else { return false }
         return !state.bookings(of: named).allSatisfy { $0.isVisible(to: publisher) }
     }

@@ -29,35 +29,35 @@ struct InboxExecutor: Sendable {
     /// - Returns: whether commands may be left.
     func executeBatch(_ broker: any StoreBroker) async throws -> Bool {
         try await inbox.claims.withBatch(takesSuspects: takesSuspects) { entries in
-            var turns: [Turn] = []
+            var cursors: [ClaimCursor] = []
             try await CrashPoints.within(CommandInbox.name, entries.map(\.delivery)) {
-                let steps = entries.map { Step($0, logins: inbox.logins) }
-                let unlabelled = steps.filter(\.entry.publisher.isEmpty)
-                if !unlabelled.isEmpty { turns = try await store.label(unlabelled) }
-                if unlabelled.count == steps.count { return }
-                turns += try await process(steps.filter { !$0.entry.publisher.isEmpty }, broker)
+                let batch = entries.map { ClaimedCommand($0, logins: inbox.logins) }
+                let unlabelled = batch.filter(\.entry.publisher.isEmpty)
+                if !unlabelled.isEmpty { cursors = try await store.label(unlabelled) }
+                if unlabelled.count == batch.count { return }
+                cursors += try await process(batch.filter { !$0.entry.publisher.isEmpty }, broker)
             }
-            return turns
+            return cursors
         }
     }
 
     /// - Returns: the turns of the commands that can go on now.
-    private func process(_ steps: [Step], _ broker: any StoreBroker) async throws -> [Turn] {
-        if steps.contains(where: { if case .poison = $0.command { false } else { true } }) {
+    private func process(_ batch: [ClaimedCommand], _ broker: any StoreBroker) async throws -> [ClaimCursor] {
+        if batch.contains(where: { if case .poison = $0.command { false } else { true } }) {
             CrashPoints.pass(.received)
         }
-        var order = CommandOrder(finished: Set(steps.filter { $0.entry.result != nil }.map(\.entry.number)))
+        var order = CommandOrder(finished: Set(batch.filter { $0.entry.result != nil }.map(\.entry.number)))
         var executions: [Int: Execution] = [:]
-        for part in Self.transactions(of: steps.filter { $0.entry.result == nil }) {
+        for part in Self.transactions(of: batch.filter { $0.entry.result == nil }) {
             executions.merge(try await broker.watching { try await execute(part, &order) }) { $1 }
         }
         CrashPoints.pass(.stored)
         var done: [(delivery: Delivery, disposition: Disposition)] = []
         var changes: [ChangeID] = []
-        var turns: [Turn] = []
+        var cursors: [ClaimCursor] = []
         var awaited: Set<Int> = []
-        for step in steps {
-            let (entry, command) = (step.entry, step.command)
+        for claimed in batch {
+            let (entry, command) = (claimed.entry, claimed.command)
             var result = try await entry.result?.load(from: store)
             switch executions[entry.number] {
             case .done(let new):
@@ -71,7 +71,7 @@ struct InboxExecutor: Sendable {
                 }
                 // The command may be woken before this batch ends, when this replica can't claim it yet.
                 fallthrough
-            case .continues: turns.append(Turn(publisher: entry.publisher, first: entry.number))
+            case .continues: cursors.append(ClaimCursor(publisher: entry.publisher, first: entry.number))
             case nil: break
             }
             guard let result else { continue }
@@ -82,28 +82,30 @@ struct InboxExecutor: Sendable {
         }
         if !done.isEmpty { try await broker.conclude(done, from: CommandInbox.name) }
         CrashPoints.pass(.confirmed)
-        return try await turns + delete(done.map(\.delivery.id), with: changes, awaited: Array(awaited))
+        return try await cursors + delete(done.map(\.delivery.id), with: changes, awaited: Array(awaited))
     }
 
     /// Consecutive commands about bookings and groups share a transaction.
-    private static func transactions(of steps: [Step]) -> [[Step]] {
-        var parts: [[Step]] = []
+    private static func transactions(of batch: [ClaimedCommand]) -> [[ClaimedCommand]] {
+        var parts: [[ClaimedCommand]] = []
         var isOpen = false
-        for step in steps {
-            let isBatched = step.footprint.isBatched
-            if isOpen, isBatched { parts[parts.count - 1].append(step) } else { parts.append([step]) }
+        for claimed in batch {
+            let isBatched = claimed.accessSet.isBatched
+            if isOpen, isBatched { parts[parts.count - 1].append(claimed) } else { parts.append([claimed]) }
             isOpen = isBatched
         }
         return parts
     }
 
     /// Executes the commands together, and sets those aside that need a locked row.
-    private func execute(_ steps: [Step], _ order: inout CommandOrder) async throws -> [Int: Execution] {
+    private func execute(_ batch: [ClaimedCommand], _ order: inout CommandOrder) async throws -> [Int: Execution] {
         var executions: [Int: Execution] = [:]
-        func commit(_ steps: [Step], lockWait: Duration?, fallback: (@Sendable (InboxEntry) -> Execution)? = nil)
+        func commit(
+            _ batch: [ClaimedCommand], lockWait: Duration?, fallback: (@Sendable (InboxEntry) -> Execution)? = nil
+        )
             async throws
         {
-            let transaction = InboxTransaction(steps: steps, limits: limits, store: store, fallback: fallback)
+            let transaction = InboxTransaction(batch: batch, limits: limits, store: store, fallback: fallback)
             let committed = try await store.inTransaction(lockWait: lockWait) {
                 [order] connection throws(PostgresError) in
                 try transaction.run(after: order, on: connection)
@@ -111,19 +113,19 @@ struct InboxExecutor: Sendable {
             order = committed.order
             executions.merge(committed.executions) { $1 }
         }
-        let key = { (step: Step) in step.footprint.changes.first?.key ?? "" }
-        let results = try await store.locks.run(steps, key: key) { part, lockWait in
+        let key = { (claimed: ClaimedCommand) in claimed.accessSet.writes.first?.key ?? "" }
+        let results = try await store.locks.run(batch, key: key) { part, lockWait in
             do {
                 try await commit(part, lockWait: lockWait)
             } catch let error as PostgresError where part.count == 1 {
                 try await commit(part, lockWait: nil) { limits.retry($0, after: "\(error)") }
             } catch is PostgresError {
                 // The database is available, so one of the commands is at fault.
-                for step in part { executions.merge(try await execute([step], &order)) { $1 } }
+                for claimed in part { executions.merge(try await execute([claimed], &order)) { $1 } }
             }
             return part.map { _ in () }
         }
-        let locked = zip(steps, results).filter { $1 == nil }.map(\.0)
+        let locked = zip(batch, results).filter { $1 == nil }.map(\.0)
         if !locked.isEmpty { try await commit(locked, lockWait: nil) { _ in .waits(.lock) } }
         return executions
     }
@@ -133,7 +135,7 @@ struct InboxExecutor: Sendable {
     ///
     /// Then it wakes their followers. Another executor may be deleting an `awaited` command while this one makes a
     /// follower wait for it. Both look for followers after their commit, so at least one of them finds that follower.
-    private func delete(_ numbers: [Int], with changes: [ChangeID], awaited: [Int]) async throws -> [Turn] {
+    private func delete(_ numbers: [Int], with changes: [ChangeID], awaited: [Int]) async throws -> [ClaimCursor] {
         try await store.inStatements { connection throws(PostgresError) in
             connection.commitAsynchronously()
             connection.deleteFromOutbox(changes: changes)
@@ -146,13 +148,13 @@ struct InboxExecutor: Sendable {
         counters.cancelled(result.cancelled)
         for booking in result.requested {
             counters.stored(booking, by: delivery)
-            store.witness.saw(booking: booking.number)
+            store.highWaterMark.record(booking: booking.number)
         }
         guard let ignored = result.reply?.ignored ?? result.erasure?.ignored ?? result.exchange?.ignored else { return }
         if let key = RouteTable.find(delivery.routingKey)?.route.key { IgnoredFields.count(ignored, in: key) }
     }
 
-    private func report(_ wait: Wait, of entry: InboxEntry, _ broker: any StoreBroker) {
+    private func report(_ wait: WaitReason, of entry: InboxEntry, _ broker: any StoreBroker) {
         if case .retry(_, let error, let isRefusal) = wait {
             broker.recordRetry(of: entry.delivery, after: error, isRefusal: isRefusal)
         }

@@ -35,12 +35,12 @@ struct InboxLabel: Sendable {
 
 extension InboxLabel {
     init(_ command: InboxCommand, _ delivery: Delivery) {
-        let footprint = command.footprint
-        self.init(publisher: delivery.fairQueuingKey, subject: footprint.changes.first)
-        let affected = footprint.changes + footprint.creates
-        if affected.count > 1 || footprint.followsSchedules {
+        let accessSet = command.accessSet
+        self.init(publisher: delivery.fairQueuingKey, subject: accessSet.writes.first)
+        let affected = accessSet.writes + accessSet.creates
+        if affected.count > 1 || accessSet.followsSchedules {
             var keys = affected.map(\.key)
-            if case .untouched = footprint.seats { keys.append(Self.noSeats) }
+            if case .untouched = accessSet.seats { keys.append(Self.noSeats) }
             affects = String(decoding: JSON.encode(keys), as: UTF8.self)
         }
     }
@@ -49,25 +49,25 @@ extension InboxLabel {
 extension BookingStore {
     /// Labels claimed commands, and ends their claims.
     /// - Returns: where the commands of each publisher begin.
-    func label(_ steps: [Step]) async throws -> [Turn] {
+    func label(_ batch: [ClaimedCommand]) async throws -> [ClaimCursor] {
         do {
-            return try await store(steps.map { InboxLabel($0.command, $0.entry.delivery) }, of: steps)
-        } catch is PostgresError where steps.count > 1 {
-            return try await label([steps[0]]) + label(Array(steps.dropFirst()))
+            return try await store(batch.map { InboxLabel($0.command, $0.entry.delivery) }, of: batch)
+        } catch is PostgresError where batch.count > 1 {
+            return try await label([batch[0]]) + label(Array(batch.dropFirst()))
         } catch is PostgresError {
             // The database refuses the subject, for example in its encoding. Then it will refuse the command, too.
-            return try await store([InboxLabel(.poison, steps[0].entry.delivery)], of: steps)
+            return try await store([InboxLabel(.poison, batch[0].entry.delivery)], of: batch)
         }
     }
 
-    private func store(_ labels: [InboxLabel], of steps: [Step]) async throws -> [Turn] {
-        let numbers = steps.map(\.entry.number)
+    private func store(_ labels: [InboxLabel], of batch: [ClaimedCommand]) async throws -> [ClaimCursor] {
+        let numbers = batch.map(\.entry.number)
         let update: PostgresStatement = """
             UPDATE inbox i SET publisher = r.publisher, subject = coalesce(r.subject, i.subject),
                 affects = \(InboxLabel.affects), \(InboxClaims.release)
             FROM \((InboxLabel.input(labels) + [InputColumn("number", "bigint", .ints(numbers))]).allRows)
             WHERE i.number = r.number AND i.number = ANY(\(numbers)::bigint[])
             """
-        return try await run(Turn.of(update, table: "i")).map(Turn.init)
+        return try await run(ClaimCursor.of(update, table: "i")).map(ClaimCursor.init)
     }
 }

@@ -7,7 +7,7 @@ struct InboxStatus: Sendable {
     var oldestSeconds = 0
     /// The lowest number of a command.
     var lowest = Int.max
-    var turns: [Turn] = []
+    var cursors: [ClaimCursor] = []
     /// By queue.
     var usages: [String: InboxCapacity.Usage] = [:]
     /// Whether a command waits for something other than a predecessor.
@@ -24,13 +24,14 @@ extension BookingStore {
     func inboxStatus(from floor: Int = 0) async throws -> InboxStatus {
         let waits: PostgresStatement = "state NOT IN ('due', 'done', 'predecessor')"
         // A cancellation may wait for a request that is behind it in the same queue. That queue must stay open.
-        let takesRoom: PostgresStatement = "queue = ANY(\(CommandInbox.queues)::text[]) OR state IN ('due', 'done')"
+        let countsTowardLimit: PostgresStatement =
+            "queue = ANY(\(CommandInbox.queues)::text[]) OR state IN ('due', 'done')"
         let statement: PostgresStatement = """
             SELECT queue, publisher, count(*) AS commands, min(number) AS lowest,
                 extract(epoch FROM now() - min(stored_at))::bigint AS oldest,
                 min(number) FILTER (WHERE \(InboxClaims.isClaimable)) AS first,
-                count(*) FILTER (WHERE \(takesRoom)) AS used,
-                coalesce(sum(octet_length(body) + octet_length(properties)) FILTER (WHERE \(takesRoom)), 0) AS bytes,
+                count(*) FILTER (WHERE \(countsTowardLimit)) AS used,
+                coalesce(sum(octet_length(body) + octet_length(properties)) FILTER (WHERE \(countsTowardLimit)), 0) AS bytes,
                 bool_or(\(waits)) AS waits, bool_or(\(waits) AND stored_at > \(ago: .seconds(2))) AS has_new_waiting,
                 bool_or(state = 'request' AND not_before <= now()) AS awaits_requests,
                 bool_or(state = 'schedules' AND behind IS NULL) AS awaits_schedules
@@ -45,7 +46,7 @@ extension BookingStore {
             status.commands += try row.int("commands")
             status.oldestSeconds = max(status.oldestSeconds, try row.int("oldest"))
             status.lowest = min(status.lowest, try row.int("lowest"))
-            if try row.optionalInt("first") != nil { status.turns.append(try Turn(row)) }
+            if try row.optionalInt("first") != nil { status.cursors.append(try ClaimCursor(row)) }
             status.usages[try row.string("queue"), default: .init()].commands += try row.int("used")
             status.usages[try row.string("queue"), default: .init()].bytes += try row.int("bytes")
             if try row.bool("waits") { status.hasWaiting = true }

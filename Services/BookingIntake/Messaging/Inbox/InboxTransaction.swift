@@ -6,7 +6,7 @@ import CarameloRuntime
 /// Executes commands of the inbox in one transaction, and stores what has become of each.
 struct InboxTransaction: Sendable {
     /// Commands about bookings and groups, or one other command.
-    let steps: [Step]
+    let batch: [ClaimedCommand]
     let limits: WaitLimits
     let store: BookingStore
     /// Set if the commands have just failed or met a lock. Then nothing is executed, and this decides their fate.
@@ -21,23 +21,23 @@ struct InboxTransaction: Sendable {
         let ownRows = lockOwnRows(on: connection)
         let candidates = candidates(after: order.finished)
         var work = try UnitOfWork(
-            locking: candidates.values.map(\.footprint), sale: store.sale, logger: store.logger, on: connection)
+            locking: candidates.values.map(\.accessSet), sale: store.sale, logger: store.logger, on: connection)
         let rows = try connection.rows(of: ownRows)
         let due = Set(try rows.map { row throws(PostgresError) in try row.optionalInt("due") })
         let drainedAt = try rows.first?.optionalTime("drained_ms")
-        let last = steps.last?.entry.number ?? 0
+        let last = batch.last?.entry.number ?? 0
         let lookup = connection.lookUpCommands(
-            about: candidates.values.flatMap { $0.footprint.dependencies(in: work.state) }, before: last)
+            about: candidates.values.flatMap { $0.accessSet.dependencies(in: work.state) }, before: last)
         var searchedFlights: Set<StoredKey> = []
         var executions: [Int: Execution] = [:]
-        for round in work.rounds(of: steps.filter { due.contains($0.entry.number) }, footprint: \.footprint) {
+        for round in work.rounds(of: batch.filter { due.contains($0.entry.number) }, accessSet: \.accessSet) {
             let edits = round.flatMap { candidates[$0.entry.number]?.command.valid?.edits ?? [] }
             work.editLog = try EditLog(edits, on: connection)
             // Read only now, so that both lookups share a round trip.
             if executions.isEmpty { order.commands = try connection.commands(foundBy: lookup) }
-            for step in round {
-                let number = step.entry.number
-                let dependencies = candidates[number]?.footprint.dependencies(in: work.state) ?? []
+            for claimed in round {
+                let number = claimed.entry.number
+                let dependencies = candidates[number]?.accessSet.dependencies(in: work.state) ?? []
                 // Whether a flight is full depends on the commands before, so its passengers are looked up on demand.
                 for case .passengers(let flight) in dependencies
                 where searchedFlights.insert(StoredKey(flight)).inserted {
@@ -45,20 +45,20 @@ struct InboxTransaction: Sendable {
                     order.commands.merge(try connection.commands(foundBy: lookup), uniquingKeysWith: +)
                 }
                 // The wait for schedules comes first, so that the waits of a backlog overlap and don't add up.
-                if step.awaitsSchedules {
+                if claimed.awaitsSchedules {
                     executions[number] = .waits(.schedules)
-                } else if !step.namesForeignBooking(in: work.state),
+                } else if !claimed.namesForeignBooking(in: work.state),
                     let ahead = order.predecessor(
-                        of: number, dependingOn: dependencies, previous: step.entry.previous)
+                        of: number, dependingOn: dependencies, previous: claimed.entry.previous)
                 {
                     executions[number] = .waits(.predecessor(ahead))
                 } else {
-                    let execution = try execute(step, in: &work, on: connection)
-                    executions[number] = limits.apply(to: execution, of: step, drainedAt: drainedAt)
+                    let execution = try execute(claimed, in: &work, on: connection)
+                    executions[number] = limits.apply(to: execution, of: claimed, drainedAt: drainedAt)
                 }
                 guard let result = executions[number]?.result else { continue }
                 order.finished.insert(number)
-                if result.reply?.ok == true { order.recordMoves(of: step.footprint, in: work.state) }
+                if result.reply?.ok == true { order.recordMoves(of: claimed.accessSet, in: work.state) }
             }
             try work.storeRound(completing: &executions, on: connection)
         }
@@ -71,12 +71,12 @@ struct InboxTransaction: Sendable {
     /// The commands whose footprints are locked, by number. A command that is known to wait is left out, because it
     /// must not wait for the locks of its predecessor's executor. The bookings of a command that names several are
     /// always read, to check their owner.
-    private func candidates(after finished: Set<Int>) -> [Int: Step] {
-        var candidates: [Int: Step] = [:]
-        for step in steps where fallback == nil && !step.awaitsSchedules {
-            let waits = step.entry.previous.map { !finished.contains($0) && candidates[$0] == nil } ?? false
-            if waits, step.footprint.bookingsNamed.count < 2 { continue }
-            candidates[step.entry.number] = step
+    private func candidates(after finished: Set<Int>) -> [Int: ClaimedCommand] {
+        var candidates: [Int: ClaimedCommand] = [:]
+        for claimed in batch where fallback == nil && !claimed.awaitsSchedules {
+            let waits = claimed.entry.previous.map { !finished.contains($0) && candidates[$0] == nil } ?? false
+            if waits, claimed.accessSet.bookingsNamed.count < 2 { continue }
+            candidates[claimed.entry.number] = claimed
         }
         return candidates
     }
@@ -84,7 +84,7 @@ struct InboxTransaction: Sendable {
     /// The result names the commands that are still due. It also has the time up to which all requests are handled,
     /// which must be read before the bookings.
     private func lockOwnRows(on connection: isolated PostgresConnection) -> QueuedStatement {
-        if steps.first?.footprint.isBatched == false {
+        if batch.first?.accessSet.isBatched == false {
             // With a very large flight, the work between two statements takes longer than the pool allows.
             connection.enqueue("SELECT set_config('idle_in_transaction_session_timeout', '25s', true)")
         }
@@ -92,15 +92,15 @@ struct InboxTransaction: Sendable {
             """
             SELECT CASE state WHEN 'due' THEN number END AS due,
                 \(milliseconds: .drainedAt(QueueDrain.requestQueues)) AS drained_ms
-            FROM inbox WHERE number = ANY(\(steps.map(\.entry.number))::bigint[]) ORDER BY number FOR NO KEY UPDATE
+            FROM inbox WHERE number = ANY(\(batch.map(\.entry.number))::bigint[]) ORDER BY number FOR NO KEY UPDATE
             """)
     }
 
     private func execute(
-        _ step: Step, in work: inout UnitOfWork, on connection: isolated PostgresConnection
+        _ claimed: ClaimedCommand, in work: inout UnitOfWork, on connection: isolated PostgresConnection
     ) throws(PostgresError) -> Execution {
-        if let fallback { return fallback(step.entry) }
-        switch step.command {
+        if let fallback { return fallback(claimed.entry) }
+        switch claimed.command {
         case .valid(let command): return try command.execute(in: &work, on: connection)
         case .unknown: return .waits(.newerReplica)
         case .refused: return .done(CommandResult())
@@ -113,7 +113,7 @@ struct InboxTransaction: Sendable {
     /// Commands that are done stay claimed while their events are published.
     private func store(_ executions: [Int: Execution], on connection: isolated PostgresConnection) {
         var results: [(number: Int, json: String)] = []
-        for entry in steps.map(\.entry) {
+        for entry in batch.map(\.entry) {
             switch executions[entry.number] {
             case .done(let result): results.append((entry.number, StoredResult(result).json))
             case .waits(let wait): connection.enqueue(Self.release(entry, setting: wait.assignments(for: entry)))

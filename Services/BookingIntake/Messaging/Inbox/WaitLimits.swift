@@ -10,27 +10,27 @@ struct WaitLimits: Sendable {
     private static let maxRetriesOfRefusal = 3
 
     /// - Parameter drainedAt: the time up to which all requests are handled.
-    func apply(to execution: Execution, of step: Step, drainedAt: Timestamp?) -> Execution {
-        let delivery = step.command.delivery ?? step.entry.delivery
+    func apply(to execution: Execution, of claimed: ClaimedCommand, drainedAt: Timestamp?) -> Execution {
+        let delivery = claimed.command.delivery ?? claimed.entry.delivery
         // A sender on another channel gets this long to send what is missing: 36 s, or a tenth with `FAST_RETRY`.
         let grace = retrySchedule.delays.prefix(Self.maxRetriesOfRefusal).reduce(0) { $0 + $1.milliseconds }
         switch execution {
         case .waits(.request(let subject, _)):
             let deadline = Timestamp(
-                milliseconds: step.entry.storedAt.milliseconds + Int64(delivery.isReplay ? 0 : grace))
+                milliseconds: claimed.entry.storedAt.milliseconds + Int64(delivery.isReplay ? 0 : grace))
             guard let drainedAt, drainedAt > deadline else { return .waits(.request(subject, until: deadline)) }
             return .reply(.notFound(subject))
         case .waits(.newerReplica)
-        where delivery.isReplay || step.entry.age >= retrySchedule.unknownCommandMilliseconds:
+        where delivery.isReplay || claimed.entry.age >= retrySchedule.unknownCommandMilliseconds:
             return .done(
                 CommandResult(failure: DeadLetterReason.unknownCommand, "routing key '\(delivery.routingKey)'"))
         case .done(let result) where result.reply?.code == .unknownDestination || result.reply?.code == .unknownFlight:
             let isRetried = delivery.message.replyTo?.isEmpty != false && !delivery.isReplay
             // The time counts from its arrival. Otherwise the delays of all commands about one subject would add up.
-            guard isRetried, step.entry.age < grace, delivery.attempts < Self.maxRetriesOfRefusal else {
+            guard isRetried, claimed.entry.age < grace, delivery.attempts < Self.maxRetriesOfRefusal else {
                 return execution
             }
-            return retry(step.entry, after: result.reply?.detail ?? "", isRefusal: true)
+            return retry(claimed.entry, after: result.reply?.detail ?? "", isRefusal: true)
         default:
             return execution
         }

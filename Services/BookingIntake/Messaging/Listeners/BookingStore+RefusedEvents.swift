@@ -20,7 +20,7 @@ extension BookingStore {
     /// Leaves out duplicates, and the data of persons who were erased while their events were on the way.
     func addRefusedEvents(_ events: [RefusedEvent]) async throws {
         if events.isEmpty { return }
-        let numbers = events.map(\.bookingOfPerson)
+        let numbers = events.map(\.bookingNumberIfPersonal)
         let input = [
             InputColumn("exchange", "text", .texts(events.map(\.exchange))),
             InputColumn("routing_key", "text", .texts(events.map(\.routingKey))),
@@ -44,7 +44,7 @@ extension BookingStore {
                 FROM \(input.allRows) ON CONFLICT DO NOTHING
                 """)
             let erased = try connection.bookings(where: "number = ANY(\(numbers)::bigint[]) AND erased_at IS NOT NULL")
-            try connection.removePerson(fromEventsOf: erased.map(\.number))
+            try connection.removePersonalData(fromEventsOf: erased.map(\.number))
         }
     }
 
@@ -141,7 +141,7 @@ extension BookingStore {
 
 extension RefusedEvent {
     /// The number of the event's booking, if the event has personal data.
-    fileprivate var bookingOfPerson: Int? {
+    fileprivate var bookingNumberIfPersonal: Int? {
         guard let fields = try? JSON.object(Array(body.utf8)),
             PassengerField.personal.contains(where: { fields[$0.name] != nil })
         else { return nil }

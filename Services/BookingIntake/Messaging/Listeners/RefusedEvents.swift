@@ -25,7 +25,7 @@ struct RefusedEvents: Sendable {
     }
 
     /// Makes an attempt for each routing key that is due.
-    func round(_ offer: Offer) async throws {
+    func runOnce(_ offer: Offer) async throws {
         while !Task.isCancelled, let key = try await store.claimRefusedKey() { try await publish(key, offer) }
     }
 

@@ -19,7 +19,7 @@ struct OutboxRelay: Sendable {
     let logger: Logger
 
     /// Publishes the overdue entries once. ``Sweeper`` calls it in each of its rounds.
-    func round(_ broker: any BackgroundBroker) async throws {
+    func runOnce(_ broker: any BackgroundBroker) async throws {
         try await publishChanges(broker)
         try await publishOutcomes(broker)
     }

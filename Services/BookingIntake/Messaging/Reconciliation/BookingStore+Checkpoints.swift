@@ -20,7 +20,7 @@ extension BookingStore {
 
     /// The counts and checksums of a chunk of booking numbers. A record changes its chunk at the time of its import,
     /// not of its confirmation.
-    func settled(chunk: Int) async throws -> SettledChunk {
+    func checksums(ofChunk chunk: Int) async throws -> SettledChunk {
         let inChunk: PostgresStatement = """
             number >= \(chunk * SettledChunk.size) AND number < \((chunk + 1) * SettledChunk.size)
             """
@@ -65,7 +65,7 @@ extension BookingStore {
     }
 
     /// The settled bookings in a range of numbers, for a rebuild.
-    func settledBookings(_ numbers: Range<Int>) async throws -> [BookingOutcome] {
+    func decidedBookings(_ numbers: Range<Int>) async throws -> [BookingOutcome] {
         try await bookings(
             where: """
                 number >= \(numbers.lowerBound) AND number < \(numbers.upperBound) AND status <> 'pending'

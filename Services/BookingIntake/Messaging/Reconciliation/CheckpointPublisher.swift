@@ -12,7 +12,7 @@ struct CheckpointPublisher: Sendable {
     private static let maxGaps = 8
 
     /// Publishes a checkpoint if one is due.
-    func round(_ broker: any BackgroundBroker) async throws {
+    func runOnce(_ broker: any BackgroundBroker) async throws {
         // Skip it while stats is unavailable or behind. If only candy-accounting is, stats still checks its own
         // statistics, and later ignores candy-accounting's outdated checkpoints.
         guard let (number, madeAt) = try await store.nextCheckpoint(after: interval),
@@ -20,10 +20,10 @@ struct CheckpointPublisher: Sendable {
         else { return }
         let last = try await store.lastBooking()
         let newest = last / SettledChunk.size
-        var chunks = [try await store.settled(chunk: newest)]
+        var chunks = [try await store.checksums(ofChunk: newest)]
         let gaps = try await store.gaps()
-        if let other = Self.chunk(inTurn: number, below: newest, gaps) {
-            chunks.append(try await store.settled(chunk: other))
+        if let other = Self.chunk(forCheckpoint: number, below: newest, gaps) {
+            chunks.append(try await store.checksums(ofChunk: other))
         }
         let loss = try await store.incidents().loss
         // Read the backlog after the database. If it is empty now, all that was settled then has been counted.
@@ -41,7 +41,7 @@ struct CheckpointPublisher: Sendable {
     }
 
     /// The chunks below `newest` take turns, except for those that lie wholly in a gap.
-    static func chunk(inTurn turn: Int, below newest: Int, _ gaps: [NumberGap]) -> Int? {
+    static func chunk(forCheckpoint number: Int, below newest: Int, _ gaps: [NumberGap]) -> Int? {
         let size = SettledChunk.size
         let empty: [Range<Int>] = gaps.compactMap { gap in
             let first = (gap.first + size - 1) / size
@@ -50,7 +50,7 @@ struct CheckpointPublisher: Sendable {
         }
         let count = newest - empty.map(\.count).reduce(0, +)
         guard count > 0 else { return nil }
-        var chunk = turn % count
+        var chunk = number % count
         for range in empty where chunk >= range.lowerBound { chunk += range.count }
         return chunk
     }

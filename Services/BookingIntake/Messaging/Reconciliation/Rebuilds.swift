@@ -11,7 +11,7 @@ final class Rebuilds: Sendable {
     private let broker = Locked<(any BackgroundBroker)?>(nil)
 
     /// The parts in one step. Reading their 1,024 bookings takes a few milliseconds.
-    private static let step = 32
+    private static let partsPerStep = 32
     /// The most messages that may wait for stats or candy-accounting. It keeps a rebuild from filling the broker.
     private static let maxBacklog = 2_000
     /// Four chunks: more than a brief restart of PostgreSQL skips.
@@ -29,9 +29,9 @@ final class Rebuilds: Sendable {
         guard await hasRoom() else {
             return .done([.between(services: RoutingKey.figuresReplay, request, causedBy: delivery)])
         }
-        let parts = max(request.first, request.last - Self.step + 1)...request.last
+        let parts = max(request.first, request.last - Self.partsPerStep + 1)...request.last
         let size = RebuildRequest.partSize
-        let outcomes = try await store.settledBookings(parts.lowerBound * size..<(parts.upperBound + 1) * size)
+        let outcomes = try await store.decidedBookings(parts.lowerBound * size..<(parts.upperBound + 1) * size)
         let byPart = Dictionary(grouping: outcomes) { $0.bookingNumber / size }
         let skipped = try await emptyParts(before: parts.lowerBound, from: request.first)
         var messages = parts.reversed().map { part in

@@ -25,8 +25,8 @@ actor Sweeper {
         self.timeout = timeout
     }
 
-    func round(_ broker: any BackgroundBroker) async throws {
-        try await OutboxRelay(store: store, minAge: timeout, logger: store.logger).round(broker)
+    func runOnce(_ broker: any BackgroundBroker) async throws {
+        try await OutboxRelay(store: store, minAge: timeout, logger: store.logger).runOnce(broker)
         // Bookings that wait behind a backlog are not stuck.
         guard await broker.isIdle(QueueName.accepted), await broker.isIdle(QueueName.prices) else { return }
         lowest = try await store.lowestPending(from: lowest)

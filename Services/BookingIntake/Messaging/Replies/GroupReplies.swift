@@ -49,12 +49,12 @@ extension BookingStore {
                 let members = (groups[id] ?? []).filter { $0.partyID == id }
                 guard let first = members.first, !members.hasPending else { continue }
                 var key = RoutingKey.bookingGroup
-                var answer: any Encodable = GroupAnswer(id, members, ignoring: ignored)
+                var body: any Encodable = GroupAnswer(id, members, ignoring: ignored)
                 if first.exchangeID != nil {
                     key = RoutingKey.tripExchange
-                    answer = try connection.answer(toExchangeOf: members, inGroup: first.groupID, ignoring: ignored)
+                    body = try connection.reply(toExchangeOf: members, inGroup: first.groupID, ignoring: ignored)
                 }
-                replies.append(address.reply(type: key + ".answer", body: JSON.encode(answer), causedBy: delivery))
+                replies.append(address.reply(type: key + ".answer", body: JSON.encode(body), causedBy: delivery))
             }
             return replies
         }

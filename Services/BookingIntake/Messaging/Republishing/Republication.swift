@@ -7,7 +7,7 @@ struct Republication: Sendable {
     struct Totals: Equatable {
         var published = 0
         /// Events whose bytes can't be made again. An erasure has removed their values, or 0.3 did not store them.
-        var leftOut = 0
+        var skipped = 0
     }
 
     let store: BookingStore
@@ -55,13 +55,13 @@ struct Republication: Sendable {
         of booking: StoredBooking, _ changes: [StoredChange], _ totals: inout Totals
     ) -> [OutgoingMessage] {
         let due = booking.outcomes.filter { $0.occurredAt >= since }
-        let outcomes = due.filter(booking.keepsBytes)
+        let outcomes = due.filter(booking.canReproduce)
         let events = booking.events(ofLatest: changes)
         totals.published += outcomes.count + events.count
-        totals.leftOut += due.count - outcomes.count + changes.count - events.count
+        totals.skipped += due.count - outcomes.count + changes.count - events.count
         var messages: [OutgoingMessage] = []
         if let decision = outcomes.first(where: { $0.status != .cancelled }) {
-            messages += booking.events(of: decision, causedBy: nil) + booking.companions(causedBy: nil)
+            messages += booking.events(of: decision, causedBy: nil) + booking.accompanyingEvents(causedBy: nil)
         }
         messages += store.messages(for: events, causedBy: nil)
         if let cancellation = outcomes.first(where: { $0.status == .cancelled }) {
@@ -73,8 +73,8 @@ struct Republication: Sendable {
 
 extension StoredBooking {
     /// Whether no erasure has touched this one of its outcomes.
-    fileprivate func keepsBytes(of outcome: BookingOutcome) -> Bool {
-        let hasLostFirstAddress = settlement?.details != nil && settlement?.details?.email == nil
+    fileprivate func canReproduce(of outcome: BookingOutcome) -> Bool {
+        let hasLostFirstAddress = decision?.details != nil && decision?.details?.email == nil
         return !booking.isErased && !(outcome.status == .confirmed && hasLostFirstAddress)
     }
 }

@@ -24,10 +24,10 @@ extension HistoryStep {
     }
 
     /// The same step without personal data.
-    var withoutPerson: HistoryStep {
+    var withoutPersonalData: HistoryStep {
         var step = self
-        step.before = before?.withoutPerson.orNil
-        step.after = after?.withoutPerson.orNil
+        step.before = before?.withoutPersonalData.orNil
+        step.after = after?.withoutPersonalData.orNil
         return step
     }
 

@@ -21,12 +21,12 @@ struct StoredHistory: Sendable {
 
     /// All steps, the oldest first.
     var steps: [HistoryStep] {
-        var steps = Self.inOrder(lifecycle) + mails.map(addressed)
+        var steps = Self.withMonotonicTimes(lifecycle) + mails.map(withAddress)
         if let commentedAt { steps.append(HistoryStep(.commented, at: commentedAt)) }
         if let erasedAt = booking.erasedAt { steps.append(HistoryStep(.erased, at: erasedAt, by: erasedBy)) }
         steps.sort { $0.at < $1.at }
         // Release 0.3 erased a booking without the details of its changes.
-        return booking.isErased ? steps.map(\.withoutPerson) : steps
+        return booking.isErased ? steps.map(\.withoutPersonalData) : steps
     }
 
     /// The steps whose order is certain.
@@ -35,7 +35,7 @@ struct StoredHistory: Sendable {
         let whilePending = booking.isRecord ? 0 : changes.count { !$0.isPublished }
         var steps = booking.isRecord ? [] : [request]
         steps += changes.prefix(whilePending).map(\.step)
-        if let decision { steps.append(decision) }
+        if let decisionStep { steps.append(decisionStep) }
         steps += changes.dropFirst(whilePending).map(\.step)
         if let time = booking.cancellation?.at {
             steps.append(HistoryStep(.cancelled, at: time, by: cancelledBy, reason: booking.reason))
@@ -51,8 +51,8 @@ struct StoredHistory: Sendable {
         return step
     }
 
-    private var decision: HistoryStep? {
-        guard let time = booking.settlement?.at else { return nil }
+    private var decisionStep: HistoryStep? {
+        guard let time = booking.decision?.at else { return nil }
         if booking.status == .rejected { return HistoryStep(.rejected, at: time, reason: booking.reason) }
         if booking.isRecord { return HistoryStep(.confirmed, at: time, by: booking.publisher, reason: "recorded") }
         var step = HistoryStep(.confirmed, at: time)
@@ -65,7 +65,7 @@ struct StoredHistory: Sendable {
 
     /// The name, address and flight with which it was decided.
     private var original: HistoryStep.Details {
-        guard let confirmed = booking.settlement?.details else {
+        guard let confirmed = booking.decision?.details else {
             return HistoryStep.Details(booking.passengerName, booking.email, booking.flightID)
         }
         // The first correction has no former address if that was erased.
@@ -79,7 +79,7 @@ struct StoredHistory: Sendable {
         let move = changes.first { $0.step.after == nil || $0.step.after?.flightID != nil }
         guard let move else { return original.flightID }
         if move.step.after != nil { return move.step.before?.flightID }
-        return booking.isErased && booking.settlement?.details == nil ? nil : original.flightID
+        return booking.isErased && booking.decision?.details == nil ? nil : original.flightID
     }
 
     /// Releases up to 0.3 store only the time of a change. If it is the only one, the booking tells what it was.
@@ -99,9 +99,9 @@ struct StoredHistory: Sendable {
     }
 
     /// A mail with its address, if that is certain: no earlier change can have set another one.
-    private func addressed(_ mail: HistoryStep) -> HistoryStep {
+    private func withAddress(_ mail: HistoryStep) -> HistoryStep {
         // The time is notifier's, whose clock may be behind.
-        var mail = mail.notBefore(booking.settlement?.at ?? booking.request.acceptedAt)
+        var mail = mail.notBefore(booking.decision?.at ?? booking.request.acceptedAt)
         let isUncertain = changes.map(\.step).contains { change in
             change.at <= mail.at && (change.after == nil || change.changesAddress)
         }
@@ -110,7 +110,7 @@ struct StoredHistory: Sendable {
     }
 
     /// A time is the start of its transaction, which may then have waited for the step before. So it is moved up.
-    private static func inOrder(_ steps: [HistoryStep]) -> [HistoryStep] {
+    private static func withMonotonicTimes(_ steps: [HistoryStep]) -> [HistoryStep] {
         steps.reduce(into: []) { ordered, step in ordered.append(step.notBefore(ordered.last?.at ?? step.at)) }
     }
 }

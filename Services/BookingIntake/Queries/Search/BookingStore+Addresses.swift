@@ -25,7 +25,7 @@ extension BookingStore {
                 \(stored) >= \(wanted) AND (\(stored), number) < (\(wanted), \(number)::bigint)
                 ORDER BY \(stored) DESC, number DESC LIMIT \(constant: Candidates.maxCount)
                 """)
-        return Candidates(found, orElseBelow: nil)
+        return Candidates(found, scannedDownTo: nil)
     }
 }
 

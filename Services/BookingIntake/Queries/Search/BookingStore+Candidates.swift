@@ -7,12 +7,12 @@ struct Candidates: Sendable {
 
     let bookings: [StoredBooking]
     /// The search goes on below this number; `nil` if it is over.
-    let rest: Int?
+    let nextUpperBound: Int?
 
     /// - Parameter end: where the search goes on if the statement has not reached its limit.
-    init(_ bookings: [StoredBooking], orElseBelow end: Int?) {
+    init(_ bookings: [StoredBooking], scannedDownTo end: Int?) {
         self.bookings = bookings
-        rest = bookings.count == Self.maxCount ? bookings.last?.number : end
+        nextUpperBound = bookings.count == Self.maxCount ? bookings.last?.number : end
     }
 }
 
@@ -23,14 +23,14 @@ extension BookingStore {
     /// Scans the latest bookings below a number for a condition that has no index.
     func candidates(where condition: PostgresStatement, below number: Int) async throws -> Candidates {
         // Numbers may have gaps of any size.
-        guard let last = try await lastBooking(below: number) else { return Candidates([], orElseBelow: nil) }
+        guard let last = try await lastBooking(below: number) else { return Candidates([], scannedDownTo: nil) }
         let first = last - Self.searchStride + 1
         let found = try await bookings(
             where: """
                 number BETWEEN \(first) AND \(last) AND \(condition)
                 ORDER BY number DESC LIMIT \(constant: Candidates.maxCount)
                 """)
-        return Candidates(found, orElseBelow: first > 1 ? first : nil)
+        return Candidates(found, scannedDownTo: first > 1 ? first : nil)
     }
 
     /// The booking with this number, the one with this `request_id`, and the group with this id; the latest first.

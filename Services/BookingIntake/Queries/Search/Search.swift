@@ -23,7 +23,7 @@ struct Search: Sendable {
         }
         // A known number or id is not a name as well, unless it could be one, such as `marta`.
         if !exact.isEmpty, text.contains(where: \.isNumber) { return page.reply(next: nil) }
-        guard let (source, matches) = try await method(for: text) else { return page.reply(next: nil) }
+        guard let (source, matches) = try await strategy(for: text) else { return page.reply(next: nil) }
         let listed = Set(exact.map(\.number))
         var below = cursor.isInExactMatches ? Int.max : cursor.below
         repeat {
@@ -31,14 +31,14 @@ struct Search: Sendable {
             for booking in candidates.bookings where matches(booking) && !listed.contains(booking.number) {
                 guard page.add(booking) else { return page.reply(next: .init(at: booking, isInExactMatches: false)) }
             }
-            guard let rest = candidates.rest else { return page.reply(next: nil) }
-            below = rest
+            guard let nextUpperBound = candidates.nextUpperBound else { return page.reply(next: nil) }
+            below = nextUpperBound
         } while ContinuousClock.now < deadline
         return page.reply(next: SearchCursor(below: below, isInExactMatches: false))
     }
 
     /// Where the candidates come from, and which of them match; `nil` if the text is neither an address nor a name.
-    private func method(for text: String) async throws -> (Source, (StoredBooking) -> Bool)? {
+    private func strategy(for text: String) async throws -> (Source, (StoredBooking) -> Bool)? {
         guard text.utf8.contains(UInt8(ascii: "@")) else {
             guard let words = NameWords(text) else { return nil }
             let source: Source = { try await store.candidates(where: words.condition, below: $0) }

@@ -74,7 +74,7 @@ extension Booking {
         let (erasedAt, problems) = (try row.optionalTime("erased_ms"), try row.optionalString("problems"))
         isErased = erasedAt != nil || passengerName == nil && problems == nil
         // An erasure by an earlier release leaves the fields which that release does not know.
-        if isErased { details = details.withoutPerson }
+        if isErased { details = details.withoutPersonalData }
     }
 
     init(_ new: NewBooking, _ row: PostgresRow) throws(PostgresError) {
@@ -105,13 +105,13 @@ extension StoredBooking.Request {
         epoch = try row.optionalInt("accepted_epoch")
         contentHash = try row.int("content_hash")
         expiresAt = try row.optionalTime("expires_ms")
-        readsSpellings = try row.optionalBool("reads_spellings") ?? false
+        hashIncludesFieldAliases = try row.optionalBool("reads_spellings") ?? false
         problems = try row.optionalString("problems")
         hasReplyAddresses = try row.bool("has_askers")
     }
 }
 
-extension StoredBooking.Settlement {
+extension StoredBooking.Decision {
     init?(_ row: PostgresRow) throws(PostgresError) {
         guard let time = try row.optionalTime("settled_ms") else { return nil }
         self.init(at: time, epoch: try row.optionalInt("settled_epoch"))

@@ -65,8 +65,8 @@ extension PostgresConnection {
         for booking in bookings {
             guard let customer = booking.customer.map(StoredKey.init) else { continue }
             // The stored points count, because the setting may have changed. A record has earned no points.
-            let bonus = booking.settlement?.isFirstBooking == true ? Loyalty.firstBookingBonus : 0
-            let points = booking.isRecord ? 0 : (booking.settlement?.loyaltyPoints ?? bonus) - bonus
+            let bonus = booking.decision?.isFirstBooking == true ? Loyalty.firstBookingBonus : 0
+            let points = booking.isRecord ? 0 : (booking.decision?.loyaltyPoints ?? bonus) - bonus
             customers[customer, default: (0, 0)].points += points
             customers[customer, default: (0, 0)].bookings += 1
         }

@@ -30,7 +30,7 @@ extension ReceivedRequest: BookingSource {
         if booking.isRecord { return false }
         let stored = booking.request.contentHash
         return stored == contentHash || stored == contentHash(expiringAt: booking.request.expiresAt)
-            || !booking.request.readsSpellings && stored == literalHash
+            || !booking.request.hashIncludesFieldAliases && stored == literalHash
             || booking.publisher == nil && stored == formerHash
             || matchesColumns(of: booking)
     }
@@ -58,14 +58,16 @@ extension BookingRecord: BookingSource {
         guard booking.isRecord else { return false }
         if booking.hasErasedHash {
             return booking.agrees(name: request.passengerName, age: request.passengerAge, to: request.destination)
-                && booking.settlement?.at == confirmedAt && booking.settlement?.totalPrice == price.total
+                && booking.decision?.at == confirmedAt && booking.decision?.totalPrice == price.total
         }
         var original = request
         original.expiresAt = booking.request.expiresAt
         let hashes = [
             contentHash, BookingRecord(request: original, confirmedAt: confirmedAt, price: price).contentHash,
         ]
-        if booking.request.readsSpellings { return problems.isEmpty && hashes.contains(booking.request.contentHash) }
+        if booking.request.hashIncludesFieldAliases {
+            return problems.isEmpty && hashes.contains(booking.request.contentHash)
+        }
         return hashes.contains(booking.request.contentHash) || booking.request.contentHash == literalHash
     }
 }

@@ -6,7 +6,7 @@ extension PostgresConnection {
     /// Gives new bookings their seats and fares, in their order, and rejects those that can't be booked.
     /// - Parameter parties: the members of a group, or a single booking. A party is booked whole or not at all.
     /// - Returns: the bookings that were rejected or repriced, as they are stored now.
-    func seat(_ parties: [[StoredBooking]], logger: Logger) throws(PostgresError) -> [StoredBooking] {
+    func sellSeats(_ parties: [[StoredBooking]], logger: Logger) throws(PostgresError) -> [StoredBooking] {
         let parties = parties.map { $0.map { Sale.Request(booking: $0.booking, holdID: $0.request.holdID) } }
         let pending = parties.joined().filter { $0.booking.status == .pending }
         var sale = try beginSale(to: pending, of: lockSeats(on: pending.compactMap(\.booking.flightID)), logger: logger)

@@ -15,7 +15,7 @@ final class StoredBooking: Sendable {
         /// The deadline that is part of ``contentHash``. Nil also if a release up to 0.4 has stored the booking.
         let expiresAt: Timestamp?
         /// False if a release up to 0.3 has stored the booking, whose hash then lacks fields in other spellings.
-        let readsSpellings: Bool
+        let hashIncludesFieldAliases: Bool
         /// The JSON of ``StoredProblems``.
         let problems: String?
         /// Whether somebody waits for the outcome: see ``ReplyAddress``.
@@ -25,7 +25,7 @@ final class StoredBooking: Sendable {
     }
 
     /// The confirmation or rejection.
-    struct Settlement: Sendable {
+    struct Decision: Sendable {
         let at: Timestamp
         let epoch: Int?
         /// Nil also if a release up to 0.4 has made the event.
@@ -57,7 +57,7 @@ final class StoredBooking: Sendable {
 
     let booking: Booking
     let request: Request
-    let settlement: Settlement?
+    let decision: Decision?
     let cancellation: Cancellation?
     /// The lower-case e-mail address under which the points are kept.
     let customer: String?
@@ -81,7 +81,7 @@ final class StoredBooking: Sendable {
     init(_ row: PostgresRow) throws(PostgresError) {
         booking = try Booking(row)
         request = try Request(row)
-        settlement = try Settlement(row)
+        decision = try Decision(row)
         cancellation = try Cancellation(row)
         customer = try row.optionalString("customer") ?? booking.email
         latestChange = try row.optionalInt("latest_change")
@@ -98,9 +98,10 @@ final class StoredBooking: Sendable {
         booking = try Booking(new, row)
         request = Request(
             acceptedAt: try row.time("accepted_ms"), epoch: epoch, contentHash: new.request.contentHash,
-            expiresAt: contents.expiresAt, readsSpellings: true, problems: StoredProblems.json(new.request.problems),
+            expiresAt: contents.expiresAt, hashIncludesFieldAliases: true,
+            problems: StoredProblems.json(new.request.problems),
             hasReplyAddresses: new.hasReplyAddress, holdID: contents.holdID)
-        settlement = try row.optionalTime("settled_ms").map { Settlement(at: $0, epoch: epoch) }
+        decision = try row.optionalTime("settled_ms").map { Decision(at: $0, epoch: epoch) }
         cancellation = nil
         customer = booking.email?.lowercased()
         latestChange = nil

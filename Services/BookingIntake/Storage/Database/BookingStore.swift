@@ -14,7 +14,7 @@ struct BookingStore: Sendable {
     /// Whether other systems get `booking.changed`. Our own services always do.
     let publishesChanges: Bool
     let sale: SaleSettings
-    let witness = Witness()
+    let highWaterMark = HighWaterMark()
     let locks: LockIsolation
 
     /// - Parameters:

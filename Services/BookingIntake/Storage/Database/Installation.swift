@@ -19,7 +19,7 @@ extension PostgresConnection {
 }
 
 extension BookingStore {
-    private struct OtherCurrency: Error, CustomStringConvertible {
+    private struct CurrencyMismatch: Error, CustomStringConvertible {
         let description: String
     }
 
@@ -28,6 +28,6 @@ extension BookingStore {
         let stored = try await run("SELECT \(.currency) AS currency")[0].string("currency")
         if stored == sale.currency.code { return }
         let problem = "the amounts in the database are in \(stored), but \(Currency.variable) is \(sale.currency)"
-        throw DependencyUnavailable("PostgreSQL", OtherCurrency(description: problem))
+        throw DependencyUnavailable("PostgreSQL", CurrencyMismatch(description: problem))
     }
 }

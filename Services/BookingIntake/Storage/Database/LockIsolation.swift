@@ -34,17 +34,17 @@ final class LockIsolation: Sendable {
         if !batch.isEmpty, lockedKeys.withLock({ $0.isEmpty }) {
             do { return try await handle(batch, Self.usualWait) } catch is LockTimeout { othersWait = Self.shortWait }
         }
-        let places = Dictionary(grouping: batch.indices) { key(batch[$0]) }
-        let suspects = lockedKeys.withLock { locked in places.keys.filter(locked.contains) }
+        let indicesByKey = Dictionary(grouping: batch.indices) { key(batch[$0]) }
+        let suspects = lockedKeys.withLock { locked in indicesByKey.keys.filter(locked.contains) }
         var attempts = suspects.map { (keys: [$0], wait: Self.shortWait) }
-        let others = Set(places.keys).subtracting(suspects)
+        let others = Set(indicesByKey.keys).subtracting(suspects)
         if !others.isEmpty { attempts.append((Array(others), othersWait)) }
         var results = [Result?](repeating: nil, count: batch.count)
         while let (keys, wait) = attempts.popLast() {
-            let part = keys.flatMap { places[$0] ?? [] }.sorted()
+            let part = keys.flatMap { indicesByKey[$0] ?? [] }.sorted()
             do {
-                for (place, result) in zip(part, try await handle(part.map { batch[$0] }, wait)) {
-                    results[place] = result
+                for (index, result) in zip(part, try await handle(part.map { batch[$0] }, wait)) {
+                    results[index] = result
                 }
                 if wait == Self.shortWait { lockedKeys.withLock { $0.subtract(keys) } }
             } catch is LockTimeout where keys.count == 1 {

@@ -17,12 +17,12 @@ extension BookingStore {
 
     /// Brings the database to the newest version, and begins an epoch if one is due.
     /// Several replicas may start at once.
-    /// - Throws: ``DependencyUnavailable`` also if the database has another currency; ``ServerRequirements/NotMet``.
+    /// - Throws: ``DependencyUnavailable`` also if the database has another currency; ``ServerRequirements/RequirementError``.
     func migrate() async throws {
         try await ServerRequirements(of: self).requireForMigration()
         while try await migrateOneStep() {}
         try await requireOwnCurrency()
-        try await beat()
+        try await runHeartbeat()
     }
 
     /// A migration that waits for a backup's lock blocks all bookings, so it times out soon and is retried. But

@@ -3,7 +3,7 @@ import CarameloRuntime
 
 /// What booking-intake assumes about its database, and how an operator corrects each deviation.
 struct ServerRequirements: Sendable {
-    struct NotMet: Error, CustomStringConvertible {
+    struct RequirementError: Error, CustomStringConvertible {
         let description: String
     }
 
@@ -32,14 +32,14 @@ struct ServerRequirements: Sendable {
     }
 
     /// A database that is in use stays usable with any encoding, and only causes a warning.
-    /// - Throws: ``NotMet`` if the schema cannot or should not be created.
-    func requireForMigration() throws(NotMet) {
+    /// - Throws: ``RequirementError`` if the schema cannot or should not be created.
+    func requireForMigration() throws(RequirementError) {
         guard mayCreateTables else {
-            throw NotMet(
+            throw RequirementError(
                 description: "the database user has no permission to create tables: "
                     + "run GRANT USAGE, CREATE ON SCHEMA \(schema ?? "public") TO \(user)")
         }
-        if isNew, let encodingProblem { throw NotMet(description: encodingProblem) }
+        if isNew, let encodingProblem { throw RequirementError(description: encodingProblem) }
     }
 
     /// SQL_ASCII converts nothing, so it also stores any text.

@@ -24,17 +24,17 @@ extension BookingStore {
     /// Begins an epoch, unless none is needed or another replica has done so.
     /// - Parameter lostSince: begins one in any case, for a loss of all that happened after this time.
     func beginEpoch(lostSince: Timestamp? = nil) async throws {
-        let memory = witness.memory
-        let (isWhole, begun) = try await inTransaction { connection throws(PostgresError) -> (Bool, Epoch?) in
-            guard let state = try DatabaseState(memory, on: connection) else { return (false, nil) }
+        let mark = highWaterMark.snapshot
+        let (isFullyRestored, begun) = try await inTransaction { connection throws(PostgresError) -> (Bool, Epoch?) in
+            guard let state = try DatabaseState(mark, on: connection) else { return (false, nil) }
             guard let cause = lostSince == nil ? state.cause : .loss else { return (true, nil) }
-            let epoch = Epoch(cause, after: state, memory, lostSince: lostSince)
+            let epoch = Epoch(cause, after: state, mark, lostSince: lostSince)
             try connection.store(epoch, after: state)
             return (true, epoch)
         }
-        guard isWhole else { throw DependencyUnavailable("PostgreSQL", RestoreInProgress()) }
+        guard isFullyRestored else { throw DependencyUnavailable("PostgreSQL", RestoreInProgress()) }
         guard let begun else { return }
-        witness.saw(epoch: begun.id, beat: begun.firstBeat)
+        highWaterMark.record(epoch: begun.id, beat: begun.firstBeat)
         logger.log(level: begun.level, begun.message, metadata: begun.metadata)
     }
 
@@ -64,11 +64,11 @@ extension PostgresConnection {
                 \(time: epoch.isLoss ? state.now : nil), \(state.beat), \(epoch.firstNumber))
             """)
         try run("UPDATE heartbeat SET beat = \(epoch.firstBeat), at = \(time: state.now)")
-        let idOfEvents: Int? = epoch.cause == .interruption ? nil : epoch.id
+        let eventEpoch: Int? = epoch.cause == .interruption ? nil : epoch.id
         try run(
             """
             UPDATE lineage SET server_start = pg_postmaster_start_time(), history = server_history(),
-                path = pg_relation_filepath(tableoid), epoch = coalesce(\(idOfEvents)::bigint, epoch),
+                path = pg_relation_filepath(tableoid), epoch = coalesce(\(eventEpoch)::bigint, epoch),
                 skipped_changes =
                     least(skipped_changes + \(epoch.skippedChanges)::bigint, \(constant: Self.maxSkippedChanges))
             """)

@@ -7,8 +7,8 @@ import Logging
 
 extension BookingStore {
     /// Writes a heartbeat unless another replica just has, and compares the database with what this process has seen.
-    func beat() async throws {
-        let before = witness.memory
+    func runHeartbeat() async throws {
+        let before = highWaterMark.snapshot
         let (epoch, beat) = try await writeHeartbeat()
         if before.readAt != nil, epoch > before.epoch {
             try await compare(before)
@@ -16,7 +16,7 @@ extension BookingStore {
             try await beginEpoch()
         }
         // This process may have begun an epoch meanwhile.
-        if epoch >= witness.memory.epoch { witness.saw(epoch: epoch, beat: beat) }
+        if epoch >= highWaterMark.snapshot.epoch { highWaterMark.record(epoch: epoch, beat: beat) }
         if epoch != before.epoch || before.readAt == nil || beat.isMultiple(of: 5) { try await incidents().record() }
     }
 
@@ -33,13 +33,13 @@ extension BookingStore {
     }
 
     /// The replica that has begun an epoch may have seen less than this one. Then the loss is noted now.
-    private func compare(_ memory: Witness.Memory) async throws {
-        let booking = PostgresBinding(.int(memory.booking))
+    private func compare(_ mark: HighWaterMark.Snapshot) async throws {
+        let booking = PostgresBinding(.int(mark.booking))
         let rows = try await run(
             """
             UPDATE epochs SET loss_seen_at = now()
-            WHERE epoch = (SELECT min(epoch) FROM epochs WHERE epoch > \(memory.epoch)) AND loss_seen_at IS NULL
-                AND (last_beat < \(memory.beat) OR \(booking)::bigint IS NOT NULL
+            WHERE epoch = (SELECT min(epoch) FROM epochs WHERE epoch > \(mark.epoch)) AND loss_seen_at IS NULL
+                AND (last_beat < \(mark.beat) OR \(booking)::bigint IS NOT NULL
                     AND NOT EXISTS (SELECT FROM bookings WHERE number = \(booking)::bigint))
             RETURNING cause, (date_part('epoch', complete_until) * 1000)::bigint AS complete_ms
             """)

@@ -12,17 +12,17 @@ struct DatabaseState {
     /// The highest booking number that it has given out.
     let lastNumber: Int
     /// Whether it lacks something that this process has seen.
-    let hasLost: Bool
+    let hasLostData: Bool
     private let isSameRun: Bool
     private let isSameFile: Bool
     private let isSameHistory: Bool
-    private let isVouchedFor: Bool
+    private let wasSeenRecently: Bool
 
     /// Locks `lineage`, so that one replica at a time begins an epoch.
     /// - Returns: nil while a dump is being loaded. Its keys come after all rows and sequences.
-    init?(_ memory: Witness.Memory, on connection: isolated PostgresConnection) throws(PostgresError) {
+    init?(_ mark: HighWaterMark.Snapshot, on connection: isolated PostgresConnection) throws(PostgresError) {
         try connection.run("SELECT 1 FROM lineage FOR UPDATE")
-        let booking = PostgresBinding(.int(memory.booking))
+        let booking = PostgresBinding(.int(mark.booking))
         let rows = try connection.run(
             """
             SELECT server_start = pg_postmaster_start_time() AS is_same_run,
@@ -47,19 +47,19 @@ struct DatabaseState {
         isSameRun = try row.bool("is_same_run")
         isSameFile = try row.bool("is_same_file")
         isSameHistory = try row.bool("is_same_history")
-        isVouchedFor = memory.isFresh
+        wasSeenRecently = mark.isFresh
         let lacksBooking = try row.bool("lacks_booking")
         // If another replica has begun an epoch since, the next heartbeat compares the memory with that.
-        let isComparable = epoch <= memory.epoch || !isSameRun || !isSameFile
-        hasLost = isComparable && (lacksBooking || beat < memory.beat || epoch < memory.epoch)
+        let isComparable = epoch <= mark.epoch || !isSameRun || !isSameFile
+        hasLostData = isComparable && (lacksBooking || beat < mark.beat || epoch < mark.epoch)
     }
 
     /// Why an epoch must begin; nil if none must.
     var cause: EpochCause? {
         if !isSameFile { return .copy }
         if !isSameRun, !isSameHistory { return .failover }
-        if hasLost { return .loss }
+        if hasLostData { return .loss }
         if isSameRun { return nil }
-        return isVouchedFor ? .interruption : .restart
+        return wasSeenRecently ? .interruption : .restart
     }
 }

@@ -12,18 +12,19 @@ struct Epoch: Sendable {
     let firstBeat: Int
     let skippedChanges: Int
 
-    init(_ cause: EpochCause, after state: DatabaseState, _ memory: Witness.Memory, lostSince: Timestamp?) {
+    init(_ cause: EpochCause, after state: DatabaseState, _ mark: HighWaterMark.Snapshot, lostSince: Timestamp?) {
         self.cause = cause
-        id = max(Int(state.now.milliseconds), state.epoch + 1, memory.epoch + 1)
-        isLoss = state.hasLost || lostSince != nil
+        id = max(Int(state.now.milliseconds), state.epoch + 1, mark.epoch + 1)
+        isLoss = state.hasLostData || lostSince != nil
         completeUntil = lostSince ?? state.completeUntil
         // This process's clock counts too, since that of another server may be behind.
-        let unseen = Int((memory.age ?? .zero) / Duration.milliseconds(1))
-        let unknown = max(Int(state.now.milliseconds - completeUntil.milliseconds), unseen)
-        firstNumber = max(state.lastNumber, memory.booking ?? 0) + cause.skippedNumbers(inMilliseconds: unknown) + 1
+        let millisecondsSinceSeen = Int((mark.age ?? .zero) / Duration.milliseconds(1))
+        let unknownMilliseconds = max(Int(state.now.milliseconds - completeUntil.milliseconds), millisecondsSinceSeen)
+        firstNumber =
+            max(state.lastNumber, mark.booking ?? 0) + cause.skippedNumbers(inMilliseconds: unknownMilliseconds) + 1
         // Higher than any beat that another replica remembers.
-        firstBeat = max(state.beat, memory.beat) + unknown / 100 + 1
-        skippedChanges = cause.skippedChanges(inMilliseconds: unknown)
+        firstBeat = max(state.beat, mark.beat) + unknownMilliseconds / 100 + 1
+        skippedChanges = cause.skippedChanges(inMilliseconds: unknownMilliseconds)
     }
 
     var level: Logger.Level {

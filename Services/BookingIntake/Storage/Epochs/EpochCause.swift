@@ -14,9 +14,9 @@ enum EpochCause: String {
     /// The most booking numbers a second, on average, that a lost history may have used.
     private static let fullRate = 20_000
     /// The same, after the first minute of a restart. At the full rate, a night's rest would add ten digits.
-    private static let restingRate = 200
+    private static let idleRate = 200
     /// A replica's knowledge is as old as its last heartbeat.
-    private static let unseenMilliseconds = 2_000
+    private static let maxUnseenMilliseconds = 2_000
     private static let numbersPerChange = 2_000
 
     /// Whether another copy of the database has taken the place of the one before.
@@ -25,17 +25,17 @@ enum EpochCause: String {
     /// How many booking numbers may have been given out in a time of which the database knows nothing.
     ///
     /// It is not rounded. So a second restore of the same backup skips more than the first, and what followed that.
-    func skippedNumbers(inMilliseconds unknown: Int) -> Int {
-        let time = max(unknown, 1_000)
+    func skippedNumbers(inMilliseconds unknownMilliseconds: Int) -> Int {
+        let time = max(unknownMilliseconds, 1_000)
         switch self {
-        case .interruption: return min(time, Self.unseenMilliseconds) * Self.fullRate / 1_000
-        case .restart: return (min(time, 60_000) * Self.fullRate + max(0, time - 60_000) * Self.restingRate) / 1_000
+        case .interruption: return min(time, Self.maxUnseenMilliseconds) * Self.fullRate / 1_000
+        case .restart: return (min(time, 60_000) * Self.fullRate + max(0, time - 60_000) * Self.idleRate) / 1_000
         case .failover, .copy, .loss: return time * Self.fullRate / 1_000
         }
     }
 
     /// The same for the changes of one booking.
-    func skippedChanges(inMilliseconds unknown: Int) -> Int {
-        self == .interruption ? 0 : skippedNumbers(inMilliseconds: unknown) / Self.numbersPerChange
+    func skippedChanges(inMilliseconds unknownMilliseconds: Int) -> Int {
+        self == .interruption ? 0 : skippedNumbers(inMilliseconds: unknownMilliseconds) / Self.numbersPerChange
     }
 }

@@ -29,7 +29,7 @@ struct Incidents: Sendable {
     }
 
     /// The remark about PostgreSQL in `bookings health`.
-    func note(at now: Timestamp) -> String? {
+    func healthNote(at now: Timestamp) -> String? {
         if let loss = recentLoss(at: now) {
             return "it went back in time: data from \(loss.from) to \(loss.to) is missing"
         }

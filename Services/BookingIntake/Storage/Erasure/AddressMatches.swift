@@ -4,14 +4,14 @@ import CarameloPostgres
 /// Where an address is stored in a range of bookings.
 struct AddressMatches {
     /// The decided bookings whose present address it is, and the bookings that they have replaced.
-    var own: [StoredBooking] = []
+    var current: [StoredBooking] = []
     /// The bookings that had it before a change. They are somebody else's.
     var former: [StoredBooking] = []
     var pending: [StoredBooking] = []
     /// Anybody's bookings that a release up to 0.3 has emptied. It left their hashes.
-    var unfinished: [StoredBooking] = []
+    var partlyErased: [StoredBooking] = []
     /// The address in each letter case in which it is stored.
-    var spellings: [String] = []
+    var caseVariants: [String] = []
 }
 
 extension PostgresConnection {
@@ -21,30 +21,30 @@ extension PostgresConnection {
         of address: ErasedAddress, after start: Int, upTo end: Int, isLocking: Bool
     ) throws(PostgresError) -> AddressMatches {
         var numbers: Set<Int> = []
-        var spellings: Set<StoredKey> = []
-        var unfinished: Set<Int> = []
+        var caseVariants: Set<StoredKey> = []
+        var partlyErased: Set<Int> = []
         for row in try run(Self.candidates(for: address, after: start, upTo: end)) {
             let number = try row.int("number")
-            if try row.bool("is_unfinished") { unfinished.insert(number) }
+            if try row.bool("is_unfinished") { partlyErased.insert(number) }
             guard let email = try row.optionalString("address"), address.matches(email) else { continue }
             numbers.insert(number)
-            spellings.insert(StoredKey(email))
+            caseVariants.insert(StoredKey(email))
         }
-        var matches = AddressMatches(spellings: spellings.map(\.text))
+        var matches = AddressMatches(caseVariants: caseVariants.map(\.text))
         let found = try matchingBookings(
-            Array(numbers.union(unfinished)) + predecessors(of: numbers), isLocking: isLocking)
+            Array(numbers.union(partlyErased)) + predecessors(of: numbers), isLocking: isLocking)
         // A replacement has a higher number than the booking that it replaces.
-        var continued: Set<String?> = []
+        var idsToErase: Set<String?> = []
         for booking in found.reversed() where booking.status != .pending {
-            if address.matches(booking.email) || continued.contains(booking.replacedBy) {
-                continued.insert(booking.requestID)
+            if address.matches(booking.email) || idsToErase.contains(booking.replacedBy) {
+                idsToErase.insert(booking.requestID)
             }
         }
         for booking in found {
-            if unfinished.contains(booking.number) {
-                matches.unfinished.append(booking)
-            } else if continued.contains(booking.replacedBy), !booking.isErased, !address.matches(booking.email) {
-                matches.own.append(booking)
+            if partlyErased.contains(booking.number) {
+                matches.partlyErased.append(booking)
+            } else if idsToErase.contains(booking.replacedBy), !booking.isErased, !address.matches(booking.email) {
+                matches.current.append(booking)
             } else if !numbers.contains(booking.number) {
                 continue
             } else if !address.matches(booking.email) {
@@ -52,7 +52,7 @@ extension PostgresConnection {
             } else if booking.status == .pending {
                 matches.pending.append(booking)
             } else {
-                matches.own.append(booking)
+                matches.current.append(booking)
             }
         }
         return matches
@@ -90,19 +90,19 @@ extension PostgresConnection {
         let last = PostgresBinding(.int(end))
         let range: PostgresStatement = "BETWEEN \(first)::bigint AND \(last)::bigint"
         // Only an invalid request is stored without an address.
-        let isUnfinished: PostgresStatement = """
+        let isPartlyErased: PostgresStatement = """
             (email IS NULL AND problems IS NULL AND content_hash <> \(constant: StoredBooking.erasedHash))
             """
         return """
             SELECT number, unnest(ARRAY[email, customer, confirmed_as ->> 'email']) AS address,
-                \(isUnfinished) AS is_unfinished
-            FROM bookings WHERE number \(range) AND (\(address.mayBe("email")) OR \(address.mayBe("customer"))
-                OR \(address.mayBe("confirmed_as ->> 'email'")) OR \(isUnfinished))
+                \(isPartlyErased) AS is_unfinished
+            FROM bookings WHERE number \(range) AND (\(address.mayMatch("email")) OR \(address.mayMatch("customer"))
+                OR \(address.mayMatch("confirmed_as ->> 'email'")) OR \(isPartlyErased))
             UNION ALL
             SELECT booking_number, address, false FROM booking_changes,
                 unnest(ARRAY[details #>> '{before,email}', details #>> '{after,email}',
                     event::jsonb #>> '{before,email}', event::jsonb ->> 'email']) AS address
-            WHERE booking_number \(range) AND \(address.mayBe("address"))
+            WHERE booking_number \(range) AND \(address.mayMatch("address"))
             """
     }
 

@@ -4,28 +4,28 @@ import CarameloPostgres
 /// The statements that remove a person's data. Their groups and bookings are locked.
 extension PostgresConnection {
     func erase(_ matches: AddressMatches, by author: String) throws(PostgresError) {
-        try removePerson(from: matches.own, by: author)
-        try removePerson(from: matches.unfinished, by: nil)
-        try remove(matches.spellings, from: matches.former)
-        try detachFromCustomers(matches.own)
+        try removePersonalData(from: matches.current, by: author)
+        try removePersonalData(from: matches.partlyErased, by: nil)
+        try remove(matches.caseVariants, from: matches.former)
+        try detachFromCustomers(matches.current)
     }
 
     /// Removes the personal fields of bookings, including their former values.
     /// - Parameter author: `nil` if an earlier release has erased them.
-    private func removePerson(from bookings: [StoredBooking], by author: String?) throws(PostgresError) {
+    private func removePersonalData(from bookings: [StoredBooking], by author: String?) throws(PostgresError) {
         if bookings.isEmpty { return }
         let numbers = PostgresBinding(.ints(bookings.map(\.number)))
         try run(
             """
             UPDATE bookings SET \(PassengerField.personal.list { "\(sql: $0.column) = NULL" }), customer = NULL,
-                confirmed_as = \(.withoutPerson("confirmed_as")),
+                confirmed_as = \(.withoutPersonalData("confirmed_as")),
                 erased_at = CASE WHEN \(author != nil)::boolean THEN now() END, erased_by = \(author)
             WHERE number = ANY(\(numbers)::bigint[])
             """)
-        try removePerson(fromEventsOf: bookings.map(\.number))
+        try removePersonalData(fromEventsOf: bookings.map(\.number))
         try run(
             """
-            UPDATE booking_changes SET details = \(.withoutPerson("details"))
+            UPDATE booking_changes SET details = \(.withoutPersonalData("details"))
             WHERE booking_number = ANY(\(numbers)::bigint[])
             """)
         try run("DELETE FROM comments WHERE booking_number = ANY(\(numbers)::bigint[])")
@@ -40,10 +40,10 @@ extension PostgresConnection {
     }
 
     /// Removes a former address from bookings, and nothing else.
-    private func remove(_ spellings: [String], from bookings: [StoredBooking]) throws(PostgresError) {
+    private func remove(_ caseVariants: [String], from bookings: [StoredBooking]) throws(PostgresError) {
         if bookings.isEmpty { return }
         let numbers = PostgresBinding(.ints(bookings.map(\.number)))
-        let erased: PostgresStatement = "ANY(\(PostgresBinding(.texts(spellings)))::text[])"
+        let erased: PostgresStatement = "ANY(\(PostgresBinding(.texts(caseVariants)))::text[])"
         // The points go with the address that earned them. So the booking gets no customer: otherwise its cancellation
         // would take them from the present address, which never had them.
         let rows = try run(
@@ -63,7 +63,7 @@ extension PostgresConnection {
                 UPDATE booking_changes SET details = details #- \(path) WHERE \(changes) AND details #>> \(path) = \(erased)
                 """)
         }
-        try remove(spellings, fromEventsOf: bookings.map(\.number))
+        try remove(caseVariants, fromEventsOf: bookings.map(\.number))
     }
 
     private func eraseHashes(of bookings: [StoredBooking]) throws(PostgresError) {
@@ -100,7 +100,7 @@ extension PostgresConnection {
 
 extension PostgresStatement {
     /// A JSON object without the personal fields, also within its members `before` and `after`.
-    static func withoutPerson(_ json: PostgresStatement) -> PostgresStatement {
+    static func withoutPersonalData(_ json: PostgresStatement) -> PostgresStatement {
         PassengerField.personal.map(\.column).reduce(json) { json, name in
             "\(json) #- '{\(sql: name)}' #- '{before,\(sql: name)}' #- '{after,\(sql: name)}'"
         }

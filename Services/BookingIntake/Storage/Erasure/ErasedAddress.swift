@@ -18,7 +18,7 @@ struct ErasedAddress {
     func matches(_ email: String?) -> Bool { email?.lowercased().utf8.elementsEqual(key.utf8) ?? false }
 
     /// A condition that holds for every spelling of the address, and for few other texts.
-    func mayBe(_ text: PostgresStatement) -> PostgresStatement {
+    func mayMatch(_ text: PostgresStatement) -> PostgresStatement {
         let lower: PostgresStatement = "lower((\(text)) COLLATE \"C\")"
         return """
             CASE WHEN \(lower) LIKE \(pattern)::text THEN \(lower) = \(keyParameter)::text OR \(lower) ~ '[^ -~]'

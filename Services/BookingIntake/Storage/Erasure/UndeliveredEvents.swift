@@ -9,37 +9,37 @@ extension PostgresConnection {
     private static let isAboutCustomer: PostgresStatement = "body::jsonb -> 'status' IS NULL"
 
     /// Removes all personal fields.
-    func removePerson(fromEventsOf numbers: [Int]) throws(PostgresError) {
+    func removePersonalData(fromEventsOf numbers: [Int]) throws(PostgresError) {
         if numbers.isEmpty { return }
-        let own: PostgresStatement = "booking_number = ANY(\(numbers)::bigint[])"
-        try run("DELETE FROM refused_events WHERE \(own) AND \(Self.isAboutCustomer)")
+        let ofBookings: PostgresStatement = "booking_number = ANY(\(numbers)::bigint[])"
+        try run("DELETE FROM refused_events WHERE \(ofBookings) AND \(Self.isAboutCustomer)")
         for (table, event) in Self.eventColumns {
             try run(
                 """
-                UPDATE \(table) SET \(event) = (\(.withoutPerson("\(event)::jsonb")))::text
-                WHERE \(own) AND \(event) IS NOT NULL
+                UPDATE \(table) SET \(event) = (\(.withoutPersonalData("\(event)::jsonb")))::text
+                WHERE \(ofBookings) AND \(event) IS NOT NULL
                 """)
         }
     }
 
     /// Removes a former address. Where an event needs an address, the event gets the booking's present address.
-    func remove(_ spellings: [String], fromEventsOf numbers: [Int]) throws(PostgresError) {
-        let own: PostgresStatement = "booking_number = ANY(\(numbers)::bigint[])"
-        let erased: PostgresStatement = "ANY(\(spellings)::text[])"
+    func remove(_ caseVariants: [String], fromEventsOf numbers: [Int]) throws(PostgresError) {
+        let ofBookings: PostgresStatement = "booking_number = ANY(\(numbers)::bigint[])"
+        let erased: PostgresStatement = "ANY(\(caseVariants)::text[])"
         try run(
-            "DELETE FROM refused_events WHERE \(own) AND \(Self.isAboutCustomer) AND body::jsonb ->> 'email' = \(erased)"
+            "DELETE FROM refused_events WHERE \(ofBookings) AND \(Self.isAboutCustomer) AND body::jsonb ->> 'email' = \(erased)"
         )
         for (table, event) in Self.eventColumns {
             try run(
                 """
                 UPDATE \(table) SET \(event) = (\(event)::jsonb #- '{before,email}')::text
-                WHERE \(own) AND \(event)::jsonb #>> '{before,email}' = \(erased)
+                WHERE \(ofBookings) AND \(event)::jsonb #>> '{before,email}' = \(erased)
                 """)
             try run(
                 """
                 UPDATE \(table) SET \(event) = (\(event)::jsonb
                     || (SELECT jsonb_build_object('email', email) FROM bookings WHERE number = booking_number))::text
-                WHERE \(own) AND \(event)::jsonb ->> 'email' = \(erased)
+                WHERE \(ofBookings) AND \(event)::jsonb ->> 'email' = \(erased)
                 """)
         }
     }

@@ -7,11 +7,11 @@ struct TripChangeCommand: BookingCommand {
     static let route = RouteTable.routes.tripChange
     let received: Received<TripChange>
 
-    var footprint: Footprint { message.change.footprint(on: message.requestIDs) }
+    var accessSet: AccessSet { message.change.accessSet(on: message.requestIDs) }
 
     var edits: [Edit] { Edit.all(of: message, in: delivery) }
 
-    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(Obstacle) -> Decision {
+    func decide(on bookings: [Booking], in work: inout UnitOfWork) throws(DecisionError) -> CommandDecision {
         let half = Array(bookings.prefix((bookings.count + 1) / 2))
         return try work.decide(
             message.change, on: half, by: received.publisher, ignoring: received.ignored, move: .rebook)

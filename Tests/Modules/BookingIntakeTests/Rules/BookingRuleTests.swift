@@ -28,15 +28,15 @@ struct BookingRuleTests {
             BookingChange(requestID: "1", email: "eva@example.com"), move, nil,
         ]
         for (booking, publisher, expected) in table {
-            let rulings = changes.map { change in
-                ruling {
+            let codes = changes.map { change in
+                decisionCode {
                     var state = Reservations([booking])
                     let found = try state.find([.booking("1")], for: publisher)
                     guard let change else { return try state.cancel(found, by: publisher) }
                     _ = try state.change(found[0], as: change, after: EarlierEdits(), by: publisher)
                 }
             }
-            #expect(rulings.joined(separator: " ") == expected)
+            #expect(codes.joined(separator: " ") == expected)
         }
     }
 
@@ -56,7 +56,9 @@ struct BookingRuleTests {
         for (target, shop, airline) in table {
             for (publisher, expected) in [("shop", shop), (nil, airline)] {
                 var state = Reservations([.sample()], [.sample("A"), target])
-                let result = ruling { _ = try state.change(.sample(), as: move, after: EarlierEdits(), by: publisher) }
+                let result = decisionCode {
+                    _ = try state.change(.sample(), as: move, after: EarlierEdits(), by: publisher)
+                }
                 #expect(result == expected)
                 #expect(state.seats.taken == (expected == "ok" ? [StoredKey("A"): -1, StoredKey("B"): 1] : [:]))
             }

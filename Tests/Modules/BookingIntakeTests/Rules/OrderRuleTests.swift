@@ -9,19 +9,19 @@ struct OrderRuleTests {
         [.sample(1) { $0.groupID = "g" }, .sample(2) { $0.groupID = "g" }, .sample(3)],
         [.sample("A", free: 6), .sample("full", free: 0), .sample("tight", free: 1), .sample("roomy")])
 
-    private func move(_ ids: String..., to flight: String) -> Footprint {
-        Footprint(changes: ids.map(Subject.booking), seats: .moved(to: flight))
+    private func move(_ ids: String..., to flight: String) -> AccessSet {
+        AccessSet(writes: ids.map(Subject.booking), seats: .moved(to: flight))
     }
 
-    private func cancelA(to flight: String) -> Footprint {
-        Footprint(changes: ["A", flight].map(Subject.seats), seats: .vacated(flight: "A", to: [flight]))
+    private func cancelA(to flight: String) -> AccessSet {
+        AccessSet(writes: ["A", flight].map(Subject.seats), seats: .vacated(flight: "A", to: [flight]))
     }
 
     @Test("a command waits for the earlier commands that change its dependencies, and for no others")
     func dependencies() {
-        let single = Footprint(changes: [.booking("1")], seats: .untouched)
-        let group = Footprint(changes: [.group("g")], seats: .freed)
-        let table: [(Footprint, earlier: Subject, waits: Bool)] = [
+        let single = AccessSet(writes: [.booking("1")], seats: .untouched)
+        let group = AccessSet(writes: [.group("g")], seats: .freed)
+        let table: [(AccessSet, earlier: Subject, waits: Bool)] = [
             (single, .booking("1"), true), (single, .booking("2"), false), (single, .group("g"), true),
             (single, .person(email: "1@EXAMPLE.com"), true), (single, .seats(flight: "A"), false),
             (group, .booking("2"), true), (group, .booking("3"), false),
@@ -34,11 +34,11 @@ struct OrderRuleTests {
             (cancelA(to: "roomy"), .passengers(flight: "roomy"), false),
             (cancelA(to: "tight"), .passengers(flight: "tight"), true),
         ]
-        for (footprint, earlier, waits) in table {
+        for (accessSet, earlier, waits) in table {
             var order = CommandOrder(finished: [3])
             order.commands[earlier.key] = [1, 2, 3, 5]
-            let predecessor = order.predecessor(of: 4, dependingOn: footprint.dependencies(in: state))
-            #expect(predecessor == (waits ? 2 : nil), "\(footprint) after \(earlier)")
+            let predecessor = order.predecessor(of: 4, dependingOn: accessSet.dependencies(in: state))
+            #expect(predecessor == (waits ? 2 : nil), "\(accessSet) after \(earlier)")
         }
     }
 

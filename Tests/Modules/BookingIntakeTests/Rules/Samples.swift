@@ -47,15 +47,15 @@ extension Reservations {
 }
 
 /// `ok`, the code of a refusal, or what the command waits for.
-func ruling(_ rule: () throws -> Void) -> String {
+func decisionCode(_ rule: () throws -> Void) -> String {
     do {
         try rule()
         return "ok"
     } catch {
-        switch error as? Obstacle {
+        switch error as? DecisionError {
         case .unknown: return "unknown"
         case .pending: return "pending"
-        case .refused(let reply), .needless(let reply): return reply.rawCode ?? ""
+        case .refused(let reply), .nothingToDo(let reply): return reply.rawCode ?? ""
         case nil: return (error as? CommandReply)?.rawCode ?? "\(error)"
         }
     }

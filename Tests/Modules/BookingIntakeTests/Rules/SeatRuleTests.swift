@@ -53,7 +53,7 @@ struct SeatRuleTests {
         for (id, seats, expected, held) in table {
             let hold = SeatHold(holdID: id, flights: seats.map { .init(flightID: $0, seats: $1) })
             let reply = batch.decide(hold, as: HoldKey(publisher: "shop", id: id))
-            let result = ruling { if case .failed(let refusal) = reply { throw refusal } }
+            let result = decisionCode { if case .failed(let refusal) = reply { throw refusal } }
             #expect(result == expected)
             #expect(batch.flights[StoredKey("A")]?.held == held)
         }
@@ -72,7 +72,7 @@ struct SeatRuleTests {
         ]
         for (target, expected, numbers) in table {
             var moved: [Int] = []
-            let result = ruling {
+            let result = decisionCode {
                 let command = FlightCancel(flightID: "A", moveTo: "B")
                 let seats = SeatInventory(of: [target])
                 let rebooking = try Rebooking(command, of: .sample("A"), passengers: passengers, seats: seats)

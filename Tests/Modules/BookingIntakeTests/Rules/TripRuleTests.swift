@@ -33,12 +33,12 @@ struct TripRuleTests {
         ]
         for (booking, expected) in table {
             var state = Reservations([booking])
-            let rulings = [
-                ruling { _ = try state.exchange(exchange(), by: nil) },
-                ruling { try state.cancel([booking], as: .cancelUnflown, by: nil) },
-                ruling { try state.cancel(group: [booking], by: nil) },
+            let codes = [
+                decisionCode { _ = try state.exchange(exchange(), by: nil) },
+                decisionCode { try state.cancel([booking], as: .cancelUnflown, by: nil) },
+                decisionCode { try state.cancel(group: [booking], by: nil) },
             ]
-            #expect(rulings.joined(separator: " ") == expected)
+            #expect(codes.joined(separator: " ") == expected)
         }
     }
 
@@ -47,7 +47,8 @@ struct TripRuleTests {
         arguments: BookingState.Action.allCases)
     func successor(action: BookingState.Action) {
         var successor: String?
-        do throws(Obstacle) { try Reservations([]).allow([action], on: Self.replaced, by: "shop") } catch {
+        do throws(DecisionError) { try Reservations([]).requireAllowed([action], on: Self.replaced, by: "shop") } catch
+        {
             if case .refused(let reply) = error { successor = reply.replacedBy }
         }
         #expect(successor == (action == .resend ? nil : "2"))
@@ -79,7 +80,7 @@ struct TripRuleTests {
             (exchange(keepsFare: true) { $0.holdID = "cart" }, "invalid_request"),
         ]
         for (sent, expected) in table {
-            #expect(ruling { _ = try Reservations([.sample()]).exchange(sent, by: nil) } == expected)
+            #expect(decisionCode { _ = try Reservations([.sample()]).exchange(sent, by: nil) } == expected)
         }
     }
 
@@ -124,10 +125,11 @@ struct TripRuleTests {
             ),
         ]
         for (bookings, expected) in table {
-            let rulings = [
-                ruling { try bookings.requireOneTrip(namedIn: "ids") }, ruling { try bookings.requireOneName() },
+            let codes = [
+                decisionCode { try bookings.requireOneTrip(namedIn: "ids") },
+                decisionCode { try bookings.requireOneName() },
             ]
-            #expect(rulings.joined(separator: " ") == expected)
+            #expect(codes.joined(separator: " ") == expected)
         }
     }
 

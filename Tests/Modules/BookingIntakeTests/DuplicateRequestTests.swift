@@ -5,7 +5,7 @@ import CarameloSupport
 import Testing
 
 @Suite("A request under a known id", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
-struct RepeatedRequestTests {
+struct DuplicateRequestTests {
     private static let amounts = """
         , "confirmed_at": "2020-01-01T00:00:00Z", "base_fare": 100, "discount": 0, "tax": 5, "pet_tax": 0
         """
@@ -37,7 +37,7 @@ struct RepeatedRequestTests {
             try await storeAsBefore(key, request("name", name: ""), in: intake)
             let name = request("name", name: #""passengerName": "Ana", "#)
             #expect(try await intake.ask(key, name, as: BookingOutcome.self).reason == .invalidRequest)
-            #expect(try await intake.stored("SELECT count(*) FROM bookings") == 2)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings") == 2)
         }
     }
 
@@ -56,7 +56,7 @@ struct RepeatedRequestTests {
             }
             let new = try await intake.ask(key, request("new", Self.amounts + #", "hasPet": "yes""#))
             #expect(new.problems?.map(\.field) == ["has_pet"])
-            #expect(try await intake.stored("SELECT count(*) FROM bookings") == 3)
+            #expect(try await intake.selectInt("SELECT count(*) FROM bookings") == 3)
         }
     }
 
@@ -75,7 +75,7 @@ struct RepeatedRequestTests {
             for message in messages(first) { try await intake.price(intake.handle(message)) }
             // Earlier releases compare this hash.
             let hash = try BookingRequest.read(Array(request("x", first).utf8)).contentHash
-            #expect(try await intake.stored("SELECT content_hash FROM bookings WHERE request_id = 'x'") == hash)
+            #expect(try await intake.selectInt("SELECT content_hash FROM bookings WHERE request_id = 'x'") == hash)
             if isStoredBy04 { try await intake.execute("UPDATE bookings SET expires_ms = NULL") }
             try await intake.schedule("F", to: "Cali", seats: 1)
             let change = #"{"request_id": "x", "passenger_name": "Eva", "email": "e@example.com", "flight_id": "F"}"#

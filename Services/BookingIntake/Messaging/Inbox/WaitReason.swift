@@ -2,8 +2,8 @@ import CarameloContract
 import CarameloPostgres
 import CarameloRuntime
 
-/// What a command waits for. ``InboxWatch`` makes the command due again.
-enum Wait: Sendable {
+/// What a command waits for. ``InboxMonitor`` makes the command due again.
+enum WaitReason: Sendable {
     /// The request of a booking or group. It is not found once all requests up to a time are handled; ``WaitLimits``
     /// sets that time.
     case request(Subject, until: Timestamp? = nil)
@@ -11,7 +11,7 @@ enum Wait: Sendable {
     case outcome(Subject)
     /// An earlier command that must take effect first.
     case predecessor(Int)
-    /// See ``Footprint/followsSchedules``.
+    /// See ``AccessSet/followsSchedules``.
     case schedules
     /// The next attempt, after an error or a refusal.
     case retry(milliseconds: Int, error: String, isRefusal: Bool)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CarameloBookingIntake
 
-@Suite("Comments") struct OpinionTests {
+@Suite("Comments") struct SentimentAnalysisTests {
     private struct Comment: Decodable {
         let name: String
         let text: String
@@ -22,10 +22,10 @@ import Testing
         let comments = try JSONDecoder().decode([Comment].self, from: Data(contentsOf: file))
         #expect(comments.count == 40)
         for comment in comments {
-            let opinion = Opinion(of: comment.text, rating: comment.rating)
-            #expect(opinion.sentiment.rawValue == comment.label, "\(comment.name)")
-            #expect(abs(opinion.score - comment.score) < 0.000_001, "\(comment.name)")
-            #expect(opinion.topics.map(\.rawValue) == comment.topics, "\(comment.name)")
+            let analysis = SentimentAnalysis(of: comment.text, rating: comment.rating)
+            #expect(analysis.sentiment.rawValue == comment.label, "\(comment.name)")
+            #expect(abs(analysis.score - comment.score) < 0.000_001, "\(comment.name)")
+            #expect(analysis.topics.map(\.rawValue) == comment.topics, "\(comment.name)")
         }
     }
 
@@ -33,11 +33,11 @@ import Testing
     @Test("read a word of any length by its beginning, or without its repeated letters")
     func longWords() {
         let tail = String(repeating: "xy", count: 100_000)
-        let rude = Opinion(of: "unprofessional", rating: nil)
+        let rude = SentimentAnalysis(of: "unprofessional", rating: nil)
         #expect(rude.sentiment == .negative)
-        #expect(Opinion(of: "unprofessional" + tail, rating: nil).score == rude.score)
+        #expect(SentimentAnalysis(of: "unprofessional" + tail, rating: nil).score == rude.score)
         let stretched = "unpr" + String(repeating: "o", count: 200_000) + "fessional"
-        #expect(Opinion(of: stretched, rating: nil).score == rude.score)
-        #expect(Opinion(of: tail, rating: nil).score == 0)
+        #expect(SentimentAnalysis(of: stretched, rating: nil).score == rude.score)
+        #expect(SentimentAnalysis(of: tail, rating: nil).score == 0)
     }
 }

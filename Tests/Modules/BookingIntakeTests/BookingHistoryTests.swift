@@ -7,7 +7,7 @@ import Testing
 @testable import CarameloBookingIntake
 
 @Suite("The history of a booking", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
-struct StoryTests {
+struct BookingHistoryTests {
     private typealias Details = HistoryStep.Details
 
     @Test("has each step with its author, and shows a publisher its own bookings and its own name only")

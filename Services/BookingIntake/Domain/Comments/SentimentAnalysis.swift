@@ -2,7 +2,7 @@ import CarameloContract
 
 /// The sentiment and topics of a comment in Spanish or English, from a lexicon of weighted words and phrases. About one
 /// comment in four is misclassified, but totals are reliable.
-struct Opinion: Sendable {
+struct SentimentAnalysis: Sendable {
     let sentiment: Sentiment
     /// From -1 to 1.
     let score: Double
@@ -21,39 +21,39 @@ struct Opinion: Sendable {
 
     init(of text: String, rating: Int?) {
         var total = 0.0
-        var size = 0.0
-        var reach = 0
+        var magnitude = 0.0
+        var remainingScope = 0
         var isNegatorUnused = false
         var found: Set<CommentTopic> = []
         func add(_ weight: Double) {
             total += weight
-            size += abs(weight)
+            magnitude += abs(weight)
         }
-        for step in CommentStep.of(text) + [.pause] {
-            switch step {
-            case .pause:
+        for token in CommentToken.of(text) + [.boundary] {
+            switch token {
+            case .boundary:
                 if isNegatorUnused { add(Self.loneNegatorWeight) }
-                reach = 0
+                remainingScope = 0
                 isNegatorUnused = false
             case .negator(let topics):
                 found.formUnion(topics)
-                reach = Self.negationScope
+                remainingScope = Self.negationScope
                 isNegatorUnused = true
-            case .other(var weight, let topics, let hasNegator):
+            case .term(var weight, let topics, let hasNegator):
                 found.formUnion(topics)
-                if weight != 0, reach > 0, !hasNegator {
+                if weight != 0, remainingScope > 0, !hasNegator {
                     weight *= Self.negationFactor
                     isNegatorUnused = false
                 }
                 add(weight)
-                if reach == 1, isNegatorUnused {
+                if remainingScope == 1, isNegatorUnused {
                     add(Self.loneNegatorWeight)
                     isNegatorUnused = false
                 }
-                reach = max(0, reach - 1)
+                remainingScope = max(0, remainingScope - 1)
             }
         }
-        let words = total / (size + Self.smoothing)
+        let words = total / (magnitude + Self.smoothing)
         score = rating.map { (words + Double($0 - 3) / 2) / 2 } ?? words
         sentiment = score > Self.threshold ? .positive : score < -Self.threshold ? .negative : .neutral
         topics = CommentTopic.allCases.filter(found.contains)

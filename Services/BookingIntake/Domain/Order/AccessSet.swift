@@ -1,7 +1,7 @@
 import CarameloContract
 
 /// What an ordered command touches. The command's place in the order and its locks both follow from this declaration.
-struct Footprint: Sendable {
+struct AccessSet: Sendable {
     /// What a command does with seats.
     enum Seats: Sendable {
         case untouched
@@ -18,7 +18,7 @@ struct Footprint: Sendable {
     }
 
     /// Later commands that depend on one of these subjects wait for the command.
-    var changes: [Subject]
+    var writes: [Subject]
     /// The bookings that the command requests. Later commands about them wait, too. Earlier commands about them are
     /// waiting for the request, so the command does not depend on these subjects.
     var creates: [Subject] = []
@@ -30,12 +30,12 @@ struct Footprint: Sendable {
     var followsSchedules = false
 
     /// The bookings that the command changes or requests by their ids.
-    var bookingsNamed: [Subject] { (changes + creates).filter { if case .booking = $0 { true } else { false } } }
+    var bookingsNamed: [Subject] { (writes + creates).filter { if case .booking = $0 { true } else { false } } }
 
     /// Whether the command changes only bookings that it names, so that it can share a transaction with others.
     var isBatched: Bool {
         creates.isEmpty
-            && changes.allSatisfy { subject in
+            && writes.allSatisfy { subject in
                 switch subject {
                 case .booking, .group: true
                 case .destination, .flight, .seats, .passengers, .person, .erasures: false
@@ -45,7 +45,7 @@ struct Footprint: Sendable {
 
     /// The flight of each seat that an exchange takes.
     func flights(ofExchangeFor targets: [String?], in state: Reservations) -> [String] {
-        zip(targets, changes).compactMap { $0 ?? state.bookings(of: [$1]).first?.flightID }
+        zip(targets, writes).compactMap { $0 ?? state.bookings(of: [$1]).first?.flightID }
     }
 
     /// The subjects whose earlier commands must take effect first.
@@ -53,8 +53,8 @@ struct Footprint: Sendable {
     /// A command that needs seats depends on a flight's passengers only while too few seats are free. Otherwise one
     /// passenger's waiting command would delay every move to that flight.
     func dependencies(in state: Reservations) -> [Subject] {
-        let bookings = state.bookings(of: changes)
-        let own = changes + reads + bookings.flatMap(\.subjects) + bookings.compactMap(\.email).map(Subject.person)
+        let bookings = state.bookings(of: writes)
+        let own = writes + reads + bookings.flatMap(\.subjects) + bookings.compactMap(\.email).map(Subject.person)
         func needing(_ count: Int, on flight: String) -> [Subject] {
             let isShort = state.seats[flight].map { $0.free < count } ?? false
             return [.seats(flight: flight)] + (isShort ? [.passengers(flight: flight)] : [])

@@ -23,18 +23,18 @@ extension GroupAnswer.Line {
 
     private init(_ booking: StoredBooking) {
         self.init(
-            requestID: booking.requestID, status: booking.status.line, totalPrice: booking.settlement?.totalPrice,
+            requestID: booking.requestID, status: booking.status.line, totalPrice: booking.decision?.totalPrice,
             reason: nil)
         bookingNumber = booking.number
         rawReason = booking.reason
-        currentTotal = booking.settlement?.currentTotal
+        currentTotal = booking.decision?.currentTotal
     }
 }
 
 extension PostgresConnection {
     /// The reply to an exchange.
     /// - Parameter groupID: the group of the trip, which rejected bookings do not have.
-    func answer(
+    func reply(
         toExchangeOf bookings: [StoredBooking], inGroup groupID: String?, ignoring names: [String]
     ) throws(PostgresError) -> ExchangeAnswer {
         let trip = try trips(of: bookings.map(\.booking)).values.first

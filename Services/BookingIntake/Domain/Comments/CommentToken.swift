@@ -1,10 +1,10 @@
 import CarameloContract
 
 /// A word or phrase of a comment with its weight, or a break.
-enum CommentStep {
-    case pause
+enum CommentToken {
+    case boundary
     case negator(topics: [CommentTopic])
-    case other(weight: Double, topics: [CommentTopic], hasNegator: Bool)
+    case term(weight: Double, topics: [CommentTopic], hasNegator: Bool)
 
     private struct Entry {
         /// Nil for a negator.
@@ -28,13 +28,13 @@ enum CommentStep {
     /// The length of the longest `prefix*`. Trying longer prefixes would take quadratic time for a long word.
     private static let longestPrefix = table.keys.filter { $0.hasSuffix("*") }.map { $0.utf8.count - 1 }.max() ?? 0
 
-    static func of(_ text: String) -> [CommentStep] {
-        let words = tokens(text)
-        var steps: [CommentStep] = []
+    static func of(_ text: String) -> [CommentToken] {
+        let words = split(text)
+        var tokens: [CommentToken] = []
         var index = 0
         while index < words.count {
-            if words[index].count == 1, breaks.contains(words[index]) {
-                steps.append(.pause)
+            if words[index].count == 1, punctuation.contains(words[index]) {
+                tokens.append(.boundary)
                 index += 1
                 continue
             }
@@ -42,18 +42,18 @@ enum CommentStep {
                 index + $0 <= words.count && table[words[index..<index + $0].joined(separator: " ")] != nil
             }
             let length = phrase ?? 1
-            steps.append(
-                step(phrase == nil ? entry(of: words[index]) : words[index..<index + length].joined(separator: " ")))
+            tokens.append(
+                token(phrase == nil ? entry(of: words[index]) : words[index..<index + length].joined(separator: " ")))
             index += length
         }
-        return steps
+        return tokens
     }
 
-    private static func step(_ name: String?) -> CommentStep {
-        guard let name, let entry = table[name] else { return .other(weight: 0, topics: [], hasNegator: false) }
+    private static func token(_ name: String?) -> CommentToken {
+        guard let name, let entry = table[name] else { return .term(weight: 0, topics: [], hasNegator: false) }
         guard let weight = entry.weight else { return .negator(topics: entry.topics) }
         let hasNegator = name.split(separator: " ").contains { table[String($0)].map { $0.weight == nil } ?? false }
-        return .other(weight: weight, topics: entry.topics, hasNegator: hasNegator)
+        return .term(weight: weight, topics: entry.topics, hasNegator: hasNegator)
     }
 
     /// The entry of a single word: itself, else the longest prefix, else the same with fewer repeated letters.
@@ -82,14 +82,14 @@ enum CommentStep {
         return result
     }
 
-    private static let breaks: Set = [".", ",", ";", ":", "!", "?", "(", ")", "¡", "¿", "…", "\n"]
+    private static let punctuation: Set = [".", ",", ";", ":", "!", "?", "(", ")", "¡", "¿", "…", "\n"]
 
     /// The words without accents and apostrophes, the breaks and the emoji.
-    private static func tokens(_ text: String) -> [String] {
-        var tokens: [String] = []
+    private static func split(_ text: String) -> [String] {
+        var words: [String] = []
         var word = ""
         func end() {
-            if !word.isEmpty { tokens.append(word) }
+            if !word.isEmpty { words.append(word) }
             word = ""
         }
         for scalar in text.unicodeScalars {
@@ -97,33 +97,33 @@ enum CommentStep {
             case 0x27, 0x60, 0xB4, 0x2018, 0x2019, 0x300...0x36F: continue
             case 0x2600...0x27BF, 0x1F300...0x1FAFF:
                 end()
-                tokens.append(String(scalar))
+                words.append(String(scalar))
             default:
-                if let letter = plain(scalar) {
+                if let letter = folded(scalar) {
                     word.unicodeScalars.append(letter)
                 } else {
                     end()
-                    if breaks.contains(String(scalar)) { tokens.append(String(scalar)) }
+                    if punctuation.contains(String(scalar)) { words.append(String(scalar)) }
                 }
             }
         }
         end()
-        return tokens
+        return words
     }
 
-    private static func plain(_ scalar: Unicode.Scalar) -> Unicode.Scalar? {
+    private static func folded(_ scalar: Unicode.Scalar) -> Unicode.Scalar? {
         switch scalar {
         case "a"..."z", "0"..."9": scalar
         case "A"..."Z": Unicode.Scalar(scalar.value + 32)
-        default: letters[scalar]
+        default: foldedLetters[scalar]
         }
     }
 
-    private static let letters: [Unicode.Scalar: Unicode.Scalar] = {
+    private static let foldedLetters: [Unicode.Scalar: Unicode.Scalar] = {
         let pairs = zip("áàâäãåéèêëíìîïóòôöõúùûüñçý".unicodeScalars, "aaaaaaeeeeiiiiooooouuuuncy".unicodeScalars)
         var letters = Dictionary(uniqueKeysWithValues: pairs.map { ($0, $1) })
         // The capitals stand 32 before the small letters.
-        for (letter, plain) in letters { letters[Unicode.Scalar(letter.value - 32) ?? letter] = plain }
+        for (letter, folded) in letters { letters[Unicode.Scalar(letter.value - 32) ?? letter] = folded }
         return letters
     }()
 }

@@ -5,7 +5,7 @@ import Metrics
 
 /// Makes waiting commands due again, and finds the commands that other replicas have appended or left behind. Every
 /// replica runs one.
-actor InboxWatch {
+actor InboxMonitor {
     private let inbox: CommandInbox
     private let drain: QueueDrain
     /// Rounds begin at this number, to skip the deleted rows that a dump's snapshot keeps. A command below it, as after
@@ -13,7 +13,7 @@ actor InboxWatch {
     private var floor = 0
     /// The last number that was given out at the previous full round. Earlier appends have been committed since.
     private var lastNumber = 0
-    private var nextFullRound = ContinuousClock.now
+    private var nextFullScan = ContinuousClock.now
     private var oldestDue: (number: String, since: ContinuousClock.Instant)?
 
     /// The times between two rounds. Most waits are short, so a command that has just begun to wait is checked often.
@@ -30,24 +30,24 @@ actor InboxWatch {
 
     /// - Returns: the time until the next round.
     @discardableResult
-    func round(_ broker: any StoreBroker) async throws -> Duration {
-        let isFull = .now >= nextFullRound
-        let status = try await isFull ? fullStatus() : store.inboxStatus(from: floor)
-        inbox.claims.add(status.turns)
+    func runOnce(_ broker: any StoreBroker) async throws -> Duration {
+        let isFullScan = .now >= nextFullScan
+        let status = try await isFullScan ? fullStatus() : store.inboxStatus(from: floor)
+        inbox.claims.add(status.cursors)
         inbox.capacity.record(status.usages)
         Gauge(label: "caramelo.inbox.commands").record(status.commands)
         Gauge(label: "caramelo.inbox.oldest.seconds").record(status.oldestSeconds)
         Gauge(label: "caramelo.inbox.full").record(status.usages.values.contains(where: \.isFull) ? 1 : 0)
-        if isFull || stall != nil { try await findOldestDue(status) }
+        if isFullScan || stall != nil { try await findOldestDue(status) }
         if status.awaitsRequests { try await drain.check(QueueDrain.requestQueues, broker) }
         if status.awaitsSchedules { try await drain.check([QueueName.changes], broker) }
         let waking = ContinuousClock.now
-        if status.hasWaiting || isFull && status.commands > 0 { inbox.claims.add(try await wake()) }
+        if status.hasWaiting || isFullScan && status.commands > 0 { inbox.claims.add(try await wake()) }
         // A round reads all commands. With very many, it must leave most of the time to others.
         let rest = .microseconds(20) * status.commands + (.now - waking) * 4
         try await Task.sleep(for: min(rest, .seconds(2)))
         if status.hasNewWaiting { return Self.intervals.newWait }
-        return status.turns.isEmpty ? Self.longInterval : Self.intervals.backlog
+        return status.cursors.isEmpty ? Self.longInterval : Self.intervals.backlog
     }
 
     /// Set while the oldest command that waits for no booking is not executed.
@@ -72,12 +72,12 @@ actor InboxWatch {
         let status = try await store.inboxStatus()
         floor = min(status.lowest, lastNumber, try row.int("last_value"))
         lastNumber = try row.int("last_value")
-        nextFullRound = .now + Self.fullInterval
+        nextFullScan = .now + Self.fullInterval
         return status
     }
 
-    /// Makes the commands due whose wait is over. The values of `state` are those of ``Wait``.
-    private func wake() async throws -> [Turn] {
+    /// Makes the commands due whose wait is over. The values of `state` are those of ``WaitReason``.
+    private func wake() async throws -> [ClaimCursor] {
         let waits: PostgresStatement = "number >= \(floor) AND state NOT IN ('due', 'done')"
         let id: PostgresStatement = "split_part(coalesce(i.awaits, i.subject), ' ', 2)"
         // Scalar subqueries, because PostgreSQL may answer EXISTS by hashing the whole table.
@@ -104,7 +104,7 @@ actor InboxWatch {
                         WHEN 'schedules' THEN behind IS NOT NULL AND (behind >= \(InboxLabel.firstMissing)) IS NOT TRUE
                             AND (SELECT count(\(schedule)) FROM unnest(affects) AS seats) = 0
                         WHEN 'retry' THEN not_before <= now()
-                        ELSE \(.isFreedFollower) END
+                        ELSE \(.hasDeletedPredecessor) END
                     """)
         }
     }
@@ -115,21 +115,21 @@ extension PostgresConnection {
     ///
     /// Only the index of followers provides this order without a sort. If no command was waiting at the last ANALYZE,
     /// PostgreSQL would otherwise read the whole index of waiting commands.
-    func wakeFollowers(of numbers: [Int]) throws(PostgresError) -> [Turn] {
+    func wakeFollowers(of numbers: [Int]) throws(PostgresError) -> [ClaimCursor] {
         // The cost penalty for the sort of the turns would trigger JIT compilation, which is enabled behind a pooler.
         enqueue("SELECT set_config('enable_sort', 'off', true), set_config('jit', 'off', true)")
-        return try wake(where: "behind = ANY(\(numbers)::bigint[]) AND \(.isFreedFollower) ORDER BY behind")
+        return try wake(where: "behind = ANY(\(numbers)::bigint[]) AND \(.hasDeletedPredecessor) ORDER BY behind")
     }
 
     /// Makes waiting commands due. It skips those that another replica is waking.
     /// - Parameter condition: about `inbox i`; may end with ORDER BY.
-    fileprivate func wake(where condition: PostgresStatement) throws(PostgresError) -> [Turn] {
+    fileprivate func wake(where condition: PostgresStatement) throws(PostgresError) -> [ClaimCursor] {
         commitAsynchronously()
         avoidBitmapScans()
         let update: PostgresStatement = """
             UPDATE inbox SET state = 'due'
             WHERE number = ANY(ARRAY(SELECT number FROM inbox i WHERE \(condition) FOR NO KEY UPDATE SKIP LOCKED))
             """
-        return try run(Turn.of(update)).map { row throws(PostgresError) in try Turn(row) }
+        return try run(ClaimCursor.of(update)).map { row throws(PostgresError) in try ClaimCursor(row) }
     }
 }

@@ -14,15 +14,15 @@ extension StoredBooking {
 
     /// - Parameter changes: those of the transaction, oldest first.
     /// - Returns: nil if there is nothing to mail, also if the booking was cancelled later.
-    func news(at transaction: Timestamp, changes: [StoredChange]) -> TripMember.News? {
-        guard let outcome = outcomes.last, settlement?.isUnmailed != true else { return nil }
-        guard outcomeTransaction == transaction else { return outcome.status == .confirmed ? news(of: changes) : nil }
-        var news = TripMember.News(eventID: outcome.eventID)
-        if outcome.status == .rejected, hasKnownDestination { news.destination = booking.destination }
-        return news
+    func notice(at transaction: Timestamp, changes: [StoredChange]) -> TripMember.News? {
+        guard let outcome = outcomes.last, decision?.isUnmailed != true else { return nil }
+        guard outcomeTransaction == transaction else { return outcome.status == .confirmed ? notice(of: changes) : nil }
+        var notice = TripMember.News(eventID: outcome.eventID)
+        if outcome.status == .rejected, hasKnownDestination { notice.destination = booking.destination }
+        return notice
     }
 
-    private func news(of changes: [StoredChange]) -> TripMember.News? {
+    private func notice(of changes: [StoredChange]) -> TripMember.News? {
         let ids = changes.map { change in
             BookingChanged(
                 current, at: change.changedAt, departsAt: nil, change: change.change, reason: .requested,
@@ -43,11 +43,11 @@ extension StoredBooking {
         }
         before.passengerName = before.passengerName.map { String($0.unicodeScalars.prefix(Self.maxFormerNameLength)) }
         let reasons = changes.compactMap(\.reason)
-        var news = TripMember.News(eventID: id)
-        news.includedEventIDs = ids.count > 1 ? ids.dropLast() : nil
-        news.reason = reasons.contains(.flightCancelled) ? .flightCancelled : reasons.last ?? .requested
-        news.before = before
-        news.after = after
-        return news
+        var notice = TripMember.News(eventID: id)
+        notice.includedEventIDs = ids.count > 1 ? ids.dropLast() : nil
+        notice.reason = reasons.contains(.flightCancelled) ? .flightCancelled : reasons.last ?? .requested
+        notice.before = before
+        notice.after = after
+        return notice
     }
 }

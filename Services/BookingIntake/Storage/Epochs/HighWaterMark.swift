@@ -1,8 +1,8 @@
 import CarameloLocking
 
 /// What this process has seen in the database. If the database lacks any of it, it has gone back in time.
-final class Witness: Sendable {
-    struct Memory: Sendable {
+final class HighWaterMark: Sendable {
+    struct Snapshot: Sendable {
         /// The latest row of `epochs`; 0 for none.
         var epoch = 0
         var beat = 0
@@ -18,18 +18,18 @@ final class Witness: Sendable {
         var isFresh: Bool { age.map { $0 < .seconds(60) } ?? false }
     }
 
-    private let state = Locked(Memory())
+    private let state = Locked(Snapshot())
 
     /// Read it before the database, or a booking that was stored in between would seem lost.
-    var memory: Memory { state.withLock { $0 } }
+    var snapshot: Snapshot { state.withLock { $0 } }
 
-    func saw(booking number: Int) { state.withLock { $0.booking = max($0.booking ?? 0, number) } }
+    func record(booking number: Int) { state.withLock { $0.booking = max($0.booking ?? 0, number) } }
 
     /// Once an epoch has begun, what was missing before it must not count again.
-    func saw(epoch: Int, beat: Int) {
-        state.withLock { memory in
-            memory = Memory(
-                epoch: epoch, beat: beat, readAt: .now, booking: epoch == memory.epoch ? memory.booking : nil)
+    func record(epoch: Int, beat: Int) {
+        state.withLock { mark in
+            mark = Snapshot(
+                epoch: epoch, beat: beat, readAt: .now, booking: epoch == mark.epoch ? mark.booking : nil)
         }
     }
 }

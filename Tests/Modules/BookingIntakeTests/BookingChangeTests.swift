@@ -9,7 +9,7 @@ import Testing
 @Suite(
     "Changes and the states of a booking", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)")
 )
-struct AmendmentTests {
+struct BookingChangeTests {
     @Test("a revision counts for each field by itself, and one that 0.3 has stored for all")
     func revisions() async throws {
         try await Intake.with { intake in
@@ -91,7 +91,8 @@ struct AmendmentTests {
             let replies = try await intake.handle(batch).map { try $0.answer() }
             #expect(replies == [.erased, .erased, .erased, .done, .done])
             #expect(
-                try await intake.stored("SELECT count(coalesce(email, passenger_name, customer)) FROM bookings") == 0)
+                try await intake.selectInt("SELECT count(coalesce(email, passenger_name, customer)) FROM bookings") == 0
+            )
         }
     }
 }
