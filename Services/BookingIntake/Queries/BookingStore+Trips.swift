@@ -31,7 +31,7 @@ extension BookingStore {
             let notice = notices[member.number]
             let isAffected = time != nil && (notice != nil || member.number == booking.number)
             guard member.status == .confirmed || member.status == .pending || isAffected else { return nil }
-            let state = notice == nil ? .mailed : states[member.number] ?? .unmailed
+            let state = notice == nil ? .mailed : (states[member.number] ?? .unmailed)
             var entry = TripMember(requestID: member.requestID, state: member.status == .pending ? .pending : state)
             entry.version = member.latest?.version
             entry.news = notice

@@ -95,7 +95,9 @@ struct Ledger {
             var condition = exists
             // With both lower bounds, the index scan might begin at the start of the period on every page.
             if let cursor, period.map({ cursor.at >= $0.lowerBound }) ?? true {
-                let number = cursor.bookingNumber - (kind == .refund && cursor.kind == .sale ? 1 : 0)
+                // A booking's refund follows its sale, even in the same millisecond.
+                let includesCursorBooking = kind == .refund && cursor.kind == .sale
+                let number = cursor.bookingNumber - (includesCursorBooking ? 1 : 0)
                 condition = "\(condition) AND (\(time), number) > (\(time: cursor.at), \(number)::bigint)"
             } else if let period {
                 condition = "\(condition) AND \(time) >= \(time: period.lowerBound)"

@@ -45,7 +45,7 @@ extension StoredBooking {
         let reasons = changes.compactMap(\.reason)
         var notice = TripMember.News(eventID: id)
         notice.includedEventIDs = ids.count > 1 ? ids.dropLast() : nil
-        notice.reason = reasons.contains(.flightCancelled) ? .flightCancelled : reasons.last ?? .requested
+        notice.reason = reasons.contains(.flightCancelled) ? .flightCancelled : (reasons.last ?? .requested)
         notice.before = before
         notice.after = after
         return notice

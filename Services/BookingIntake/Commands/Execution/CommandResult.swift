@@ -98,8 +98,9 @@ extension CommandResult {
         messages += outcomesToPublish.flatMap { $0.latestEvents(causedBy: delivery) }
         messages += requested.filter { $0.status == .pending }.map { .event($0.accepted, causedBy: delivery) }
         var replies = replies + (reply.map { Reply.to(delivery, $0) } ?? [])
-        if let exchange, requested.isEmpty || !exchange.bookings.contains(where: { $0.status == .pending }) {
-            replies += Reply.to(delivery, exchange)
+        if let exchange {
+            let awaitsPrices = !requested.isEmpty && exchange.bookings.contains { $0.status == .pending }
+            if !awaitsPrices { replies += Reply.to(delivery, exchange) }
         }
         if let erasure {
             let replyTo = ReplyAddress(delivery)

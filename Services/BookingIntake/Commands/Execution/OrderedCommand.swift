@@ -44,7 +44,8 @@ extension OrderedCommand {
     /// The stored revision with other values is not a duplicate: its sender has failed to increase the revision.
     /// Without a `reply_to`, only a dead letter can show that.
     func superseded(isConflict: Bool) -> Execution {
-        guard isConflict, delivery.message.replyTo?.isEmpty != false else {
+        let lacksReplyTo = delivery.message.replyTo?.isEmpty ?? true
+        guard isConflict, lacksReplyTo else {
             return .reply(.superseded.ignoring(received.ignored))
         }
         let detail = "this revision is stored with different values: use a higher revision, or omit it"

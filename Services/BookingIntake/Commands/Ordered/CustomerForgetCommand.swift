@@ -106,8 +106,8 @@ struct CustomerForgetCommand: OrderedCommand {
             """)
         guard progress.isFinished == true else { return }
         // A booking that an earlier step left as pending may be confirmed now. Its points stay until it is erased.
-        let left = try connection.bookings(where: "request_id = ANY(\(progress.pending.ids)::text[])")
-        if left.contains(where: { $0.status == .confirmed && address.matches($0.customer) }) { return }
+        let remaining = try connection.bookings(where: "request_id = ANY(\(progress.pending.ids)::text[])")
+        if remaining.contains(where: { $0.status == .confirmed && address.matches($0.customer) }) { return }
         try connection.run("DELETE FROM customers WHERE email = \(address.key)")
     }
 }

@@ -77,9 +77,9 @@ final class BookingCounters: Sendable {
         destinations.withLock { destinations in
             if let known = destinations[destination] { return known }
             let isFull = destinations.count >= Self.maxDestinations
-            let made = Destination(isFull ? "other" : destination)
-            if !isFull { destinations[destination] = made }
-            return made
+            let counters = Destination(isFull ? "other" : destination)
+            if !isFull { destinations[destination] = counters }
+            return counters
         }
     }
 }

@@ -38,9 +38,11 @@ struct Groups: Sendable {
                 : booking.events(causedBy: delivery)
         }
         let isDecided = !bookings.hasPending
+        // The sender of a new pending group gets its reply later, when the last booking is priced.
+        let repliesNow = isDecided || !mustPublish
         return .done(
             mustPublish ? messages : [],
-            replies: isDecided || !mustPublish
+            replies: repliesNow
                 ? Reply.to(delivery, GroupAnswer(group.groupID, bookings, ignoring: command.ignored)) : [])
     }
 }

@@ -15,7 +15,7 @@ extension Reservations {
     /// members.
     mutating func cancel(group members: [Booking], by publisher: String?) throws(DecisionError) {
         if members.allSatisfy({ $0.status == .rejected }) { throw .nothingToDo(BookingState.wasRejected) }
-        let left = members.filter { $0.status != .rejected && $0.replacedBy == nil }
-        if !left.isEmpty { try cancel(left, by: publisher) }
+        let remaining = members.filter { $0.status != .rejected && $0.replacedBy == nil }
+        if !remaining.isEmpty { try cancel(remaining, by: publisher) }
     }
 }

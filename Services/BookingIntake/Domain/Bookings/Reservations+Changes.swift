@@ -73,10 +73,11 @@ extension Reservations {
         let demand = SeatDemand(destination: booking.destination, origin: current?.origin, isByAirline: isByAirline)
         if let refusal = demand.refusal(by: new) { throw .refused(refusal.reply(about: flightID)) }
         // A change keeps the price. So a publisher could otherwise book a cheap flight and move to an expensive one.
-        if !isByAirline, let new, let paid = booking.fare, new.stored.hasOwnFare || current?.hasOwnFare == true,
-            new.fare.price().total > paid.price().total
-        {
-            throw .refused(SaleRefusal.priceChanged.reply(about: flightID))
+        if !isByAirline, let new, let paid = booking.fare {
+            let eitherHasOwnFare = new.stored.hasOwnFare || current?.hasOwnFare == true
+            if eitherHasOwnFare, new.fare.price().total > paid.price().total {
+                throw .refused(SaleRefusal.priceChanged.reply(about: flightID))
+            }
         }
         seats.takeSeat(on: flightID)
         seats.freeSeat(on: booking.flightID)

@@ -53,8 +53,9 @@ struct SentimentAnalysis: Sendable {
                 remainingScope = max(0, remainingScope - 1)
             }
         }
-        let words = total / (magnitude + Self.smoothing)
-        score = rating.map { (words + Double($0 - 3) / 2) / 2 } ?? words
+        let textScore = total / (magnitude + Self.smoothing)
+        // A rating from 1 to 5 is scaled to the range from -1 to 1, and averaged with the text's score.
+        score = rating.map { (textScore + Double($0 - 3) / 2) / 2 } ?? textScore
         sentiment = score > Self.threshold ? .positive : score < -Self.threshold ? .negative : .neutral
         topics = CommentTopic.allCases.filter(found.contains)
     }

@@ -17,8 +17,8 @@ struct CommandOrder: Sendable {
     /// - Parameter previous: an earlier command about the same subject, if the caller knows of one.
     mutating func predecessor(of number: Int, dependingOn subjects: [Subject], previous: Int? = nil) -> Int? {
         let earlier = subjects.flatMap { commands[$0.key] ?? [] } + (previous.map { [$0] } ?? [])
-        predecessors[number] = earlier.filter { $0 < number && !finished.contains($0) }.map { predecessors[$0] ?? $0 }
-            .max()
+        let unfinished = earlier.filter { $0 < number && !finished.contains($0) }
+        predecessors[number] = unfinished.map { predecessors[$0] ?? $0 }.max()
         return predecessors[number]
     }
 

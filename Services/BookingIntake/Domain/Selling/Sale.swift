@@ -84,21 +84,25 @@ struct Sale {
 
     private mutating func takeSeat(for request: Request) -> Rejection? {
         let booking = request.booking
-        guard let usual = booking.fare else {
+        guard let destinationFare = booking.fare else {
             return Rejection(reason: BookingOutcome.Reason.unknownDestination.rawValue)
         }
         let flight = seats[booking.flightID]
-        let hold = request.hold.flatMap { holds[$0] }.flatMap { $0.remaining > 0 ? $0 : nil }
-        let kept = request.keptFare.map { FareAmounts(baseFare: $0.baseFare, tax: $0.tax, petTax: usual.petTax) }
+        let namedHold = request.hold.flatMap { holds[$0] }
+        let hold = namedHold.flatMap { $0.remaining > 0 ? $0 : nil }
+        let kept = request.keptFare.map {
+            FareAmounts(baseFare: $0.baseFare, tax: $0.tax, petTax: destinationFare.petTax)
+        }
         let demand = SeatDemand(destination: booking.destination, isHeld: hold != nil)
         if booking.flightID != nil, kept == nil, let refusal = demand.refusal(by: flight) { return Rejection(refusal) }
-        let price = booking.price(at: kept ?? .chosen(destination: usual, flight: flight?.stored, held: hold?.fare))
+        let price = booking.price(
+            at: kept ?? .chosen(destination: destinationFare, flight: flight?.stored, held: hold?.fare))
         if let expected = booking.promisedTotal, expected != price.total {
             return Rejection(reason: SaleRefusal.priceChanged.rawValue, currentTotal: price.total)
         }
         seats.takeSeat(on: booking.flightID, isHeld: demand.isHeld)
         if demand.isHeld, let key = request.hold { holds[key]?.used += 1 }
-        if demand.isHeld || price != booking.price(at: usual) { prices[booking.number] = (price, hold) }
+        if demand.isHeld || price != booking.price(at: destinationFare) { prices[booking.number] = (price, hold) }
         return nil
     }
 }

@@ -48,7 +48,8 @@ extension BrokenTrip {
             guard let new, new.flightID != other.flightID else { continue }
             let isLater =
                 (trip.soldDeparture(of: member) ?? other.departsAt, other.departsAt) > (sold, flight.departsAt)
-            if !(isLater ? new.endsBefore(other) : other.endsBefore(new)) { isBroken = true }
+            let isInOrder = isLater ? new.endsBefore(other) : other.endsBefore(new)
+            if !isInOrder { isBroken = true }
         }
         guard isBroken, !others.isEmpty else { return nil }
         self.init(groupID: group, legs: others)

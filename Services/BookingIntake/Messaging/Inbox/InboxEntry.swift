@@ -55,7 +55,8 @@ struct ClaimedCommand: Sendable {
     /// Reads the command. The events of a command that has taken effect are published however often that takes.
     init(_ entry: InboxEntry, logins: Logins) {
         self.entry = entry
-        let isPoison = entry.starts > InboxEntry.maxStarts && entry.result?.isFailure != false
+        let hasSucceeded = entry.result?.isFailure == false
+        let isPoison = entry.starts > InboxEntry.maxStarts && !hasSucceeded
         command = isPoison ? .poison : InboxCommand(entry.delivery, logins: logins)
         accessSet = command.accessSet
     }

@@ -41,11 +41,13 @@ actor InboxMonitor {
         if isFullScan || stall != nil { try await findOldestDue(status) }
         if status.awaitsRequests { try await drain.check(QueueDrain.requestQueues, broker) }
         if status.awaitsSchedules { try await drain.check([QueueName.changes], broker) }
-        let waking = ContinuousClock.now
-        if status.hasWaiting || isFullScan && status.commands > 0 { inbox.claims.add(try await wake()) }
+        let wakeStart = ContinuousClock.now
+        // `hasWaiting` ignores commands that wait for a predecessor, so a full scan checks those too.
+        let checksAllCommands = isFullScan && status.commands > 0
+        if status.hasWaiting || checksAllCommands { inbox.claims.add(try await wake()) }
         // A round reads all commands. With very many, it must leave most of the time to others.
-        let rest = .microseconds(20) * status.commands + (.now - waking) * 4
-        try await Task.sleep(for: min(rest, .seconds(2)))
+        let pause = .microseconds(20) * status.commands + (.now - wakeStart) * 4
+        try await Task.sleep(for: min(pause, .seconds(2)))
         if status.hasNewWaiting { return Self.intervals.newWait }
         return status.cursors.isEmpty ? Self.longInterval : Self.intervals.backlog
     }

@@ -48,10 +48,10 @@ struct InboxTransaction: Sendable {
                 if claimed.awaitsSchedules {
                     executions[number] = .waits(.schedules)
                 } else if !claimed.namesForeignBooking(in: work.state),
-                    let ahead = order.predecessor(
+                    let predecessor = order.predecessor(
                         of: number, dependingOn: dependencies, previous: claimed.entry.previous)
                 {
-                    executions[number] = .waits(.predecessor(ahead))
+                    executions[number] = .waits(.predecessor(predecessor))
                 } else {
                     let execution = try execute(claimed, in: &work, on: connection)
                     executions[number] = limits.apply(to: execution, of: claimed, drainedAt: drainedAt)
@@ -74,8 +74,8 @@ struct InboxTransaction: Sendable {
     private func candidates(after finished: Set<Int>) -> [Int: ClaimedCommand] {
         var candidates: [Int: ClaimedCommand] = [:]
         for claimed in batch where fallback == nil && !claimed.awaitsSchedules {
-            let waits = claimed.entry.previous.map { !finished.contains($0) && candidates[$0] == nil } ?? false
-            if waits, claimed.accessSet.bookingsNamed.count < 2 { continue }
+            let mustWait = claimed.entry.previous.map { !finished.contains($0) && candidates[$0] == nil } ?? false
+            if mustWait, claimed.accessSet.bookingsNamed.count < 2 { continue }
             candidates[claimed.entry.number] = claimed
         }
         return candidates

@@ -25,7 +25,8 @@ struct WaitLimits: Sendable {
             return .done(
                 CommandResult(failure: DeadLetterReason.unknownCommand, "routing key '\(delivery.routingKey)'"))
         case .done(let result) where result.reply?.code == .unknownDestination || result.reply?.code == .unknownFlight:
-            let isRetried = delivery.message.replyTo?.isEmpty != false && !delivery.isReplay
+            let lacksReplyTo = delivery.message.replyTo?.isEmpty ?? true
+            let isRetried = lacksReplyTo && !delivery.isReplay
             // The time counts from its arrival. Otherwise the delays of all commands about one subject would add up.
             guard isRetried, claimed.entry.age < grace, delivery.attempts < Self.maxRetriesOfRefusal else {
                 return execution

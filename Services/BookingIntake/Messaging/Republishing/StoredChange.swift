@@ -68,7 +68,7 @@ extension StoredBooking {
             for field in before.fields where field.isPublished {
                 outcome[keyPath: field.inOutcome] = before[field] == "" ? nil : before[field]
             }
-            departure = before.flightID == "" ? nil : before.departsAt ?? departure
+            departure = before.flightID == "" ? nil : (before.departsAt ?? departure)
         }
         return events.reversed()
     }

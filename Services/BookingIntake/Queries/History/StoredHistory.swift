@@ -79,7 +79,8 @@ struct StoredHistory: Sendable {
         let move = changes.first { $0.step.after == nil || $0.step.after?.flightID != nil }
         guard let move else { return original.flightID }
         if move.step.after != nil { return move.step.before?.flightID }
-        return booking.isErased && booking.decision?.details == nil ? nil : original.flightID
+        let isOriginalUnknown = booking.isErased && booking.decision?.details == nil
+        return isOriginalUnknown ? nil : original.flightID
     }
 
     /// Releases up to 0.3 store only the time of a change. If it is the only one, the booking tells what it was.

@@ -70,9 +70,10 @@ extension Booking {
         confirmedDeparture = try row.optionalTime("confirmed_departure_ms")
         cancelRequested = try row.bool("cancel_requested")
         isRecord = try row.bool("is_record")
-        // Releases up to 0.3 stored no time of erasure. Otherwise only an invalid request lacks a name.
         let (erasedAt, problems) = (try row.optionalTime("erased_ms"), try row.optionalString("problems"))
-        isErased = erasedAt != nil || passengerName == nil && problems == nil
+        // Releases up to 0.3 stored no time of erasure. A valid request lacks a name only if it was erased.
+        let isErasedByOldRelease = passengerName == nil && problems == nil
+        isErased = erasedAt != nil || isErasedByOldRelease
         // An erasure by an earlier release leaves the fields which that release does not know.
         if isErased { details = details.withoutPersonalData }
     }

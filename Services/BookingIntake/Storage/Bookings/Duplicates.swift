@@ -1,91 +1,133 @@
 import CarameloContract
 import CarameloPostgres
 
-// The rule for duplicates of requests, group members and records: the compared fields are the same,
-// and the sender may see the booking. Duplicate or not, the unique id keeps a message from booking anything again.
+// Decides whether a message with a stored request id is a duplicate, or reuses the id for another booking. The rule
+// applies to requests, group members and records. A message is a duplicate if its contents match the booking, and its
+// sender may see the booking.
+//
+// The rule only selects the reply. In both cases, the unique index on `request_id` prevents a second booking.
 
 /// A message that creates one booking.
 protocol BookingSource {
-    /// Whether the booking was created with these contents.
+    /// Whether the booking was created by a message with the same contents.
     func matches(_ booking: StoredBooking) -> Bool
 }
 
 extension PostgresConnection {
-    /// Whether a message with the id of a stored booking is a duplicate. If not, it is `request_id_reused`.
+    /// Whether a message with the request id of a stored booking is a duplicate. The caller refuses any other such
+    /// message with `request_id_reused`.
     func isDuplicate(
         _ message: some BookingSource, from sender: String, of booking: StoredBooking
     ) throws(PostgresError) -> Bool {
         guard message.matches(booking) else { return false }
         guard let owner = booking.publisher, owner != sender else { return true }
-        // Too little is left of an erased booking to rule out a coincidence.
+        // The sender's name differs from the owner's. After an erasure, too few fields remain to rule out that the
+        // contents match by coincidence.
         if booking.isErased || booking.hasErasedHash { return false }
-        // An unverified name proves nothing: a library's default `app_id` can change with its version. ``Logins`` is
-        // not used here, because it learns of another replica's logins seconds late.
-        return try run("SELECT 1 FROM logins WHERE name = \(owner)").isEmpty
+        // If the owner's name is not a broker login, the sender may still be the owner: a client library's default
+        // `app_id` can change with the library's version. The table is queried directly, because ``Logins`` learns of
+        // the logins that other replicas have stored only after some seconds.
+        let isOwnerUnverified = try run("SELECT 1 FROM logins WHERE name = \(owner)").isEmpty
+        return isOwnerUnverified
     }
 }
 
 extension ReceivedRequest: BookingSource {
+    /// Compares the request with the stored hash, including the hashes that earlier releases computed. If no hash
+    /// matches, compares the request with the booking's columns.
     func matches(_ booking: StoredBooking) -> Bool {
         if booking.isRecord { return false }
-        let stored = booking.request.contentHash
-        return stored == contentHash || stored == contentHash(expiringAt: booking.request.expiresAt)
-            || !booking.request.hashIncludesFieldAliases && stored == literalHash
-            || booking.publisher == nil && stored == formerHash
+        return matchesHash(of: booking)
+            || matchesHashWithStoredDeadline(of: booking)
+            || matchesHashWithoutFieldAliases(of: booking)
+            || matchesHashOfFirstRelease(of: booking)
             || matchesColumns(of: booking)
     }
 
-    /// Compares without the hash. The hash may be erased, or contain a deadline that is not stored: an invalid
-    /// deadline, or any deadline that a release up to 0.4 has received.
+    /// The usual case: all hashed fields are equal.
+    private func matchesHash(of booking: StoredBooking) -> Bool { booking.request.contentHash == contentHash }
+
+    /// Only `expires_at` differs. A duplicate may have another deadline, but the deadline is part of the hash, so the
+    /// request is hashed again with the stored deadline.
+    private func matchesHashWithStoredDeadline(of booking: StoredBooking) -> Bool {
+        booking.request.contentHash == contentHash(expiringAt: booking.request.expiresAt)
+    }
+
+    /// A release up to 0.3 stored the booking. These releases did not read fields under other spellings, such as
+    /// `hasPet` for `has_pet`, so their hash omits such fields.
+    private func matchesHashWithoutFieldAliases(of booking: StoredBooking) -> Bool {
+        !booking.request.hashIncludesFieldAliases && booking.request.contentHash == literalHash
+    }
+
+    /// Release 0.1 stored the booking, which therefore has no publisher. That release accepted a blank name, and hashed
+    /// it as a valid value.
+    private func matchesHashOfFirstRelease(of booking: StoredBooking) -> Bool {
+        booking.publisher == nil && booking.request.contentHash == formerHash
+    }
+
+    /// Compares the fields one by one, for the bookings whose hash cannot be reproduced. Either an erasure has removed
+    /// the hash, or the hash includes a deadline that is not stored: an invalid deadline, or any deadline that a
+    /// release up to 0.4 received.
     private func matchesColumns(of booking: StoredBooking) -> Bool {
-        let invalid = Set((booking.request.problems.flatMap(StoredProblems.read) ?? []).map(\.field))
+        let invalidFields = Set((booking.request.problems.flatMap(StoredProblems.read) ?? []).map(\.field))
         if !booking.hasErasedHash {
-            // The columns lack invalid values, so the hash decides about those wherever it can.
-            guard invalid.isEmpty || invalid.contains("expires_at") else { return false }
+            // Invalid values are hashed, but not stored in the columns. For an invalid request the hash is therefore
+            // authoritative, unless the deadline is among the invalid values.
+            guard invalidFields.isEmpty || invalidFields.contains("expires_at") else { return false }
             let email = booking.originalDetails.email
-            guard isSame(email?.lowercased(), contents.email?.lowercased()) else { return false }
+            guard haveSameBytes(email?.lowercased(), contents.email?.lowercased()) else { return false }
         }
-        let flight = booking.originalDetails.flightID
-        return booking.agrees(name: contents.passengerName, age: contents.passengerAge, to: contents.destination)
-            && booking.hasPet == contents.hasPet && booking.hasPromotion == contents.hasPromotion
-            && isSame(flight, contents.flightID)
-            && invalid.symmetricDifference(problems.map(\.field)).isSubset(of: BookingRequest.uncomparedNames)
+        guard booking.wasRequested(name: contents.passengerName, age: contents.passengerAge, to: contents.destination),
+            booking.hasPet == contents.hasPet, booking.hasPromotion == contents.hasPromotion,
+            haveSameBytes(booking.originalDetails.flightID, contents.flightID)
+        else { return false }
+        // The same fields must be invalid in both requests, except for the fields in which a duplicate may differ.
+        let invalidInOnlyOne = invalidFields.symmetricDifference(problems.map(\.field))
+        return invalidInOnlyOne.isSubset(of: BookingRequest.uncomparedNames)
     }
 }
 
 extension BookingRecord: BookingSource {
     func matches(_ booking: StoredBooking) -> Bool {
         guard booking.isRecord else { return false }
-        if booking.hasErasedHash {
-            return booking.agrees(name: request.passengerName, age: request.passengerAge, to: request.destination)
-                && booking.decision?.at == confirmedAt && booking.decision?.totalPrice == price.total
-        }
+        if booking.hasErasedHash { return matchesColumns(ofErased: booking) }
+        let storedHash = booking.request.contentHash
+        // As with requests, a duplicate may have another `expires_at`.
         var original = request
         original.expiresAt = booking.request.expiresAt
-        let hashes = [
-            contentHash, BookingRecord(request: original, confirmedAt: confirmedAt, price: price).contentHash,
-        ]
-        if booking.request.hashIncludesFieldAliases {
-            return problems.isEmpty && hashes.contains(booking.request.contentHash)
-        }
-        return hashes.contains(booking.request.contentHash) || booking.request.contentHash == literalHash
+        let hashWithStoredDeadline = BookingRecord(request: original, confirmedAt: confirmedAt, price: price)
+            .contentHash
+        let matchesHash = storedHash == contentHash || storedHash == hashWithStoredDeadline
+        // Releases since 0.4 store only valid records, so an invalid record cannot be a duplicate.
+        if booking.request.hashIncludesFieldAliases { return problems.isEmpty && matchesHash }
+        // Releases up to 0.3 did not read fields under other spellings. Such fields may be invalid, and are missing
+        // from the stored hash.
+        return matchesHash || storedHash == literalHash
+    }
+
+    /// Compares the fields that remain after an erasure has removed the hash.
+    private func matchesColumns(ofErased booking: StoredBooking) -> Bool {
+        booking.wasRequested(name: request.passengerName, age: request.passengerAge, to: request.destination)
+            && booking.decision?.at == confirmedAt && booking.decision?.totalPrice == price.total
     }
 }
 
 extension StoredBooking {
-    /// The `content_hash` of a booking or a group after an erasure. The original hash would confirm a guess of the name
-    /// and address. A duplicate is then recognised by the fields that are left.
+    /// The `content_hash` of a booking or a group after an erasure. The original hash would let somebody verify a
+    /// guess of the name and e-mail address. Duplicates are then recognised by the remaining fields.
     static let erasedHash = 0
 
     fileprivate var hasErasedHash: Bool { request.contentHash == Self.erasedHash }
 
-    /// Compares the values of the request. A name that is erased agrees with any name.
-    fileprivate func agrees(name: String?, age: Int?, to destination: String?) -> Bool {
-        let requested = originalDetails.passengerName
-        return (requested == nil || isSame(requested, name)) && booking.passengerAge == age
-            && booking.destination == destination
+    /// Whether the booking was requested with these values. An erased or missing name matches any name.
+    fileprivate func wasRequested(name: String?, age: Int?, to destination: String?) -> Bool {
+        let requestedName = originalDetails.passengerName
+        let matchesName = requestedName == nil || haveSameBytes(requestedName, name)
+        return matchesName && booking.passengerAge == age && booking.destination == destination
     }
 }
 
-/// Compares by bytes, as the hash does.
-private func isSame(_ left: String?, _ right: String?) -> Bool { left.map(StoredKey.init) == right.map(StoredKey.init) }
+/// Compares strings byte by byte, as the hash does. `==` would treat different Unicode forms of a letter as equal.
+private func haveSameBytes(_ left: String?, _ right: String?) -> Bool {
+    left.map(StoredKey.init) == right.map(StoredKey.init)
+}
