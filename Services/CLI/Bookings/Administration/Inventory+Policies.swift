@@ -22,7 +22,7 @@ extension Inventory {
 
     /// A warning for each foreign policy that can displace one of the `wanted` policies. RabbitMQ applies only the
     /// policy with the highest priority to a queue, and any of them in a tie.
-    func displacements(of wanted: [Definition]) -> [String] {
+    func overrideWarnings(of wanted: [Definition]) -> [String] {
         let own = wanted.filter { $0.kind == .policy }.map(\.fields)
         let declared = wanted.filter { $0.kind == .queue }.map(\.fields.name)
         // dead-letter declares the queues of its store later.
@@ -50,8 +50,8 @@ extension BrokerResource {
         guard !["exchanges", "classic_queues"].contains(text("apply-to")) else { return [] }
         let pattern = try? Regex(text("pattern"))
         return queues.filter { queue in
-            (text("apply-to") != "streams" || queue.hasPrefix(QueueName.deadLetterStore))
-                && pattern.map(queue.contains) ?? true
+            let hasMatchingType = text("apply-to") != "streams" || queue.hasPrefix(QueueName.deadLetterStore)
+            return hasMatchingType && (pattern.map(queue.contains) ?? true)
         }
     }
 }

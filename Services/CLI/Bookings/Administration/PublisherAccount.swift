@@ -15,7 +15,8 @@ struct PublisherAccount {
     /// The definitions that the broker lacks. An existing queue keeps its limits, because they can't be changed.
     func changes(to inventory: Inventory) -> [Definition] {
         definitions.map { inventory.adapted($0) }.filter { wanted in
-            inventory[wanted].map { wanted.kind != .queue && !wanted.isSatisfied(by: $0) } ?? true
+            guard let actual = inventory[wanted] else { return true }
+            return wanted.kind != .queue && !wanted.isSatisfied(by: actual)
         }
     }
 }

@@ -28,7 +28,7 @@ struct SetupPlan {
         for wanted in objects where inventory[wanted] == nil || !outcomeQueues.contains(wanted.fields.name) {
             require(wanted)
         }
-        warnings = inventory.displacements(of: objects)
+        warnings = inventory.overrideWarnings(of: objects)
         for role in ShippedDefinitions.users { plan(role, logins: logins) }
         for publisher in publishers {
             update(
@@ -92,7 +92,8 @@ struct SetupPlan {
             let actual = inventory[wanted]
             if let actual, wanted.isSatisfied(by: actual) { continue }
             // A user without a topic permission may use any routing key, so adding that permission grants nothing.
-            if actual.map({ ShippedDefinitions.isUnedited($0, role: role) }) ?? (wanted.kind == .topicPermission) {
+            let isUnedited = actual.map { ShippedDefinitions.isUnedited($0, role: role) }
+            if isUnedited ?? (wanted.kind == .topicPermission) {
                 definitions.append(wanted)
             } else {
                 let state = actual == nil ? "removed" : "edited"
@@ -105,20 +106,21 @@ struct SetupPlan {
         guard let user = inventory.users[login.user] else { return users.append((login, tags)) }
         let subject = "\(login.variable): the user \(login.user)"
         let missingTags = tags.filter { !user.texts("tags").contains($0) }
-        let matches = user.hasPassword(login.password)
+        let passwordMatches = user.hasPassword(login.password)
+        let needsTags = passwordMatches == true && !missingTags.isEmpty
         // An import of the unmodified definitions.json leaves the users without passwords.
         let needsPassword = isOurs && user.json["password_hash"]?.string == ""
         if user.isAdministrator {
             conflicts.append("\(subject) is an administrator; choose another name")
         } else if inventory.publisher(login.user) != nil {
             conflicts.append("\(subject) is a publisher; choose another name")
-        } else if needsPassword || (matches == true && !missingTags.isEmpty) {
+        } else if needsPassword || needsTags {
             users.append((login, user.texts("tags") + missingTags))
-        } else if matches == false, !isOurs {
+        } else if passwordMatches == false, !isOurs {
             conflicts.append(
                 "\(subject) exists with another password, and may belong to another application; "
                     + "use that password or another name")
-        } else if matches == false {
+        } else if passwordMatches == false {
             warnings.append("\(subject) keeps its existing password, which differs from the password in this URL")
         } else if !missingTags.isEmpty {
             warnings.append("\(subject) needs the tag \(missingTags.joined(separator: ", "))")

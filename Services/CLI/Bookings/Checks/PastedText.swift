@@ -45,8 +45,9 @@ enum PastedText {
         let whole = trimmed(start + rest)
         // Neither `No. 11` nor the end of a sentence, as in `11. Gracias`.
         let isAbbreviation = ["no", "nro", "num"].contains(String(start).folded)
-        return whole.utf8.allSatisfy(Contract.isOfID) && whole.contains(where: \.isNumber) && !isAbbreviation
-            && (rest.first?.isUppercase != true || rest.contains(where: \.isNumber))
+        let beginsSentence = rest.first?.isUppercase == true && !rest.contains(where: \.isNumber)
+        let looksLikeID = whole.utf8.allSatisfy(Contract.isOfID) && whole.contains(where: \.isNumber)
+        return looksLikeID && !isAbbreviation && !beginsSentence
     }
 
     private static func trimmed(_ text: Substring) -> String {

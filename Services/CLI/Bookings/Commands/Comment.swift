@@ -32,9 +32,10 @@ struct Comment: AsyncParsableCommand {
     @OptionGroup var broker: Broker
 
     func validate() throws {
-        if file == nil
-            ? text == nil || list.isUsed || outOf != nil : booking != nil || rating != nil || naming.by != nil
-        {
+        let hasFileOptions = list.isUsed || outOf != nil
+        let hasSingleCommentOptions = booking != nil || rating != nil || naming.by != nil
+        let isInvalid = file == nil ? text == nil || hasFileOptions : hasSingleCommentOptions
+        if isInvalid {
             throw ValidationError("Give a booking and the text, or --file.")
         }
         _ = try rules()

@@ -53,10 +53,10 @@ struct ErasureReport: Decodable, Sendable {
         Output.standard.line("Bookings with an upcoming flight:")
         var table = Table([.text("REQUEST"), .text("PASSENGER"), .text("FLIGHT"), .text("DEPARTS")])
         await QueryClient(client, deadline: .now + .seconds(10), scope: nil).fetchInstallation()
-        var isAnswering = true
+        var isResponsive = true
         for id in upcoming {
-            let answer = isAnswering ? try? await client.ask(BookingQuery(requestID: id), timeout: .seconds(10)) : nil
-            isAnswering = answer != nil
+            let answer = isResponsive ? try? await client.ask(BookingQuery(requestID: id), timeout: .seconds(10)) : nil
+            isResponsive = answer != nil
             var booking: BookingOutcome?
             if case .answered(.decided(let outcome)) = answer { booking = outcome }
             let departure = booking.flatMap { $0.departsAt.map($0.airports.origin.labeled) }

@@ -93,6 +93,7 @@ struct PagedSearch {
     /// Whether to ask for another page. It gives up sooner once there is something to show.
     func continues(after time: Duration) -> Bool {
         guard query.after != nil else { return false }
-        return isExhaustive || found.count < Self.enoughMatches && time < .seconds(found.isEmpty ? 10 : 2)
+        if isExhaustive { return true }
+        return found.count < Self.enoughMatches && time < .seconds(found.isEmpty ? 10 : 2)
     }
 }

@@ -93,9 +93,9 @@ extension Flights {
             }
             if !force, let before, before.seatsTaken > 0, command.needsForce(from: before.departsAt, now: .now) {
                 // The answer to the question replaces --force. --yes does not, because scripts pass it routinely.
-                let isAsked = broker.canAsk && !consent.yes
-                if isAsked { command.force = true }
-                warnings.append(Self.warning(ofMoving: before) + (isAsked ? "" : " That needs --force."))
+                let asksUser = broker.canAsk && !consent.yes
+                if asksUser { command.force = true }
+                warnings.append(Self.warning(ofMoving: before) + (asksUser ? "" : " That needs --force."))
             }
             try consent.require("Save the flight anyway?", despite: warnings, broker)
             try await broker.execute(command, to: destination) { queries in

@@ -14,7 +14,10 @@ extension Request {
 
     /// A script's request is sent as it is typed if it needs no lookup, so that the script gets the services' outcome.
     var isSentAsTyped: Bool {
-        !dryRun && (flights.isEmpty || flightIDs.count == 1 && !destinations.isEmpty && (broker.json || noWait))
+        if dryRun { return false }
+        if flights.isEmpty { return true }
+        let isScript = broker.json || noWait
+        return flightIDs.count == 1 && !destinations.isEmpty && isScript
     }
 
     func validate() throws {
@@ -30,7 +33,8 @@ extension Request {
         if flightIDs.count > 1, flightIDs.count * (companions.count + 1) > BookingGroup.sizes.upperBound {
             throw ValidationError("A trip has at most \(BookingGroup.sizes.upperBound) seats on all flights together.")
         }
-        if hold != nil, dryRun || expectedTotal != nil && flightIDs.count > 1 {
+        let hasTripTotal = expectedTotal != nil && flightIDs.count > 1
+        if hold != nil, dryRun || hasTripTotal {
             throw ValidationError("A hold has its own prices: omit \(dryRun ? "--dry-run" : "--expected-total").")
         }
         guard expectedTotal != nil, flightIDs.count < 2 else { return }

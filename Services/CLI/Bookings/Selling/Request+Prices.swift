@@ -12,15 +12,16 @@ extension Request {
     func approve(_ requests: [Fields], expecting total: Int?, despite warnings: [String]) async throws -> [Fields]? {
         // A quote does not know the prices of a hold.
         let isQuotedTrip = flightIDs.count > 1 && hold == nil
-        let isAsked = isQuotedTrip && broker.isInteractive && !consent.yes
-        guard dryRun || isAsked || isQuotedTrip && total != nil else {
+        let asksUser = isQuotedTrip && broker.isInteractive && !consent.yes
+        let checksTripTotal = isQuotedTrip && total != nil
+        guard dryRun || asksUser || checksTripTotal else {
             try consent.confirm("Book these flights?", despite: warnings, broker)
             return requests
         }
         let plan = try await quote(requests)
         if let total { try plan.require(total, isOfAll: isQuotedTrip) }
         if dryRun, broker.json { Output.standard.line(JSON.encode(plan)) }
-        if dryRun || isAsked, !broker.json { plan.write() }
+        if dryRun || asksUser, !broker.json { plan.write() }
         if dryRun {
             ConfirmationPrompt.warn(warnings)
             if !broker.json { Output.standard.line("Nothing was sent, because this is a dry run.") }

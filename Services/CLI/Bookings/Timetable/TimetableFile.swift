@@ -83,7 +83,9 @@ struct TimetableFile {
         amountHeadings += layout.columns.filter(\.key.isAmount).values.sorted().map { header.names[$0] }
         notes += header.titles.map { "line \($0.line), \($0.text.shown), is skipped as a title" }
         if !layout.computed.isEmpty { notes.append("skipped as computed values: \(layout.computed.listed)") }
-        warnings += header.names.indices.compactMap { profiles[$0]?.swapRemark(heading: header.names[$0].shown) }
+        warnings += header.names.indices.compactMap {
+            profiles[$0]?.dayMonthSwapWarning(heading: header.names[$0].shown)
+        }
         profiles = [:]
         hasExportedNames = HeaderFit(header.names, rules).hasExportedNames
     }

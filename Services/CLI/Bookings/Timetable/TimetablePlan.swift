@@ -59,7 +59,12 @@ struct TimetablePlan {
 
     /// Whether the plan would apply a change about which there is a warning.
     var hasChangesWithWarnings: Bool {
-        entries.contains { $0.isChange && !($0.remarks.isEmpty && fileWarnings.isEmpty) }
+
+        entries.contains { entry in
+            let hasWarnings = !entry.remarks.isEmpty || !fileWarnings.isEmpty
+            return entry.isChange && hasWarnings
+        }
+
     }
 
     /// The price of a seat without a pet or promotion.

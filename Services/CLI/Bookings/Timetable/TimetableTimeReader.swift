@@ -39,7 +39,8 @@ struct TimetableTimeReader {
             }
             return time
         }
-        if column != .arrivesAt && DayMark(clock) != nil || clock.hasSuffix(" -1") {
+        let hasMarkOutsideArrival = column != .arrivesAt && DayMark(clock) != nil
+        if hasMarkOutsideArrival || clock.hasSuffix(" -1") {
             throw remark(column, "may mean another day or an offset: write the date, or an offset such as UTC+1")
         }
         if let statedDay { return try read("\(statedDay) \(clock)", column) }

@@ -21,7 +21,8 @@ struct ZoneHint {
         }.map(\.1).joined(separator: " ")
         let words = text.words
         let namesTimes = words.contains { Term.terms(of: $0) == [.time] }
-        let isZulu = words.contains("zulu") || namesTimes && words.contains("z")
+        let namesTimesInZ = namesTimes && words.contains("z")
+        let isZulu = words.contains("zulu") || namesTimesInZ
         let name = isZulu ? "UTC" : ColumnUnit(text).zone
         if isZulu || words.contains("utc") || words.contains("gmt") {
             zone = name.flatMap(LocalClock.init(typed:))

@@ -39,7 +39,8 @@ struct TripSelection {
         let unflown = bookings.filter { $0.isConfirmed && !trip.hasDeparted($0) }
         let flown = bookings.filter { $0.isConfirmed && trip.hasDeparted($0) }
         let isAnythingLeft = !unflown.isEmpty || bookings.contains(where: \.isCancelledWithoutReplacement)
-        if flown.isEmpty || legs.isEmpty && isAnythingLeft { return unflown }
+        let skipsFlown = legs.isEmpty && isAnythingLeft
+        if flown.isEmpty || skipsFlown { return unflown }
         throw departed(flown, "To refund a flown booking, use `bookings cancel`.")
     }
 
@@ -92,11 +93,12 @@ struct TripSelection {
         }
         let bookings = try require(onSource + own.filter(isDone)).filter { !isDone($0) }
         let onTarget = trip.confirmed.filter { $0.details.flightID == target.flightID }.map(\.number)
-        let doubled = bookings.filter { booking in
+        let alreadySeated = bookings.filter { booking in
             trip.bookings(ofPassenger: booking).contains { $0.number != booking.number && onTarget.contains($0.number) }
         }
-        guard doubled.isEmpty else {
-            throw .ambiguous("These passengers already have a seat on \(target.flightID): \(doubled.namesAndNumbers).")
+        guard alreadySeated.isEmpty else {
+            throw .ambiguous(
+                "These passengers already have a seat on \(target.flightID): \(alreadySeated.namesAndNumbers).")
         }
         return bookings
     }

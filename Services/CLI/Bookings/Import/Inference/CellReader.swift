@@ -63,8 +63,9 @@ struct CellReader {
     {
         let unit = column.heading.unit
         let zone = zones[column.index] ?? rules.zone ?? (field == .expiresAt ? nil : .ofImports)
-        // A deadline must name its zone somewhere.
-        guard zone != nil || unit.order != nil && field != .expiresAt,
+        // An expiry needs a zone, so a date order alone is not enough to convert it.
+        let isConvertibleByOrder = unit.order != nil && field != .expiresAt
+        guard zone != nil || isConvertibleByOrder,
             case .time(let colombian) = ImportTime(text, order: unit.order ?? rules.options.dates)
         else { return text }
         guard text.contains(":") else { return field == .expiresAt ? text : Day(inColombia: colombian).description }
@@ -132,9 +133,8 @@ struct CellReader {
         let maxRating = rules.maxRating ?? 5
         // `4/5`
         let parts = text.split(separator: "/").map { String($0).cleaned.count(of: .age) }
-        guard parts.count == 1 || parts.count == 2 && parts[1] == Double(maxRating), let number = parts[0] else {
-            return .text(text)
-        }
+        let isFractionOfMax = parts.count == 2 && parts[1] == Double(maxRating)
+        guard parts.count == 1 || isFractionOfMax, let number = parts[0] else { return .text(text) }
         guard maxRating != 5 else { return Int(exactly: number).map(FieldValue.number) ?? .text(text) }
         if !(0...Double(maxRating)).contains(number) {
             problems.append("rating is \(text), but the highest rating is \(maxRating)")

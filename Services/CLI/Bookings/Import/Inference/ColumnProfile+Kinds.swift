@@ -37,14 +37,21 @@ extension ColumnProfile {
         let others = values.filter { !Self.oddRegions.contains($0.folded) }
         // `TX` and `OK`, but not an airline's `HK` and `XX`.
         let isCodes = !others.isEmpty && others.allSatisfy { $0.count == 2 && $0.allSatisfy(\.isUppercase) }
-        if isCodes { return isInAddress || !others.contains(where: Self.statusCodes.contains) && others != ["OK"] }
+        if isCodes {
+            if isInAddress { return true }
+            return !others.contains(where: Self.statusCodes.contains) && others != ["OK"]
+        }
         guard others.allSatisfy({ StatusWord($0) == .unknown && $0.flag == nil }) else { return false }
         if isInAddress { return true }
-        return others.allSatisfy { value in
+        let looksLikeNames = others.allSatisfy { value in
             let words = value.words
             return value.count > 3 && !value.contains { $0.isNumber || $0 == "_" }
                 && !words.contains { ["no", "not", "sin", "por", "en", "on", "in", "to"].contains($0) }
-        } && others.count { $0.words.contains(where: StatusWord.isParticiple) } * 4 <= others.count
+        }
+        guard looksLikeNames else { return false }
+        // Most statuses are participles, and few names of regions are.
+        let participles = others.count { $0.words.contains(where: StatusWord.isParticiple) }
+        return participles * 4 <= others.count
     }
 
     /// Some values, for a message.
@@ -73,7 +80,8 @@ extension String {
         }
         // `1 adulto + 1 niño`
         let numbers = parts.compactMap { $0.count <= 3 ? Int($0) : nil }
-        return parts.first.flatMap { Int($0) } == nil || numbers.isEmpty ? nil : Double(numbers.reduce(0, +))
+        let beginsWithNumber = parts.first.flatMap { Int($0) } != nil
+        return beginsWithNumber && !numbers.isEmpty ? Double(numbers.reduce(0, +)) : nil
     }
 
     /// The value of a cell that says yes or no.
@@ -87,8 +95,8 @@ extension String {
 
     /// Whether it says no, none or 0.
     var isNoOrZero: Bool {
-        flag == false || ["ninguno", "ninguna", "none", "noaplica"].contains(folded)
-            || contains("0") && allSatisfy { "0., %".contains($0) || $0.isCurrencySymbol }
+        if flag == false || ["ninguno", "ninguna", "none", "noaplica"].contains(folded) { return true }
+        return contains("0") && allSatisfy { "0., %".contains($0) || $0.isCurrencySymbol }
     }
 
     /// Whether it is a number, with or without a currency.

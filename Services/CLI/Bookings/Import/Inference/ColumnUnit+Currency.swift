@@ -31,8 +31,9 @@ extension ColumnUnit {
 
     /// Whether a value of a column of currencies stands for the installation's currency.
     static func isOwnCurrency(_ value: String) -> Bool {
-        Installation.currency.isMarked(by: value)
-            || foreignCurrency(in: value) == nil && (value.words.allSatisfy(isOwnName) || isOwnName(value.folded))
+        if Installation.currency.isMarked(by: value) { return true }
+        guard foreignCurrency(in: value) == nil else { return false }
+        return value.words.allSatisfy(isOwnName) || isOwnName(value.folded)
     }
 
     private static func isOwnName(_ word: String) -> Bool {

@@ -37,7 +37,8 @@ extension Heading {
         // `First` and `Last` alone.
         if terms == [.first] || terms == [.last], start != "1", start != "family" { return has(.first) ? 1 : 3 }
         guard isAbout([.name, .surname], besides: parts.union([.passenger, .customer])) else { return nil }
-        if has(.full, .and) || has(.name) && has(.surname) { return 0 }
+        let hasNameAndSurname = has(.name) && has(.surname)
+        if has(.full, .and) || hasNameAndSurname { return 0 }
         if has(.surname, .last) { return has(.second) ? 4 : 3 }
         // `Passenger 2 name` is another passenger.
         if has(.second) { return has(.passenger, .customer) ? nil : 2 }

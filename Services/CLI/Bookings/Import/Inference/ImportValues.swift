@@ -35,7 +35,9 @@ extension String {
     var isSpreadsheetError: Bool {
         guard first == "#" else { return false }
         let word = dropFirst().filter { !"!?¡¿".contains($0) }
-        return word.allSatisfy { $0 == "#" } && !word.isEmpty || Self.spreadsheetErrors.contains(word)
+        // A spreadsheet shows `####` if a column is too narrow.
+        let isOnlyHashes = word.allSatisfy { $0 == "#" } && !word.isEmpty
+        return isOnlyHashes || Self.spreadsheetErrors.contains(word)
     }
 
     private static let spreadsheetErrors: Set<String> = [

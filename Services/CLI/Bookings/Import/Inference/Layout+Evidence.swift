@@ -52,12 +52,13 @@ extension Layout {
         let heading = column.heading
         let counts = column.profile.values.compactMap { $0.count(of: .passengers) }
         // `Ticket no.` numbers the rows, and `Children: 1` is a second passenger.
-        let isCount =
-            heading.has(.quantity, .many) || heading.has(.passenger, .group) && heading.has(.total, .size)
-            || heading.has(.number) && heading.hasPlural && !heading.isAboutOthers
-        let isCompany = heading.has(.companion) && !heading.has(.age)
-        guard isCount && counts.contains(where: { $0 > 1 }) || isCompany && counts.contains(where: { $0 > 0 })
-        else { return nil }
+        let isPartySize = heading.has(.passenger, .group) && heading.has(.total, .size)
+        let isNumberOfPlural = heading.has(.number) && heading.hasPlural && !heading.isAboutOthers
+        let isCount = heading.has(.quantity, .many) || isPartySize || isNumberOfPlural
+        let isAboutCompanions = heading.has(.companion) && !heading.has(.age)
+        let hasSeveralPassengers = isCount && counts.contains { $0 > 1 }
+        let hasCompanions = isAboutCompanions && counts.contains { $0 > 0 }
+        guard hasSeveralPassengers || hasCompanions else { return nil }
         return Evidence("may count passengers", .quantity)
     }
 
@@ -66,12 +67,15 @@ extension Layout {
         let role = ColumnRole.field(.passengerName)
         let assigned = columns(of: .passengerName)
         guard column.profile.fits(role), !isContained(column, in: assigned), !heading.isAboutOthers else { return nil }
-        let isSurname = heading.has(.surname) || heading.has(.last) && heading.has(.name)
+        let isLastName = heading.has(.last) && heading.has(.name)
+        let isSurname = heading.has(.surname) || isLastName
         if isSurname, !heading.has(.customer) { return Evidence("may be a part of the name", role) }
         // With another noun it is the name of something else.
         let parts: Set<Term> = [.first, .second, .last, .full, .and, .name, .surname]
         let isOfPassenger = heading.isAbout([.name, .passenger, .companion, .many], besides: parts)
-        guard isOfPassenger && !(isMapped(.passengerName) && heading.exactRole?.rank ?? 2 < 2) else { return nil }
+        guard isOfPassenger else { return nil }
+        let isFullOrFirstName = (heading.exactRole?.rank ?? 2) < 2
+        if isMapped(.passengerName), isFullOrFirstName { return nil }
         // `Pasajero: ADT`
         if !heading.has(.name), !assigned.isEmpty, !column.profile.mostly({ $0.words.count > 1 }) { return nil }
         return Evidence("may name a passenger", role)
@@ -100,16 +104,19 @@ extension Layout {
         // Somebody else's address or age matters only while the passenger has none.
         let isAboutOthers = has(field) && (heading.isAboutOthers || heading.has(.customer, .pet))
         let isAmount = fits && column.profile.hasAffirmativeValue && !heading.has(.number, .other, .many, .quantity)
+        let isFirstOrFitting = !has(field) || fits
         switch field {
         case .passengerAge: return heading.has(.age, .birth) && fits && !isAboutOthers
         case .email:
             return heading.has(.email) && fits && !isAboutOthers && !isContained(column, in: columns(of: .email))
         case .destination:
             return heading.has(.destination) && fits && !isAboutOthers && !isContained(column, in: columns(of: field))
-        case .hasPet: return heading.has(.pet) && column.profile.hasAffirmativeValue && (!has(field) || fits)
+        case .hasPet: return heading.has(.pet) && column.profile.hasAffirmativeValue && isFirstOrFitting
         case .hasPromotion:
-            return heading.has(.promotion) && column.profile.hasAffirmativeValue && (!has(field) || fits)
-        case .flightID: return heading.has(.flight) && (!has(field) || fits && !heading.has(.time, .date))
+            return heading.has(.promotion) && column.profile.hasAffirmativeValue && isFirstOrFitting
+        case .flightID:
+            guard heading.has(.flight) else { return false }
+            return has(field) ? fits && !heading.has(.time, .date) : true
         case .requestID: return heading.isAbout([.request], besides: [.number]) && heading.has(.number)
         case .expiresAt: return heading.isAbout([.expiry], besides: [.date, .time, .sale, .request]) && fits
         case .groupID: return heading.has(.group) && !has(field)
@@ -120,19 +127,22 @@ extension Layout {
         case .text: return heading.has(.text) && fits
         case .rating: return heading.has(.rating) && fits
         case .writtenAt: return heading.isAbout([.date, .time], besides: [.text, .and, .rating]) && fits
-        case .confirmedAt: return heading.exactRole?.field == field || fits && rivalsPlainDate(heading)
+        case .confirmedAt:
+            if heading.exactRole?.field == field { return true }
+            return fits && mayBeSaleDate(heading)
         case .passengerName, .petTax, .phone, .language: return false
         }
     }
 
     /// A plain `Date` may be the journey's. Any other date may then be the sale's, unless its heading excludes that.
-    private func rivalsPlainDate(_ heading: Heading) -> Bool {
+    private func mayBeSaleDate(_ heading: Heading) -> Bool {
         guard let used = columns(of: .confirmedAt).first?.heading, !used.has(.sale, .done), !used.start.contains("crea")
         else { return false }
         let isJourney = ["travel", "viaje", "depart", "salida", "return", "regreso"].contains {
             heading.start.contains($0)
         }
-        return heading.has(.sale, .payment, .done) || !isJourney && !heading.has(.flight, .birth, .expiry, .undone)
+        if heading.has(.sale, .payment, .done) { return true }
+        return !isJourney && !heading.has(.flight, .birth, .expiry, .undone)
     }
 
     private func valueEvidence(_ column: Column, _ flights: Set<String>) -> Evidence? {

@@ -62,7 +62,8 @@ struct Layout: Sendable {
             else { continue }
             found.append((column.index, role))
         }
-        for (index, role) in found where isChoice(index, among: found.filter { $0.role == role }.map(\.index), role) {
+        for (index, role) in found where isPreferred(index, among: found.filter { $0.role == role }.map(\.index), role)
+        {
             columns[index].role = role
         }
         // A full name needs no parts.
@@ -74,11 +75,11 @@ struct Layout: Sendable {
     }
 
     /// Whether a column is the one to take among those with the same meaning. The contract's name goes first.
-    private func isChoice(_ index: Int, among rivals: [Int], _ role: ColumnRole) -> Bool {
-        let exact = rivals.filter { columns[$0].heading.start == role.name.folded }
+    private func isPreferred(_ index: Int, among candidates: [Int], _ role: ColumnRole) -> Bool {
+        let exact = candidates.filter { columns[$0].heading.start == role.name.folded }
         // Programs spell one member in several ways, each in rows of its own.
         if table.header.isJSON, exact.contains(index) { return true }
-        return rivals == [index] || exact == [index]
+        return candidates == [index] || exact == [index]
     }
 
     /// Uses a column whose words leave one reading, if its values fit and no other column has that role.
@@ -125,7 +126,8 @@ struct Layout: Sendable {
         {
             role = .field(.passengerName)
         }
-        return profile.fits(role) || profile.filled == 0 && role.field != nil && role.field != .email ? role : nil
+        let isEmptyFieldColumn = profile.filled == 0 && role.field != nil && role.field != .email
+        return profile.fits(role) || isEmptyFieldColumn ? role : nil
     }
 
     /// Whether a column adds to those that its field has: it is the first, or another part of the name.

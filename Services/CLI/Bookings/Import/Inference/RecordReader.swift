@@ -73,8 +73,8 @@ struct RecordReader {
         }
         let dispositions = objections(to: row) + problems.map(ImportRecord.Disposition.problem)
         // A row that is left out needs no correction.
-        record.disposition =
-            dispositions.first { if case .leftOut = $0 { true } else { false } } ?? dispositions.first ?? .accepted
+        let leftOut = dispositions.first { if case .leftOut = $0 { true } else { false } }
+        record.disposition = leftOut ?? dispositions.first ?? .accepted
         return record
     }
 
@@ -142,8 +142,8 @@ struct RecordReader {
         func cell(_ name: String) -> String { header.names.firstIndex(of: name).map { row[$0] } ?? "" }
         if cell("what_to_do") == ImportAdvice.decide { return .problem(cell("reason")) }
         let outcome = cell("outcome")
-        let isLeftOut =
-            outcome == ImportReportFile.leftOut || outcome == ImportReportFile.duplicate && !rules.allowsDuplicates
+        let isHeldBackDuplicate = outcome == ImportReportFile.duplicate && !rules.allowsDuplicates
+        let isLeftOut = outcome == ImportReportFile.leftOut || isHeldBackDuplicate
         return isLeftOut ? .leftOut("'outcome' is \(outcome.shown)") : nil
     }
 }

@@ -55,7 +55,9 @@ enum StatusWord: Equatable {
         let stems = Set(rest.map(stem)).subtracting(neutral)
         if ["no", "show"] == words { return true }
         guard !stems.isEmpty, stems.isSubset(of: noStems.union(yesStems).union(waiting)) else { return false }
-        return !stems.isSubset(of: yesStems) || ["no", "not", "sin"].contains(words[0]) && words.count > 1
+        if !stems.isSubset(of: yesStems) { return true }
+        // A positive status excludes its row if it is negated, as in `not paid`.
+        return ["no", "not", "sin"].contains(words[0]) && words.count > 1
     }
 
     /// The open words that say something without a heading. `Pendiente` or `Baja` may be about anything.

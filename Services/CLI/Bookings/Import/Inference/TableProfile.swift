@@ -40,17 +40,22 @@ struct ColumnProfile: Sendable {
         if skipsCounting { return }
         if let count = counts[value] {
             counts[value] = count + 1
-        } else if values.count < Self.limit || values.count < 2 * Self.limit && Self.mayAffectImport(value) {
+        } else if hasRoom(for: value) {
             values.append(value)
             counts[value] = 1
             if repaired == nil, row.cells[column].repaired != row.cells[column] { repaired = value }
         }
     }
 
+    private func hasRoom(for value: String) -> Bool {
+        if values.count < Self.limit { return true }
+        return values.count < 2 * Self.limit && Self.mayAffectImport(value)
+    }
+
     private static func mayAffectImport(_ value: String) -> Bool {
         guard value.utf8.count <= 30 else { return false }
-        return value.utf8.count == 3 && ColumnUnit.foreignCurrency(in: value) != nil
-            || StatusWord.mayBeExclusion(value) && StatusWord.isExclusion(value)
+        if value.utf8.count == 3, ColumnUnit.foreignCurrency(in: value) != nil { return true }
+        return StatusWord.mayBeExclusion(value) && StatusWord.isExclusion(value)
     }
 
     private static func isTextDate(_ value: String) -> Bool {
@@ -58,7 +63,7 @@ struct ColumnProfile: Sendable {
     }
 
     /// A spreadsheet that expects the month first makes a date of `03/04/1992`, and leaves `25/04/1992` a text.
-    func swapRemark(heading: String) -> String? {
+    func dayMonthSwapWarning(heading: String) -> String? {
         guard swappableDates > 0, hasLaterTextDate || values.contains(where: Self.isTextDate) else { return nil }
         return "only some cells of \(heading) are dates, and the others are text: "
             + "day and month may be swapped in \(swappableDates.counted("row"))"
@@ -104,10 +109,14 @@ struct TableProfile: Sendable {
         for row in table.rows where row.problem == nil {
             if let column = header.captionColumn(of: row) {
                 addCaption(Caption(line: row.line, column: column, text: row[column]))
-            } else if header.isJSON || !row.beginsWithTotal && !header.isRepeated(by: row) && !header.isShifted(row) {
+            } else if header.isJSON || isDataRow(row) {
                 add(row)
             }
         }
+    }
+
+    private func isDataRow(_ row: TableRow) -> Bool {
+        !row.beginsWithTotal && !header.isRepeated(by: row) && !header.isShifted(row)
     }
 
     private mutating func addCaption(_ caption: Caption) {

@@ -123,8 +123,9 @@ extension String {
         var word = ""
         for character in self {
             let isPart = character.isLetter || character.isNumber
-            let isNew = word.last.map { $0.isLetter && character.isNumber || $0.isLowercase && character.isUppercase }
-            if !isPart || isNew == true {
+            let beginsNumber = word.last?.isLetter == true && character.isNumber
+            let beginsCapital = word.last?.isLowercase == true && character.isUppercase
+            if !isPart || beginsNumber || beginsCapital {
                 words.append(word)
                 word = ""
             }

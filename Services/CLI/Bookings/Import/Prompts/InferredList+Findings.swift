@@ -69,7 +69,7 @@ extension Layout {
                 remarks.append("rows with \(value.shown) are left out; if it means paid, add \(option)")
             }
         }
-        return remarks + dateColumns.compactMap { $0.profile.swapRemark(heading: $0.heading.shown) }
+        return remarks + dateColumns.compactMap { $0.profile.dayMonthSwapWarning(heading: $0.heading.shown) }
     }
 
     private func zoneRemark(_ column: Column) -> String? {

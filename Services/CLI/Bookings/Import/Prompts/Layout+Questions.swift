@@ -12,7 +12,7 @@ extension Layout {
         if !missing.isEmpty { return missing.map(question(missing:)) }
         if !rules.fields.contains(where: has) { return [question(missing: rules.required[0])] }
         return columns.compactMap { question(unused: $0, flights) }
-            + [namelessQuestion, surnameQuestion, groupQuestion].compactMap(\.self)
+            + [numericNameQuestion, surnameQuestion, groupQuestion].compactMap(\.self)
             + unitQuestions + rowQuestions
     }
 
@@ -72,7 +72,7 @@ extension Layout {
     }
 
     /// An order's number, as in a shop's column `Name`.
-    private var namelessQuestion: Question? {
+    private var numericNameQuestion: Question? {
         let suspect = columns(of: .passengerName).first { column in
             !column.isMapped && column.profile.mostly { !$0.contains(where: \.isLetter) }
         }

@@ -49,7 +49,8 @@ final class ImportFile: @unchecked Sendable {
         var status = stat()
         let isRegular = fstat(descriptor, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
         size = isRegular ? Int(status.st_size) : nil
-        self.path = isRegular ? path == "-" ? "/dev/stdin" : path : nil
+        let filePath = path == "-" ? "/dev/stdin" : path
+        self.path = isRegular ? filePath : nil
         startOffset = isRegular ? lseek(descriptor, 0, SEEK_CUR) : 0
         pipeBuffer = isRegular ? nil : []
         if size ?? 0 > Self.maxTextSize { throw Self.tooLarge(Self.maxTextSize) }

@@ -22,7 +22,7 @@ extension String {
     private var mayBeGarbled: Bool {
         var last: UInt8 = 0
         for byte in utf8 {
-            if last == 0xC3, byte >= 0x82 && byte <= 0x85 || byte == 0xA2 { return true }
+            if last == 0xC3, (byte >= 0x82 && byte <= 0x85) || byte == 0xA2 { return true }
             last = byte
         }
         return false

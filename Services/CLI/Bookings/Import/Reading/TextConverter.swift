@@ -31,7 +31,8 @@ final class TextConverter {
                 }
             }
             result += part
-            if status == 0 || status == Int(EINVAL) && !isLast { break }
+            let endsInsideCharacter = status == Int(EINVAL) && !isLast
+            if status == 0 || endsInsideCharacter { break }
             // Go on after the byte that can't be converted.
             result.append(0xFF)
             left -= 1

@@ -175,8 +175,8 @@ actor ImportState {
     /// Notes a row whose id belongs to another request, which has this outcome.
     func refuse(_ row: ImportRow, _ outcome: BookingOutcome) {
         // Earlier releases did not normalise blanks, so their request for the same row may differ.
-        let isSpelledOtherwise = outcome.passengerName != row.request.passengerName
-        if isSpelledOtherwise, row.request.isBooked(in: outcome) { return recordOutcome(outcome) }
+        let isSpelledDifferently = outcome.passengerName != row.request.passengerName
+        if isSpelledDifferently, row.request.isBooked(in: outcome) { return recordOutcome(outcome) }
         guard waiting.removeValue(forKey: row.request.requestID) != nil else { return }
         lastProgress = .now
         tally.reused += 1
