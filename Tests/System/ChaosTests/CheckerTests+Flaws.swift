@@ -6,7 +6,7 @@ import CarameloModel
 @testable import caramelo_chaos
 
 extension CheckerTests {
-    static let flaws: [Flaw] = stored + announced + counted + deadLetters
+    static let flaws: [Flaw] = stored + published + counted + deadLetters
 
     private static let stored = [
         Flaw("a request is lost", "lost", "a") { $0.observed.bookings["a"] = nil },
@@ -44,12 +44,12 @@ extension CheckerTests {
         },
         Flaw("an overbooked flight", "unexpected", "F") { run in
             run.observed.bookings["b"] = nil
-            run.silence("booking.rejected", of: "b")
+            run.removeEvent("booking.rejected", of: "b")
             run.confirm("b", 2, age: 30, email: "maria@example.com", total: 21_000_005, points: 521, isFirst: true)
         },
         Flaw("a rejection from a flight with a free seat", "unexpected", "F") { run in
             run.observed.bookings["a"] = nil
-            run.silence("booking.confirmed", of: "a")
+            run.removeEvent("booking.confirmed", of: "a")
             run.reject("a", 1, age: 9, email: "juan@example.com", .flightFull)
         },
         Flaw("a cancellation without effect", "lost", "d") { $0.changeStored("d") { $0.status = .confirmed } },
@@ -58,42 +58,42 @@ extension CheckerTests {
         },
         Flaw("a cancellation that was accepted but has no effect", "lost", "c") { run in
             var entry = SampleRun.entry(.cancel, .cancel("c"))
-            entry.order.wantsReply = true
+            entry.planned.wantsReply = true
             entry.reply = .done
             run.history.load.append(entry)
         },
         Flaw("a wrong answer to a twin", "unexpected", "a") { run in
             run.change("a") { entry in
-                if entry.order.kind == .duplicate { entry.reply = .refused("request_id_reused") }
+                if entry.planned.kind == .duplicate { entry.reply = .refused("request_id_reused") }
             }
         },
     ]
 
-    private static let announced = [
-        Flaw("a missing booking.confirmed", "lost", "a") { $0.silence("booking.confirmed", of: "a") },
-        Flaw("a missing booking.rejected", "lost", "b") { $0.silence("booking.rejected", of: "b") },
-        Flaw("a missing booking.cancelled", "lost", "d") { $0.silence("booking.cancelled", of: "d") },
-        Flaw("a missing candy.accounted", "lost", "a") { $0.silence("candy.accounted", of: "a") },
-        Flaw("a missing loyalty.awarded", "lost", "a") { $0.silence("loyalty.awarded", of: "a") },
-        Flaw("a missing customer.registered", "lost", "a") { $0.silence("customer.registered", of: "a") },
+    private static let published = [
+        Flaw("a missing booking.confirmed", "lost", "a") { $0.removeEvent("booking.confirmed", of: "a") },
+        Flaw("a missing booking.rejected", "lost", "b") { $0.removeEvent("booking.rejected", of: "b") },
+        Flaw("a missing booking.cancelled", "lost", "d") { $0.removeEvent("booking.cancelled", of: "d") },
+        Flaw("a missing candy.accounted", "lost", "a") { $0.removeEvent("candy.accounted", of: "a") },
+        Flaw("a missing loyalty.awarded", "lost", "a") { $0.removeEvent("loyalty.awarded", of: "a") },
+        Flaw("a missing customer.registered", "lost", "a") { $0.removeEvent("customer.registered", of: "a") },
         Flaw("an event published again with other bytes", "unexpected", "a") { run in
-            guard var copy = run.announced.first else { return }
+            guard var copy = run.published.first else { return }
             copy.body += Array(" ".utf8)
-            run.announced.append(copy)
+            run.published.append(copy)
         },
         Flaw("an event with two ids", "duplicated", "a") { run in
-            guard var copy = run.announced.first else { return }
+            guard var copy = run.published.first else { return }
             copy.messageID = "another"
-            run.announced.append(copy)
+            run.published.append(copy)
         },
         Flaw("an event that differs from the stored outcome", "unexpected", "b") { run in
-            run.silence("booking.rejected", of: "b")
+            run.removeEvent("booking.rejected", of: "b")
             let stored = run.observed.bookings["b"]
             run.reject("b", 2, age: 30, email: "maria@example.com", .expired)
             run.observed.bookings["b"] = stored
         },
         Flaw("two bookings with the same number", "unexpected", "") { run in
-            run.silence("booking.rejected", of: "b")
+            run.removeEvent("booking.rejected", of: "b")
             run.reject("b", 1, age: 30, email: "maria@example.com", .flightFull)
         },
         Flaw("an event without a request", "unexpected", "x") { run in
@@ -102,7 +102,7 @@ extension CheckerTests {
             run.observed.bookings = stored
         },
         Flaw("candies for an adult", "unexpected", "c") { run in
-            run.announce(
+            run.publish(
                 CandyAccounted(
                     requestID: "c", bookingNumber: 3, destination: "Isla", count: 3, cost: 150_000,
                     confirmedAt: SampleRun.time))
@@ -149,17 +149,17 @@ extension CheckerTests {
     private static let deadLetters = [
         Flaw("a missing dead letter", "lost", "not json") { $0.observed.deadLetters = [] },
         Flaw("a good message among the dead letters", "bystander", "{\"request_id\": \"a\"") { run in
-            let body = run.history.load[0].order.command.body
+            let body = run.history.load[0].planned.command.body
             run.observed.deadLetters.append(.init(body))
         },
         Flaw("a dead letter stored twice", "duplicated", "not json") { run in
-            run.observed.deadLetters.append(.init(SampleRun.nonsense))
+            run.observed.deadLetters.append(.init(SampleRun.unreadableBody))
         },
         Flaw("an unknown dead letter", "bystander", "?") { $0.observed.deadLetters.append(.init([63])) },
         Flaw("an answered command among the dead letters", "bystander", "{\"destination\"") { run in
             let change = DestinationChange("Isla", Fare(base: -1, tax: 0, petTax: 0))
             var entry = SampleRun.entry(.refused, .set(change))
-            (entry.order.wantsReply, entry.reply) = (true, .refused("invalid_request"))
+            (entry.planned.wantsReply, entry.reply) = (true, .refused("invalid_request"))
             run.history.load.append(entry)
             run.observed.deadLetters.append(.init(change.body))
         },

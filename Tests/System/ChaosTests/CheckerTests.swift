@@ -24,7 +24,7 @@ struct CheckerTests {
     func finds(_ flaw: Flaw) {
         var run = SampleRun()
         flaw.apply(&run)
-        let findings = run.judged.findings
+        let findings = run.checked.findings
         #expect(
             findings.contains { $0.kind == flaw.kind && $0.subject.hasPrefix(flaw.subject) },
             "\(findings.map { "\($0.kind) \($0.subject): \($0.problem)" })")
@@ -35,14 +35,14 @@ struct CheckerTests {
         var run = SampleRun()
         run.observed.bookings["a"] = nil
         run.observed.deadLetters.append(.init(Array("{}".utf8)))
-        let counts = run.judged.counts
+        let counts = run.checked.counts
         #expect(counts.lost > 0 && counts.bystanders == 1)
         #expect(counts.deadLetters == 2 && counts.deadLettersExpected == 1)
     }
 
     @Test("accepts a correct run and counts its commands")
     func passes() {
-        let checker = SampleRun().judged
+        let checker = SampleRun().checked
         #expect(checker.findings.isEmpty, "\(checker.findings)")
         let counts = checker.counts
         #expect(counts.commands["booking.request"] == 5 && counts.commands["twin"] == 1)
@@ -54,29 +54,29 @@ struct CheckerTests {
     @Test("accepts events that are published again with the same bytes")
     func again() {
         var run = SampleRun()
-        run.announced += run.announced.prefix(3)
-        #expect(run.judged.findings.isEmpty)
-        #expect(run.judged.counts.announcedAgain == 3)
+        run.published += run.published.prefix(3)
+        #expect(run.checked.findings.isEmpty)
+        #expect(run.checked.counts.announcedAgain == 3)
     }
 
     @Test("accepts an unconfirmed command without effect, or with all its effects")
     func recovered() {
         var run = SampleRun()
         run.reject("u", 6, age: 50, email: "eva@example.com", .expired)
-        #expect(run.judged.findings.contains { $0.subject == "u" })
+        #expect(run.checked.findings.contains { $0.subject == "u" })
         run = SampleRun()
         run.confirm("u", 6, age: 50, email: "eva@example.com", total: 21_000_005, points: 21)
-        run.changeReports { figures in
-            figures["bookings_confirmed"] += 1
-            figures["total_collected"] += 21_000_005
-            figures["tax_collected"] += 1_000_000
-            figures["loyalty_points"] += 21
-            figures.lines = [ReportStatistics.Line("Isla", bookings: 3, collected: 61_500_014, tax: 3_500_000)]
+        run.changeReports { statistics in
+            statistics["bookings_confirmed"] += 1
+            statistics["total_collected"] += 21_000_005
+            statistics["tax_collected"] += 1_000_000
+            statistics["loyalty_points"] += 21
+            statistics.lines = [ReportStatistics.Line("Isla", bookings: 3, collected: 61_500_014, tax: 3_500_000)]
         }
-        #expect(!run.judged.findings.isEmpty)
+        #expect(!run.checked.findings.isEmpty)
         run.observed.customers["eva@example.com"] = .init(points: 521, bookings: 1)
-        #expect(run.judged.findings.isEmpty, "\(run.judged.findings)")
-        #expect(run.judged.counts.recovered == 1)
+        #expect(run.checked.findings.isEmpty, "\(run.checked.findings)")
+        #expect(run.checked.counts.recovered == 1)
     }
 
     @Test("accepts a cancellation as a dead letter only if it may have been published before its request")
@@ -84,11 +84,11 @@ struct CheckerTests {
         let cancellation = SampleRun.entry(.cancel, .cancel("c"))
         var run = SampleRun()
         run.history.load.append(cancellation)
-        #expect(run.judged.findings.map(\.kind) == ["lost"])
-        run.observed.deadLetters.append(.init(cancellation.order.command.body))
-        #expect(run.judged.findings.isEmpty, "\(run.judged.findings)")
-        run.history.load[run.history.load.count - 1].order.after = "c"
-        #expect(Set(run.judged.findings.map(\.kind)) == ["lost", "bystander"])
+        #expect(run.checked.findings.map(\.kind) == ["lost"])
+        run.observed.deadLetters.append(.init(cancellation.planned.command.body))
+        #expect(run.checked.findings.isEmpty, "\(run.checked.findings)")
+        run.history.load[run.history.load.count - 1].planned.after = "c"
+        #expect(Set(run.checked.findings.map(\.kind)) == ["lost", "bystander"])
     }
 
     @Test("finds and counts a chain out of order")
@@ -102,32 +102,32 @@ struct CheckerTests {
         var run = SampleRun()
         run.history.chains = [sent]
         run.observed.flights["K"] = .init(.init(destination: "Isla", departs: 4_081_312_800_000, seats: 1), taken: 0)
-        #expect(run.judged.findings.map(\.kind) == ["misordered"])
-        #expect(run.judged.counts.chains == 1 && run.judged.counts.misordered == 1)
+        #expect(run.checked.findings.map(\.kind) == ["misordered"])
+        #expect(run.checked.counts.chains == 1 && run.checked.counts.misordered == 1)
         run.observed.flights["K"]?.scheduled.seats = 3
-        #expect(run.judged.findings.map(\.kind) == ["lost"])
+        #expect(run.checked.findings.map(\.kind) == ["lost"])
     }
 
     @Test("expects a cancellation without a request as a dead letter, unless it can be answered")
     func nothingToCancel() {
         var run = SampleRun()
         run.history.load.append(SampleRun.entry(.cancel, .cancel("none")))
-        #expect(run.judged.findings.map(\.kind) == ["lost"])
+        #expect(run.checked.findings.map(\.kind) == ["lost"])
         run.observed.deadLetters.append(.init(Command.cancel("none").body))
-        #expect(run.judged.findings.isEmpty)
-        run.history.load[run.history.load.count - 1].order.wantsReply = true
-        #expect(run.judged.findings.map(\.kind) == ["bystander"])
+        #expect(run.checked.findings.isEmpty)
+        run.history.load[run.history.load.count - 1].planned.wantsReply = true
+        #expect(run.checked.findings.map(\.kind) == ["bystander"])
     }
 
     @Test("accepts missing events of candies whose queue was deleted, but not missing counts")
     func deletedCandies() {
         var run = SampleRun()
-        run.silence("candy.accounted", of: "a")
-        #expect(run.judged.findings.map(\.kind) == ["lost"])
-        #expect(run.judged(afterDeletionOf: ["stats.settled"]).findings.map(\.kind) == ["lost"])
-        #expect(run.judged(afterDeletionOf: ["candy-accounting.confirmed"]).findings.isEmpty)
+        run.removeEvent("candy.accounted", of: "a")
+        #expect(run.checked.findings.map(\.kind) == ["lost"])
+        #expect(run.checked(afterDeletionOf: ["stats.settled"]).findings.map(\.kind) == ["lost"])
+        #expect(run.checked(afterDeletionOf: ["candy-accounting.confirmed"]).findings.isEmpty)
         run.changeReports { $0["candies"] = 0 }
-        #expect(!run.judged(afterDeletionOf: ["candy-accounting.confirmed"]).findings.isEmpty)
+        #expect(!run.checked(afterDeletionOf: ["candy-accounting.confirmed"]).findings.isEmpty)
     }
 
     @Test("judges 5,000 requests")
@@ -140,7 +140,7 @@ struct CheckerTests {
                 id, number, age: 30, email: "p\(number)@example.com", total: 21_000_005, points: 521, isFirst: true)
             run.observed.customers["p\(number)@example.com"] = .init(points: 521, bookings: 1)
         }
-        let checker = run.judged
+        let checker = run.checked
         // The reports in the sample count only the first five requests.
         #expect(checker.findings.allSatisfy { $0.subject.hasPrefix("report") && $0.kind != "duplicated" })
         #expect(checker.counts.outcomes["confirmed"] == 5_002)

@@ -6,34 +6,34 @@ import Testing
 
 @Suite("Chaos: generated commands")
 struct GeneratorTests {
-    private func orders(_ seed: UInt64, count: Int = 3_000, hasDeadLetters: Bool = true) -> [Order] {
+    private func commands(_ seed: UInt64, count: Int = 3_000, hasDeadLetters: Bool = true) -> [PlannedCommand] {
         var generator = Generator(seed: seed, count: count, prefix: "t", hasDeadLetters: hasDeadLetters)
         return generator.setup().flatMap(\.self) + (0..<count).map { _ in generator.next() }
     }
 
     @Test("depend only on the seed")
     func fromTheSeed() {
-        #expect(orders(7) == orders(7))
-        #expect(orders(7) != orders(8))
+        #expect(commands(7) == commands(7))
+        #expect(commands(7) != commands(8))
     }
 
     @Test("include every kind, and have unique message ids")
     func mixed() {
-        let orders = orders(1)
-        let kinds = Dictionary(grouping: orders, by: \.kind).mapValues(\.count)
-        for kind in Order.Kind.allCases { #expect(kinds[kind, default: 0] > 3, "\(kind)") }
-        #expect(kinds[.request, default: 0] > orders.count / 2)
-        #expect(Set(orders.map(\.id)).count == orders.count)
-        let replies = orders.count(where: \.wantsReply)
-        #expect(replies > 50 && replies < orders.count / 8)
+        let commands = commands(1)
+        let kinds = Dictionary(grouping: commands, by: \.kind).mapValues(\.count)
+        for kind in PlannedCommand.Kind.allCases { #expect(kinds[kind, default: 0] > 3, "\(kind)") }
+        #expect(kinds[.request, default: 0] > commands.count / 2)
+        #expect(Set(commands.map(\.id)).count == commands.count)
+        let replies = commands.count(where: \.wantsReply)
+        #expect(replies > 50 && replies < commands.count / 8)
     }
 
     @Test("want more seats than scarce flights have")
     func scarce() {
         var seats: [String: Int] = [:]
         var wanted: [String: Int] = [:]
-        for order in orders(2) {
-            switch order.command {
+        for planned in commands(2) {
+            switch planned.command {
             case .schedule(let change): seats[change.flight] = change.seats
             case .request(let request):
                 if case .text(let flight)? = request.fields["flight_id"] { wanted[flight, default: 0] += 1 }
@@ -49,12 +49,12 @@ struct GeneratorTests {
     func cancellations() {
         var sent: Set<String> = []
         var cancelled: Set<String> = []
-        for order in orders(3) {
-            switch order.command {
-            case .request, .record: sent.formUnion(order.command.requestIDs)
+        for planned in commands(3) {
+            switch planned.command {
+            case .request, .record: sent.formUnion(planned.command.requestIDs)
             case .cancel(let id):
                 #expect(cancelled.insert(id).inserted)
-                if let after = order.after { #expect(after == id && sent.contains(id)) }
+                if let after = planned.after { #expect(after == id && sent.contains(id)) }
             default: break
             }
         }
@@ -63,18 +63,18 @@ struct GeneratorTests {
 
     @Test("add no dead letters to a system that runs elsewhere")
     func withoutDeadLetters() {
-        for order in orders(4, hasDeadLetters: false) {
-            #expect(order.kind != .unreadable && order.kind != .refused)
-            if order.kind == .cancel || order.kind == .reuse { #expect(order.wantsReply) }
+        for planned in commands(4, hasDeadLetters: false) {
+            #expect(planned.kind != .unreadable && planned.kind != .refused)
+            if planned.kind == .cancel || planned.kind == .reuse { #expect(planned.wantsReply) }
         }
     }
 
     @Test("include no duplicate that differs from its request, and would therefore become a dead letter")
     func duplicates() throws {
         var originals: [String: SentRequest] = [:]
-        for order in orders(4, count: 50_000, hasDeadLetters: false) {
-            guard case .request(let request) = order.command, order.kind != .reuse else { continue }
-            if order.kind == .duplicate {
+        for planned in commands(4, count: 50_000, hasDeadLetters: false) {
+            guard case .request(let request) = planned.command, planned.kind != .reuse else { continue }
+            if planned.kind == .duplicate {
                 let original = try #require(originals[request.id])
                 #expect(request.duplicates(original))
             } else {
@@ -89,7 +89,7 @@ struct GeneratorTests {
         let chains = (0..<200).map { _ in generator.nextChain() }
         #expect(Set(chains.map(\.subject)).count == chains.count)
         let links = chains.flatMap(\.links)
-        #expect(Set(links.map(Order.Kind.init)) == [.request, .change, .comment, .cancel, .set, .schedule])
+        #expect(Set(links.map(PlannedCommand.Kind.init)) == [.request, .change, .comment, .cancel, .set, .schedule])
         let changes = links.compactMap { if case .change(let change) = $0.command { change } else { nil } }
         #expect(Set(changes.map { $0.revision == nil }).count == 2)
         #expect(Set(links.map { $0.messageID == nil }).count == 2)

@@ -44,7 +44,7 @@ struct OutcomeTimeTests {
             .init(replica: "pricing/0", ending: 1, starting: nil),
         ]
         verdict.latency = Verdict.Latency(of: [(0, 2.5)])
-        verdict.judgeTimes(maxP99: maxP99)
+        verdict.checkTimes(maxP99: maxP99)
         return verdict.findings.map { "\($0.kind) \($0.subject)" }
     }
 

@@ -32,7 +32,7 @@ struct ReportTests {
     }
 
     @Test("describes the course of the run")
-    func course() {
+    func summary() {
         let run = verdict { verdict in
             verdict.timeline.faults = [
                 .init(fault: "kill", target: "pricing", begins: 3, ends: 3),
@@ -45,10 +45,10 @@ struct ReportTests {
         }
         let start = "10:00 minutes of load at 300 commands a second, 2 faults of 1 kind; all faults repaired at 10:04, "
         let end = " 1 of 2 gaps between two steps of a service’s work were hit by a kill."
-        #expect(run.course == start + "but the work never ended." + end)
+        #expect(run.summary == start + "but the work never ended." + end)
         var quiet = run
         quiet.timeline.quiet = 606.5
-        #expect(quiet.course == start + "all work done 2.3 s later." + end)
+        #expect(quiet.summary == start + "all work done 2.3 s later." + end)
     }
 
     @Test("escapes all text")
@@ -145,7 +145,7 @@ struct ReportTests {
             (verdict.timeline.healed, verdict.timeline.quiet) = (65, 66)
         }
         #expect(
-            run.course == """
+            run.summary == """
                 1:05 minutes of load at 300 commands a second; all faults repaired at 1:05, all work done 1.0 s later. \
                 3 replicas ended by SIGTERM and replaced, switching between two versions. Half of the outcomes arrived \
                 within 1.0 s, 99 % within 2.0 s (2.0 s in the worst ten seconds), all within 2.0 s. \

@@ -14,10 +14,10 @@ struct SampleRun {
     var history = History()
     var observed = Observations()
     /// The published events in their order.
-    var announced: [AMQPMessage] = []
+    var published: [AMQPMessage] = []
 
     static let fare = Fare(base: 20_000_005, tax: 1_000_000, petTax: 500_000)
-    static let nonsense = Array("not json".utf8)
+    static let unreadableBody = Array("not json".utf8)
     static let time = Timestamp(milliseconds: 1_795_000_000_000)
 
     init() {
@@ -35,9 +35,9 @@ struct SampleRun {
         send("d", age: 10, email: "eva@example.com")
         send("e", age: 131, email: "eva@example.com", kind: .invalid)
         send("u", age: 50, email: "eva@example.com")
-        change("u") { $0.isCertain = false }
+        change("u") { $0.isAcknowledged = false }
         history.load.append(Self.entry(.cancel, .cancel("d"), after: "d"))
-        history.load.append(Self.entry(.unreadable, .unreadable(Self.nonsense)))
+        history.load.append(Self.entry(.unreadable, .unreadable(Self.unreadableBody)))
 
         confirm("a", 1, age: 9, email: "juan@example.com", total: 21_000_005, points: 521, isFirst: true)
         reject("b", 2, age: 30, email: "maria@example.com", .flightFull)
@@ -64,26 +64,26 @@ struct SampleRun {
             "juan@example.com": .init(points: 540, bookings: 2), "eva@example.com": .init(points: 500, bookings: 0),
         ]
         observed.destinations = ["Isla": Self.fare]
-        observed.deadLetters = [.init(Self.nonsense)]
+        observed.deadLetters = [.init(Self.unreadableBody)]
     }
 
     /// The checker's result.
-    var judged: Checker { judged() }
+    var checked: Checker { checked() }
 
-    func judged(afterDeletionOf deleted: Set<String> = []) -> Checker {
+    func checked(afterDeletionOf deleted: Set<String> = []) -> Checker {
         var seen = SeenEvents(Self.translator)
-        for message in announced { seen.add(message) }
+        for message in published { seen.add(message) }
         return Checker(history, seen, observed, after: Oracle(destinations: [:]), deleted: deleted)
     }
 
     // MARK: Sending
 
-    static func entry(_ kind: Order.Kind, _ command: Command, after: String? = nil) -> History.Entry {
-        .init(order: Order(id: "m", kind: kind, command: command, after: after), isCertain: true)
+    static func entry(_ kind: PlannedCommand.Kind, _ command: Command, after: String? = nil) -> History.Entry {
+        .init(planned: PlannedCommand(id: "m", kind: kind, command: command, after: after), isAcknowledged: true)
     }
 
     mutating func send(
-        _ id: String, age: Int, email: String, _ more: [String: Value] = [:], kind: Order.Kind = .request
+        _ id: String, age: Int, email: String, _ more: [String: Value] = [:], kind: PlannedCommand.Kind = .request
     ) {
         let fields: [String: Value] = [
             "passenger_name": .text("Somebody"), "passenger_age": .integer(age), "email": .text(email),
@@ -96,7 +96,7 @@ struct SampleRun {
     /// Changes the entries of requests with an id.
     mutating func change(_ id: String, _ change: (inout History.Entry) -> Void) {
         for index in history.load.indices {
-            if case .request(let request) = history.load[index].order.command, request.id == id {
+            if case .request(let request) = history.load[index].planned.command, request.id == id {
                 change(&history.load[index])
             }
         }
@@ -115,17 +115,17 @@ struct SampleRun {
         (outcome.baseFare, outcome.tax, outcome.currency) = (Self.fare.base, Self.fare.tax, "COP")
         (outcome.discount, outcome.petTax, outcome.totalPrice) = (discount, petTax, total)
         (outcome.loyaltyPoints, outcome.firstBooking) = (points, isFirst)
-        settle(outcome)
-        announce(
+        storeAndPublish(outcome)
+        publish(
             LoyaltyAwarded(requestID: id, bookingNumber: number, occurredAt: Self.time, email: email, points: points))
         if isFirst {
-            announce(
+            publish(
                 CustomerRegistered(
                     requestID: id, bookingNumber: number, occurredAt: Self.time, email: email, passengerName: "Somebody"
                 ))
         }
         if age < 12 {
-            announce(
+            publish(
                 CandyAccounted(
                     requestID: id, bookingNumber: number, destination: "Isla", count: 3, cost: 150_000,
                     confirmedAt: Self.time))
@@ -138,13 +138,13 @@ struct SampleRun {
         if age == nil {
             outcome.problems = [Problem(field: "passenger_age", problem: "must be from 0 to 130", code: .outOfRange)]
         }
-        settle(outcome)
+        storeAndPublish(outcome)
     }
 
     mutating func cancel(_ id: String) {
-        let message = announced.last { $0.messageID == EventID.of(id, .confirmed) }
+        let message = published.last { $0.messageID == EventID.of(id, .confirmed) }
         guard let body = message?.body, let outcome = try? JSON.decode(BookingOutcome.self, from: body) else { return }
-        settle(outcome.cancelled(at: Self.time.advanced(bySeconds: 5)))
+        storeAndPublish(outcome.cancelled(at: Self.time.advanced(bySeconds: 5)))
     }
 
     private func outcome(
@@ -157,20 +157,20 @@ struct SampleRun {
     }
 
     /// Stores and publishes an outcome.
-    private mutating func settle(_ outcome: BookingOutcome) {
+    private mutating func storeAndPublish(_ outcome: BookingOutcome) {
         observed.bookings[outcome.requestID] = .init(outcome: Self.translator.outcome(outcome))
-        announce(outcome)
+        publish(outcome)
     }
 
     /// Publishes an event.
-    mutating func announce(_ event: some Event, as id: String? = nil) {
+    mutating func publish(_ event: some Event, as id: String? = nil) {
         var message = AMQPMessage(body: JSON.encode(event))
         message.contentType = "application/json"
         message.messageID = id ?? event.eventID
         message.type = event.event
         message.timestamp = 1_795_000_000
         message.appID = "booking-intake"
-        announced.append(message)
+        published.append(message)
     }
 
     /// Changes the stored outcome of a request.
@@ -182,17 +182,17 @@ struct SampleRun {
 
     /// Changes a figure in every report.
     mutating func changeReports(_ change: (inout ReportStatistics) -> Void) {
-        for question in observed.reports.keys {
-            if var figures = observed.reports[question] {
-                change(&figures)
-                observed.reports[question] = figures
+        for filter in observed.reports.keys {
+            if var statistics = observed.reports[filter] {
+                change(&statistics)
+                observed.reports[filter] = statistics
             }
         }
     }
 
     /// Removes an event of a request.
-    mutating func silence(_ event: String, of id: String) {
-        announced.removeAll { message in
+    mutating func removeEvent(_ event: String, of id: String) {
+        published.removeAll { message in
             message.type == event && (try? JSON.object(message.body))?["request_id"]?.string == id
         }
     }

@@ -7,26 +7,26 @@ import Testing
 @Suite("Chaos: the departure in confirmations")
 struct SeenDepartureTests {
     /// Counts the faults in confirmations of one booking on a flight, each with a departure in so many seconds or none.
-    private func faults(_ departures: [Int?]) -> Int {
+    private func violations(_ departures: [Int?]) -> Int {
         var run = SampleRun()
-        run.announced = []
+        run.published = []
         for seconds in departures {
             var outcome = BookingOutcome(
                 status: .confirmed, requestID: "a", bookingNumber: 1, occurredAt: SampleRun.time)
             outcome.flightID = "F"
             outcome.departsAt = seconds.map { SampleRun.time.advanced(bySeconds: $0) }
-            run.announce(outcome)
+            run.publish(outcome)
         }
         var seen = SeenEvents(Translator(zone: .gmt))
-        for message in run.announced { seen.add(message) }
+        for message in run.published { seen.add(message) }
         return seen.differences.count
     }
 
     @Test("a confirmation has its departure, and the same one each time")
     func departure() {
-        #expect(faults([60, 60]) == 0)
-        #expect(faults([nil]) == 1)
-        #expect(faults([60, nil]) == 1)
-        #expect(faults([60, 120]) == 1)
+        #expect(violations([60, 60]) == 0)
+        #expect(violations([nil]) == 1)
+        #expect(violations([60, nil]) == 1)
+        #expect(violations([60, 120]) == 1)
     }
 }

@@ -8,7 +8,7 @@ struct StallTimerTests {
     @Test("lets a step wait beyond the limit while other steps make progress")
     func progress() {
         let timer = StallTimer(.seconds(900), now: start)
-        timer.noteProgress(now: start + .seconds(800))
+        timer.recordProgress(now: start + .seconds(800))
         #expect(!timer.hasExpired(since: start, now: start + .seconds(1699)))
         #expect(timer.hasExpired(since: start, now: start + .seconds(1700)))
     }

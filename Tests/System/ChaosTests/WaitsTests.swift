@@ -14,7 +14,7 @@ struct WaitsTests {
             .init(fault: "kill", target: "b", begins: 20.1, ends: 20.1),
             .init(fault: "cut-off", target: "c", begins: 20.8, ends: 30),
         ]
-        verdict.noteWaits([(1, 0.02), (10.2, 12), (15, 10), (20.5, 1.5), (25, 1), (40, 2)])
+        verdict.recordWaits([(1, 0.02), (10.2, 12), (15, 10), (20.5, 1.5), (25, 1), (40, 2)])
         return verdict
     }
 

@@ -14,14 +14,14 @@ struct CancellationTests {
     }
 
     @Test("takes back what the booking added, but not the first 500 points and the registration")
-    func takesBack() throws {
+    func reversesBooking() throws {
         var oracle = try booked()
         #expect(oracle.statistics()["candies"] == 3)
         #expect(oracle.statistics()["infants"] == 1)
         #expect(oracle.seatsTaken(on: "F") == 1)
         let cancelled = Sample.confirmed(request).cancelled
-        #expect(oracle.judge([(.cancel("a"), .done), (.cancel("a"), .done)], ["a": cancelled]).isEmpty)
-        #expect(oracle.judge([(.cancel("a"), .done)]).isEmpty)
+        #expect(oracle.check([(.cancel("a"), .done), (.cancel("a"), .done)], ["a": cancelled]).isEmpty)
+        #expect(oracle.check([(.cancel("a"), .done)]).isEmpty)
         var expected = ReportStatistics(counts: ["bookings_cancelled": 1, "loyalty_points": 500], customers: 1)
         #expect(oracle.statistics().differences(from: expected).isEmpty)
         expected.customers = nil
@@ -34,36 +34,36 @@ struct CancellationTests {
     }
 
     @Test("has one correct answer if nothing else is in flight")
-    func answers() throws {
+    func replies() throws {
         let oracle = try booked()
         for reply in [Reply.refused("not_found"), .refused("not_confirmed"), .superseded] {
             var copy = oracle
-            #expect(!copy.judge([(.cancel("a"), reply)], ["a": Sample.confirmed(request).cancelled]).isEmpty)
+            #expect(!copy.check([(.cancel("a"), reply)], ["a": Sample.confirmed(request).cancelled]).isEmpty)
         }
         var copy = oracle
-        #expect(copy.judge([(.cancel("a"), .done)]).map(\.problem) == ["was not cancelled"])
-        #expect(copy.judge([(.cancel("b"), .refused("not_found"))]).isEmpty)
-        #expect(copy.judge([(.cancel("b"), .done)]).count == 1)
+        #expect(copy.check([(.cancel("a"), .done)]).map(\.problem) == ["was not cancelled"])
+        #expect(copy.check([(.cancel("b"), .refused("not_found"))]).isEmpty)
+        #expect(copy.check([(.cancel("b"), .done)]).count == 1)
         let invalid = Sample.request("c", ["passenger_age": .null])
         let outcome = Sample.rejected(invalid, "invalid_request", problems: ["passenger_age"])
-        #expect(copy.judge([(.request(invalid), nil)], ["c": outcome]).isEmpty)
-        #expect(copy.judge([(.cancel("c"), .refused("not_confirmed"))]).isEmpty)
-        #expect(copy.judge([(.cancel("c"), .done)]).count == 1)
+        #expect(copy.check([(.request(invalid), nil)], ["c": outcome]).isEmpty)
+        #expect(copy.check([(.cancel("c"), .refused("not_confirmed"))]).isEmpty)
+        #expect(copy.check([(.cancel("c"), .done)]).count == 1)
     }
 
     @Test("has the name as it was corrected")
     func correctedName() throws {
         var oracle = try booked()
-        #expect(oracle.judge([(.correct("a", name: "Ana", revision: 1), .done)]).isEmpty)
+        #expect(oracle.check([(.correct("a", name: "Ana", revision: 1), .done)]).isEmpty)
         var cancelled = Sample.confirmed(request).cancelled
         let former = cancelled
         cancelled.echo["passenger_name"] = .text("Ana")
         #expect(oracle.bookings["a"]?.cancelled == cancelled)
         var copy = oracle
-        #expect(copy.judge([(.cancel("a"), .done)], ["a": former]).count == 1)
-        #expect(oracle.judge([(.cancel("a"), .done)], ["a": cancelled]).isEmpty)
-        #expect(oracle.judge([(.correct("a", name: "Eva", revision: 2), .done)]).count == 1)
-        #expect(oracle.judge([(.correct("b", name: "Eva", revision: 1), .refused("not_found"))]).isEmpty)
+        #expect(copy.check([(.cancel("a"), .done)], ["a": former]).count == 1)
+        #expect(oracle.check([(.cancel("a"), .done)], ["a": cancelled]).isEmpty)
+        #expect(oracle.check([(.correct("a", name: "Eva", revision: 2), .done)]).count == 1)
+        #expect(oracle.check([(.correct("b", name: "Eva", revision: 1), .refused("not_found"))]).isEmpty)
     }
 
     @Test("must have the price of the confirmation")
@@ -71,8 +71,8 @@ struct CancellationTests {
         var oracle = try booked()
         var cancelled = Sample.confirmed(request).cancelled
         cancelled.amounts?.total -= 1
-        let phase = Phase([Issued(.cancel("a"), reply: .done)], outcomes: ["a": Outcomes(cancelled: cancelled)])
-        #expect(oracle.judge(phase).count == 1)
+        let phase = Phase([IssuedCommand(.cancel("a"), reply: .done)], outcomes: ["a": Outcomes(cancelled: cancelled)])
+        #expect(oracle.check(phase).count == 1)
     }
 
     @Test("may be published before its request, and the answer tells whether it missed that")
@@ -83,11 +83,11 @@ struct CancellationTests {
             (.done, Sample.confirmed(free), false), (.refused("not_found"), Sample.confirmed(free).cancelled, false),
             (.refused("not_confirmed"), Sample.confirmed(free), false),
         ]
-        for (reply, outcome, isRight) in endings {
+        for (reply, outcome, isCorrect) in endings {
             var oracle = Oracle()
             let commands: [(Command, Reply?)] = [(.cancel("a"), reply), (.request(free), nil)]
-            let differences = oracle.judge(commands, ["a": outcome], isRace: true)
-            #expect(differences.isEmpty == isRight, "\(reply) \(outcome.status)")
+            let differences = oracle.check(commands, ["a": outcome], isRace: true)
+            #expect(differences.isEmpty == isCorrect, "\(reply) \(outcome.status)")
         }
     }
 
@@ -96,16 +96,16 @@ struct CancellationTests {
         let free = Sample.request("a")
         var oracle = Oracle()
         let commands: [(Command, Reply?)] = [(.request(free), nil), (.cancel("a"), .refused("not_found"))]
-        #expect(oracle.judge(commands, ["a": Sample.confirmed(free)]).map(\.kind) == [.misordered, .lost])
+        #expect(oracle.check(commands, ["a": Sample.confirmed(free)]).map(\.kind) == [.misordered, .lost])
     }
 
     @Test("other contents with a known id become a dead letter, unless they can be answered")
     func reusedID() throws {
         let other = Sample.request("a", ["passenger_age": .integer(10)])
         var oracle = try booked()
-        #expect(oracle.judge([(.request(request), nil), (.request(other), .refused("request_id_reused"))]).isEmpty)
+        #expect(oracle.check([(.request(request), nil), (.request(other), .refused("request_id_reused"))]).isEmpty)
         #expect(oracle.deadLetters.isEmpty)
-        #expect(oracle.judge([(.request(other), nil)]).isEmpty)
+        #expect(oracle.check([(.request(other), nil)]).isEmpty)
         #expect(oracle.deadLetters == [other.body])
     }
 
@@ -118,15 +118,15 @@ struct CancellationTests {
             (request, .refused("request_id_reused"), false), (other, .outcome(confirmed), false),
             (other, .refused("request_id_reused"), true),
         ]
-        for (duplicate, reply, isRight) in cases {
+        for (duplicate, reply, isCorrect) in cases {
             var oracle = try booked()
-            #expect(oracle.judge([(.request(duplicate), reply)]).isEmpty == isRight)
+            #expect(oracle.check([(.request(duplicate), reply)]).isEmpty == isCorrect)
             #expect(oracle.statistics()["bookings_confirmed"] == 1)
         }
     }
 
     @Test("if two contents with one id arrive together, one is accepted and the other refused")
-    func contest() {
+    func conflictingRequests() {
         let one = Sample.request("a")
         let two = Sample.request("a", ["passenger_age": .integer(40)])
         let cases: [(Reply, Reply, Bool)] = [
@@ -134,22 +134,22 @@ struct CancellationTests {
             (.pending, .refused("request_id_reused"), true),
             (.refused("request_id_reused"), .outcome(Sample.confirmed(two)), false),
         ]
-        for (first, second, isRight) in cases {
+        for (first, second, isCorrect) in cases {
             var oracle = Oracle()
             let commands: [(Command, Reply?)] = [(.request(one), first), (.request(two), second)]
-            #expect(oracle.judge(commands, ["a": Sample.confirmed(one)]).isEmpty == isRight)
+            #expect(oracle.check(commands, ["a": Sample.confirmed(one)]).isEmpty == isCorrect)
         }
         // Another deadline does not make other contents.
         let three = Sample.request("a", ["expires_at": .text("2098-01-01T00:00:00Z")])
-        let answers: [(Reply?, Reply?, Bool)] = [
+        let replies: [(Reply?, Reply?, Bool)] = [
             (.pending, .refused("request_id_reused"), false), (.refused("request_id_reused"), .pending, false),
             (nil, .refused("request_id_reused"), false), (.pending, nil, true), (.pending, .pending, true),
             (.refused("request_id_reused"), .refused("request_id_reused"), false),
         ]
-        for (first, second, isRight) in answers {
+        for (first, second, isCorrect) in replies {
             var oracle = Oracle()
             let commands: [(Command, Reply?)] = [(.request(one), first), (.request(three), second)]
-            #expect(oracle.judge(commands, ["a": Sample.confirmed(one)]).isEmpty == isRight)
+            #expect(oracle.check(commands, ["a": Sample.confirmed(one)]).isEmpty == isCorrect)
         }
     }
 }

@@ -20,11 +20,11 @@ struct ChainTests {
     }
 
     /// Judges a chain whose booking was announced with some changes, and is as the last of them says.
-    private func judge(
+    private func check(
         _ sent: SentChain, _ changes: [Details], isCancelled: Bool = false
     ) -> (kinds: [Difference.Kind], oracle: Oracle) {
         let confirmed = Sample.confirmed(request)
-        let outcomes = Outcomes(settled: confirmed, cancelled: isCancelled ? confirmed.cancelled : nil)
+        let outcomes = Outcomes(decided: confirmed, cancelled: isCancelled ? confirmed.cancelled : nil)
         var trace = Trace()
         trace.details = changes.last ?? named("Juan Pérez")
         trace.changes = changes
@@ -32,7 +32,7 @@ struct ChainTests {
         phase.chains = [sent]
         phase.traces = ["a": trace]
         var oracle = Oracle()
-        let kinds = oracle.judge(phase).map(\.kind)
+        let kinds = oracle.check(phase).map(\.kind)
         return (kinds, oracle)
     }
 
@@ -41,16 +41,16 @@ struct ChainTests {
     @Test("demands the order in the events, also if the final state is right")
     func events() {
         let sent = chain(renaming("A", "B", "C", "A"))
-        #expect(judge(sent, ["A", "B", "C", "A"].map { named($0) }).kinds == [])
-        #expect(judge(sent, ["A", "C", "B", "A"].map { named($0) }).kinds == [.misordered])
-        #expect(judge(sent, ["A", "B", "C", "B", "A"].map { named($0) }).kinds != [])
+        #expect(check(sent, ["A", "B", "C", "A"].map { named($0) }).kinds == [])
+        #expect(check(sent, ["A", "C", "B", "A"].map { named($0) }).kinds == [.misordered])
+        #expect(check(sent, ["A", "B", "C", "B", "A"].map { named($0) }).kinds != [])
     }
 
     @Test("a change waits for its booking")
     func waiting() {
         let sent = chain(renaming("A"), replies: [.refused("not_confirmed")])
-        #expect(judge(sent, []).kinds == [.misordered])
-        #expect(judge(chain(renaming("A"), replies: [.done]), []).kinds == [.lost])
+        #expect(check(sent, []).kinds == [.misordered])
+        #expect(check(chain(renaming("A"), replies: [.done]), []).kinds == [.lost])
     }
 
     @Test("counts revisions for each field")
@@ -60,8 +60,8 @@ struct ChainTests {
             .correct("a", name: "C", revision: 2),
         ]
         let sent = chain(commands, replies: [.done, .done, .superseded])
-        #expect(judge(sent, [named("A"), named("A", email: "b@b")]).kinds == [])
-        #expect(judge(sent, [named("A")]).kinds == [.lost])
+        #expect(check(sent, [named("A"), named("A", email: "b@b")]).kinds == [])
+        #expect(check(sent, [named("A")]).kinds == [.lost])
     }
 
     @Test("a repeated change is answered as one, and undoes nothing")
@@ -69,35 +69,35 @@ struct ChainTests {
         var sent = chain(renaming("A", "B"), replies: [.done, .done, .repeated])
         sent.chain.links.append(sent.chain.links[1])
         sent.confirmed += 1
-        #expect(judge(sent, [named("A"), named("B")]).kinds == [])
-        #expect(judge(sent, [named("A"), named("B"), named("A")]).kinds != [])
+        #expect(check(sent, [named("A"), named("B")]).kinds == [])
+        #expect(check(sent, [named("A"), named("B"), named("A")]).kinds != [])
         sent.replies[3] = .done
-        #expect(judge(sent, [named("A"), named("B")]).kinds == [.unexpected])
+        #expect(check(sent, [named("A"), named("B")]).kinds == [.unexpected])
     }
 
     @Test("only a cancellation without a name may pass a change", arguments: [false, true])
     func passing(isNamed: Bool) {
         let change = Command.correct("a", name: "A")
         let sent = chain([change, .cancel("a")], isNamed: isNamed)
-        let inOrder = judge(sent, [named("A")], isCancelled: true)
+        let inOrder = check(sent, [named("A")], isCancelled: true)
         #expect(inOrder.kinds == [] && inOrder.oracle.deadLetters.isEmpty)
-        let passed = judge(sent, [], isCancelled: true)
+        let passed = check(sent, [], isCancelled: true)
         #expect(passed.kinds == (isNamed ? [.misordered] : []))
         if !isNamed { #expect(passed.oracle.deadLetters == [change.body]) }
-        #expect(judge(sent, [named("A")]).kinds == [.misordered])
+        #expect(check(sent, [named("A")]).kinds == [.misordered])
     }
 
     @Test("copies from a lost channel may come late, but not before what had been confirmed")
     func resent() {
         var sent = chain(renaming("A", "B", "C"))
         sent.resentFrom = 2
-        #expect(judge(sent, ["A", "C", "B"].map { named($0) }).kinds == [])
-        #expect(judge(sent, ["B", "A", "C"].map { named($0) }).kinds == [.misordered])
-        #expect(judge(sent, ["A", "B", "C", "B"].map { named($0) }).kinds != [])
+        #expect(check(sent, ["A", "C", "B"].map { named($0) }).kinds == [])
+        #expect(check(sent, ["B", "A", "C"].map { named($0) }).kinds == [.misordered])
+        #expect(check(sent, ["A", "B", "C", "B"].map { named($0) }).kinds != [])
     }
 
     @Test("the last fare stays, unless it has an older revision", arguments: [(nil, 2), (1, 1)] as [(Int?, Int)])
-    func fares(revision: Int?, right: Int) {
+    func fares(revision: Int?, expected: Int) {
         let fares = (0...2).map { Fare(base: $0, tax: 0, petTax: 0) }
         let changes = [
             DestinationChange("X", fares[1], revision: 2), DestinationChange("X", fares[2], revision: revision),
@@ -107,7 +107,7 @@ struct ChainTests {
             phase.chains = [SentChain(Chain("X", changes.map { Chain.Link(.set($0)) }))]
             phase.traces["X", default: Trace()].fare = fares[stored]
             var oracle = Oracle()
-            #expect(oracle.judge(phase).isEmpty == (stored == right))
+            #expect(oracle.check(phase).isEmpty == (stored == expected))
         }
     }
 }

@@ -31,13 +31,13 @@ struct DecisionTests {
         outcomes[4] = Sample.confirmed(request, isFirst: false)
         for outcome in outcomes {
             var oracle = Oracle()
-            #expect(oracle.judge([(.request(request), nil)], ["a": outcome]).count == 1)
+            #expect(oracle.check([(.request(request), nil)], ["a": outcome]).count == 1)
         }
         var oracle = Oracle()
-        #expect(oracle.judge([(.request(request), nil)]).map(\.problem) == ["has no outcome"])
-        _ = oracle.judge([(.request(request), nil)], ["a": Sample.confirmed(request)])
+        #expect(oracle.check([(.request(request), nil)]).map(\.problem) == ["has no outcome"])
+        _ = oracle.check([(.request(request), nil)], ["a": Sample.confirmed(request)])
         let again = Sample.request("b")
-        #expect(oracle.judge([(.request(again), nil)], ["b": Sample.confirmed(again)]).count == 1)
+        #expect(oracle.check([(.request(again), nil)], ["b": Sample.confirmed(again)]).count == 1)
     }
 
     @Test("the reason of a rejection is the first that applies in the contract's order")
@@ -48,30 +48,30 @@ struct DecisionTests {
             "flight_id": .text("F"),
         ]
         var rest = everything
-        let steps: [(reason: String, mend: [String: Value])] = [
+        let steps: [(reason: String, fix: [String: Value])] = [
             ("invalid_request", ["passenger_age": .integer(30)]), ("expired", ["expires_at": .null]),
             ("unknown_destination", ["destination": .text("Cali")]), ("wrong_destination", [:]),
         ]
-        for (reason, mend) in steps {
+        for (reason, fix) in steps {
             var oracle = Oracle()
-            _ = oracle.judge([(.schedule(departed), .done)])
+            _ = oracle.check([(.schedule(departed), .done)])
             let request = Sample.request("a", rest)
             let problems = reason == "invalid_request" ? ["passenger_age"] : []
             for other in ["expired", "flight_full", "flight_departed", "unknown_flight"] where other != reason {
                 var copy = oracle
-                #expect(!copy.judge([(.request(request), nil)], ["a": Sample.rejected(request, other)]).isEmpty)
+                #expect(!copy.check([(.request(request), nil)], ["a": Sample.rejected(request, other)]).isEmpty)
             }
             let outcome = Sample.rejected(request, reason, problems: problems)
-            #expect(oracle.judge([(.request(request), nil)], ["a": outcome]).isEmpty, "\(reason)")
+            #expect(oracle.check([(.request(request), nil)], ["a": outcome]).isEmpty, "\(reason)")
             #expect(oracle.statistics()["bookings_rejected"] == 1)
-            rest.merge(mend) { $1 }
+            rest.merge(fix) { $1 }
         }
         var oracle = Oracle()
         let request = Sample.request("a", ["flight_id": .text("F")])
-        #expect(oracle.judge([(.request(request), nil)], ["a": Sample.rejected(request, "unknown_flight")]).isEmpty)
-        _ = oracle.judge([(.schedule(departed), .done)])
+        #expect(oracle.check([(.request(request), nil)], ["a": Sample.rejected(request, "unknown_flight")]).isEmpty)
+        _ = oracle.check([(.schedule(departed), .done)])
         let late = Sample.request("b", ["flight_id": .text("F")])
-        #expect(oracle.judge([(.request(late), nil)], ["b": Sample.rejected(late, "flight_departed")]).isEmpty)
+        #expect(oracle.check([(.request(late), nil)], ["b": Sample.rejected(late, "flight_departed")]).isEmpty)
     }
 
     @Test(
@@ -88,7 +88,7 @@ struct DecisionTests {
         var oracle = Oracle()
         let request = Sample.request("a", [field: value])
         let outcome = Sample.rejected(request, "invalid_request", problems: [field])
-        #expect(oracle.judge([(.request(request), nil)], ["a": outcome]).isEmpty)
+        #expect(oracle.check([(.request(request), nil)], ["a": outcome]).isEmpty)
     }
 
     @Test("other spellings of a value are the same value")
@@ -101,6 +101,6 @@ struct DecisionTests {
         outcome.echo["destination"] = .text("Bogotá")
         outcome.amounts = Fare(base: 18_000_000, tax: 720_000, petTax: 0).amounts(hasPet: false, hasPromotion: false)
         outcome.points = 518
-        #expect(oracle.judge([(.request(request), nil)], ["a": outcome]).isEmpty)
+        #expect(oracle.check([(.request(request), nil)], ["a": outcome]).isEmpty)
     }
 }

@@ -25,9 +25,9 @@ struct EndedFlightTests {
     func families(age: Int) throws {
         let (oracle, cancellations) = try booked(secondAge: age)
         var copy = oracle
-        #expect(copy.judge([(end, .done)], cancellations).isEmpty == (age == 8))
+        #expect(copy.check([(end, .done)], cancellations).isEmpty == (age == 8))
         copy = oracle
-        #expect(copy.judge([(end, .done)], cancellations.filter { $0.key == "b" }).isEmpty == (age == 40))
+        #expect(copy.check([(end, .done)], cancellations.filter { $0.key == "b" }).isEmpty == (age == 40))
     }
 
     @Test("each party moves to the first of several flights that has room", arguments: [8, 40])
@@ -35,17 +35,17 @@ struct EndedFlightTests {
         var (oracle, _) = try booked(secondAge: age)
         var roomy = Sample.flight(2)
         roomy.flight = "H"
-        #expect(oracle.judge([(.schedule(roomy), .done)]).isEmpty)
-        func isRight(_ first: String, _ second: String) -> Bool {
-            var phase = Phase([Issued(.end(flight: "F", moveTo: ["G", "H"]), reply: .done)])
+        #expect(oracle.check([(.schedule(roomy), .done)]).isEmpty)
+        func isCorrect(_ first: String, _ second: String) -> Bool {
+            var phase = Phase([IssuedCommand(.end(flight: "F", moveTo: ["G", "H"]), reply: .done)])
             phase.traces["a", default: Trace()].details.flight = first
             phase.traces["b", default: Trace()].details.flight = second
             var copy = oracle
-            return copy.judge(phase).isEmpty
+            return copy.check(phase).isEmpty
         }
-        #expect(isRight("G", "H") == (age == 40))
-        #expect(isRight("H", "H") == (age == 8))
-        #expect(!isRight("G", "G"))
+        #expect(isCorrect("G", "H") == (age == 40))
+        #expect(isCorrect("H", "H") == (age == 8))
+        #expect(!isCorrect("G", "G"))
     }
 
     @Test("a flight that has left keeps its passengers, unless it is cancelled by force; they may comment then")
@@ -55,17 +55,17 @@ struct EndedFlightTests {
         var left = Sample.flight(2)
         left.departs = "2020-01-01T00:00:00Z"
         var unforced = oracle
-        #expect(unforced.judge([(.schedule(left), .done)]).count == 1)
-        #expect(oracle.judge([(.schedule(left), .refused("flight_departed"))]).isEmpty)
+        #expect(unforced.check([(.schedule(left), .done)]).count == 1)
+        #expect(oracle.check([(.schedule(left), .refused("flight_departed"))]).isEmpty)
         left.force = true
-        #expect(oracle.judge([(.schedule(left), .done)]).isEmpty)
+        #expect(oracle.check([(.schedule(left), .done)]).isEmpty)
         for command in [end, .move("a", flight: "G")] {
-            #expect(oracle.judge([(command, .done)]).count == 1)
-            #expect(oracle.judge([(command, .refused("flight_departed"))]).isEmpty)
+            #expect(oracle.check([(command, .done)]).count == 1)
+            #expect(oracle.check([(command, .refused("flight_departed"))]).isEmpty)
         }
         #expect(oracle.seatsTaken(on: "F") == 2)
-        #expect(oracle.judge([(.end(flight: "F", moveTo: ["G"], force: true), .done)], cancellations).isEmpty)
-        #expect(oracle.judge([(.comment("a", text: "Mal."), .refused("not_confirmed"))]).count == 1)
-        #expect(oracle.judge([(.comment("a", text: "Mal."), .done)]).isEmpty)
+        #expect(oracle.check([(.end(flight: "F", moveTo: ["G"], force: true), .done)], cancellations).isEmpty)
+        #expect(oracle.check([(.comment("a", text: "Mal."), .refused("not_confirmed"))]).count == 1)
+        #expect(oracle.check([(.comment("a", text: "Mal."), .done)]).isEmpty)
     }
 }

@@ -27,16 +27,16 @@ struct FareTests {
 
     @Test("times are read by RFC 3339")
     func times() {
-        #expect(Clock.milliseconds("1970-01-01T00:00:00Z") == 0)
-        #expect(Clock.milliseconds("1969-12-31T23:59:59.5Z") == -500)
-        #expect(Clock.milliseconds("2026-11-21T10:00:00.123Z") == 1_795_255_200_123)
-        #expect(Clock.milliseconds("2026-11-21T05:00:00.1239-05:00") == 1_795_255_200_123)
-        #expect(Clock.milliseconds("2024-02-29t00:00:00z") == 1_709_164_800_000)
+        #expect(TimeParser.milliseconds("1970-01-01T00:00:00Z") == 0)
+        #expect(TimeParser.milliseconds("1969-12-31T23:59:59.5Z") == -500)
+        #expect(TimeParser.milliseconds("2026-11-21T10:00:00.123Z") == 1_795_255_200_123)
+        #expect(TimeParser.milliseconds("2026-11-21T05:00:00.1239-05:00") == 1_795_255_200_123)
+        #expect(TimeParser.milliseconds("2024-02-29t00:00:00z") == 1_709_164_800_000)
         let wrong = [
             "", "2026-11-21", "2026-11-21T10:00:00", "2026-11-21 10:00:00Z", "2023-02-29T00:00:00Z",
             "2026-13-01T00:00:00Z", "2026-11-21T24:00:00Z", "2026-11-21T10:00:00.Z", "2026-11-21T10:00:00+0500",
             "2026-11-21T10:00:00Z ", "tomorrow",
         ]
-        for text in wrong { #expect(Clock.milliseconds(text) == nil) }
+        for text in wrong { #expect(TimeParser.milliseconds(text) == nil) }
     }
 }

@@ -43,7 +43,7 @@ struct OracleCheckoutTests {
 
     private func scheduled() -> Oracle {
         var oracle = Oracle()
-        #expect(oracle.judge([(.schedule(Sample.flight(1)), .done)]).isEmpty)
+        #expect(oracle.check([(.schedule(Sample.flight(1)), .done)]).isEmpty)
         return oracle
     }
 
@@ -51,10 +51,10 @@ struct OracleCheckoutTests {
         var oracle = scheduled()
         var change = Sample.flight(1)
         change.baseFare = Self.raised.base
-        let requests = checkouts.flatMap { $0.purchase?.requests ?? [] }.map { Issued(.request($0)) }
-        var phase = Phase([Issued(.schedule(change))] + requests, outcomes: ["r": Outcomes(settled: outcome)])
+        let requests = checkouts.flatMap { $0.purchase?.requests ?? [] }.map { IssuedCommand(.request($0)) }
+        var phase = Phase([IssuedCommand(.schedule(change))] + requests, outcomes: ["r": Outcomes(decided: outcome)])
         phase.checkouts = checkouts
-        return Set(oracle.judge(phase).map(\.kind))
+        return Set(oracle.check(phase).map(\.kind))
     }
 
     @Test("sold and held seats never exceed the flight's seats")

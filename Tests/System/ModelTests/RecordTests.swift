@@ -17,14 +17,14 @@ struct RecordTests {
     @Test("count as they were, once, without points, and a cancellation takes them back")
     func once() {
         var oracle = Oracle()
-        #expect(oracle.judge([(.record(record), .done), (.record(record), .done)], ["a": stored()]).isEmpty)
-        #expect(oracle.judge([(.record(record), .done)]).isEmpty)
+        #expect(oracle.check([(.record(record), .done), (.record(record), .done)], ["a": stored()]).isEmpty)
+        #expect(oracle.check([(.record(record), .done)]).isEmpty)
         #expect(oracle.statistics()["total_collected"] == 67 && oracle.statistics()["bookings_confirmed"] == 1)
         #expect(oracle.statistics()["loyalty_points"] == 0 && oracle.statistics().customers == 1)
         // The customer is known by now, so a booking here is not the first.
         let next = Sample.request("b")
-        #expect(oracle.judge([(.request(next), nil)], ["b": Sample.confirmed(next, isFirst: false)]).isEmpty)
-        #expect(oracle.judge([(.cancel("a"), .done)], ["a": stored().cancelled]).isEmpty)
+        #expect(oracle.check([(.request(next), nil)], ["b": Sample.confirmed(next, isFirst: false)]).isEmpty)
+        #expect(oracle.check([(.cancel("a"), .done)], ["a": stored().cancelled]).isEmpty)
         #expect(oracle.statistics()["total_collected"] == 26_250_000)
     }
 
@@ -35,9 +35,9 @@ struct RecordTests {
         ]
         for change in changes {
             var oracle = Oracle()
-            #expect(!oracle.judge([(.record(record), .done)], ["a": stored(change)]).isEmpty)
+            #expect(!oracle.check([(.record(record), .done)], ["a": stored(change)]).isEmpty)
         }
         var oracle = Oracle()
-        #expect(oracle.judge([(.record(record), .done)]).map(\.kind) == [.lost])
+        #expect(oracle.check([(.record(record), .done)]).map(\.kind) == [.lost])
     }
 }

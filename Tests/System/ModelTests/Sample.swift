@@ -44,25 +44,25 @@ enum Sample {
 extension Oracle {
     /// Judges commands that were in flight together, with their answers and outcomes.
     /// - Parameter isRace: cancellations may have been published before their requests.
-    mutating func judge(
+    mutating func check(
         _ commands: [(Command, Reply?)], _ outcomes: [String: Outcome] = [:], isRace: Bool = false
     ) -> [Difference] {
         let outcomes = outcomes.mapValues { outcome in
-            guard outcome.status == .cancelled else { return Outcomes(settled: outcome) }
+            guard outcome.status == .cancelled else { return Outcomes(decided: outcome) }
             var confirmation = outcome
             confirmation.status = .confirmed
             confirmation.reason = nil
-            return Outcomes(settled: confirmation, cancelled: outcome)
+            return Outcomes(decided: confirmation, cancelled: outcome)
         }
-        var issued = commands.map { Issued($0, reply: $1) }
+        var issued = commands.map { IssuedCommand($0, reply: $1) }
         for index in issued.indices { issued[index].mayPrecedeRequest = isRace }
-        return judge(Phase(begins: 1_700_000_000_000, ends: 1_700_000_001_000, issued, outcomes: outcomes))
+        return check(Phase(begins: 1_700_000_000_000, ends: 1_700_000_001_000, issued, outcomes: outcomes))
     }
 
     /// Makes an oracle that has judged some phases; nil if one of them has a difference.
     static func after(_ phases: [([(Command, Reply?)], [String: Outcome])]) -> Oracle? {
         var oracle = Oracle()
-        for (commands, outcomes) in phases where !oracle.judge(commands, outcomes).isEmpty { return nil }
+        for (commands, outcomes) in phases where !oracle.check(commands, outcomes).isEmpty { return nil }
         return oracle
     }
 }

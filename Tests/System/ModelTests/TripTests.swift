@@ -25,20 +25,20 @@ struct TripTests {
     }
 
     /// Judges a trip whose bookings are stored as a view says.
-    private func judge(_ trip: Trip, stored: TripView) -> (kinds: [Difference.Kind], oracle: Oracle) {
+    private func check(_ trip: Trip, stored: TripView) -> (kinds: [Difference.Kind], oracle: Oracle) {
         var phase = Phase()
         phase.trips = [trip]
         for id in trip.requestIDs {
             guard let member = stored.members[id] else {
-                phase.outcomes[id] = Outcomes(settled: Sample.rejected(Sample.request(id), "flight_full"))
+                phase.outcomes[id] = Outcomes(decided: Sample.rejected(Sample.request(id), "flight_full"))
                 continue
             }
             let sale = Sample.confirmed(Sample.request(id), isFirst: id == "t.0")
-            phase.outcomes[id] = Outcomes(settled: sale, cancelled: member.status == .cancelled ? sale.cancelled : nil)
+            phase.outcomes[id] = Outcomes(decided: sale, cancelled: member.status == .cancelled ? sale.cancelled : nil)
             phase.traces[id, default: Trace()].details = member.details
         }
         var oracle = Oracle()
-        return (oracle.judge(phase).map(\.kind), oracle)
+        return (oracle.check(phase).map(\.kind), oracle)
     }
 
     private var booked: TripView { trip(.release("h")).finalState.view }
@@ -50,15 +50,15 @@ struct TripTests {
             let whole = trip.finalState.view
             var half = whole
             half.members["t.1"] = booked.members["t.1"]
-            #expect(judge(trip, stored: whole).kinds == [])
-            #expect(judge(trip, stored: half).kinds == [.partial])
+            #expect(check(trip, stored: whole).kinds == [])
+            #expect(check(trip, stored: half).kinds == [.partial])
             for (view, during, after) in [(whole, [], []), (booked, [], [.lost]), (half, [.partial], [.partial])]
                 as [(TripView, [Difference.Kind], [Difference.Kind])]
             {
                 (trip.rounds[2].during, trip.rounds[2].after) = (view, nil)
-                #expect(judge(trip, stored: whole).kinds == during)
+                #expect(check(trip, stored: whole).kinds == during)
                 (trip.rounds[2].during, trip.rounds[2].after) = (nil, view)
-                #expect(judge(trip, stored: whole).kinds == after)
+                #expect(check(trip, stored: whole).kinds == after)
             }
         }
     }
@@ -66,33 +66,33 @@ struct TripTests {
     @Test("a booking may appear as confirmed only before a cancellation that was sent while it was pending")
     func rememberedCancellation() {
         var trip = trip(.cancel(["t.1"]))
-        #expect(trip.markingUnsettled(in: booked) == booked)
+        #expect(trip.markingPending(in: booked) == booked)
 
         let cancellation = trip.rounds.removeLast()
         trip.rounds[1].links += cancellation.links
-        #expect(trip.markingUnsettled(in: booked).pending == ["t.1"])
-        #expect(trip.markingUnsettled(in: trip.finalState.view) == trip.finalState.view)
-        trip.rounds[1].during = trip.markingUnsettled(in: booked)
-        #expect(judge(trip, stored: trip.finalState.view).kinds == [])
-        #expect(judge(trip, stored: booked).kinds == [.lost])
+        #expect(trip.markingPending(in: booked).pending == ["t.1"])
+        #expect(trip.markingPending(in: trip.finalState.view) == trip.finalState.view)
+        trip.rounds[1].during = trip.markingPending(in: booked)
+        #expect(check(trip, stored: trip.finalState.view).kinds == [])
+        #expect(check(trip, stored: booked).kinds == [.lost])
     }
 
     @Test("a party that does not fit keeps its seats")
     func fullFlight() {
         var move = trip(.change(ids, Details(flight: "S")))
         move.rounds[2].replies[0] = .refused("flight_full")
-        #expect(judge(move, stored: booked).kinds == [])
+        #expect(check(move, stored: booked).kinds == [])
         var split = booked
         split.members["t.0"]?.details.flight = "S"
-        #expect(judge(move, stored: split).kinds == [.partial])
+        #expect(check(move, stored: split).kinds == [.partial])
         move.rounds[2].replies[0] = .done
-        #expect(judge(move, stored: booked).kinds == [.unexpected])
+        #expect(check(move, stored: booked).kinds == [.unexpected])
 
-        let rejected = judge(trip(exchange(onto: "S")), stored: booked)
+        let rejected = check(trip(exchange(onto: "S")), stored: booked)
         #expect(rejected.kinds == [] && rejected.oracle.seatsTaken(on: ["F", "S"]) == ["F": 2])
         var seatless = booked
         for id in ids { seatless.members[id]?.status = .cancelled }
-        #expect(judge(trip(exchange(onto: "S")), stored: seatless).kinds == [.partial])
+        #expect(check(trip(exchange(onto: "S")), stored: seatless).kinds == [.partial])
     }
 
     @Test(
@@ -105,13 +105,13 @@ struct TripTests {
         var request = Sample.request("t.0n", ["replaces": .text("t.0")])
         if isKept { request.keptFare = trip.finalState.paid["t.0"] }
         trip.rounds.append(.init([Chain.Link(.trip(.exchange([request])), messageID: "e", wantsReply: true)]))
-        #expect(judge(trip, stored: trip.finalState.view).kinds == (isKept ? [] : [.unexpected]))
+        #expect(check(trip, stored: trip.finalState.view).kinds == (isKept ? [] : [.unexpected]))
     }
 
     @Test("the ledger has each sale and refund once, and equals the report")
     func ledger() throws {
         let trip = trip(.cancel(["t.1"]))
-        let oracle = judge(trip, stored: trip.finalState.view).oracle
+        let oracle = check(trip, stored: trip.finalState.view).oracle
         let price = Price(baseFare: 25_000_000, discount: 0, tax: 1_250_000, petTax: 0)
         let rows = [(LedgerEntry.Kind.sale, "t.0"), (.sale, "t.1"), (.refund, "t.1")].map { kind, id in
             LedgerEntry(

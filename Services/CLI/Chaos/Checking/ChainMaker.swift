@@ -7,7 +7,7 @@ package struct ChainMaker: Sendable {
     package enum Scope: Sendable {
         case everything
         /// Every command has an id and a `reply_to`, so none becomes a dead letter. No destination is made.
-        case answered
+        case repliesOnly
     }
 
     private var random: SeededGenerator
@@ -30,13 +30,13 @@ package struct ChainMaker: Sendable {
         self.scope = scope
     }
 
-    private var roomy: [String] { (1...3).map { "\(prefix)-K\($0)" } }
-    private var departed: String { "\(prefix)-KD" }
+    private var roomyFlights: [String] { (1...3).map { "\(prefix)-K\($0)" } }
+    private var departedFlight: String { "\(prefix)-KD" }
 
     /// The flights that must exist before the first chain.
     package var flights: [FlightChange] {
-        (roomy + [departed]).map { flight in
-            let departs = flight == departed ? "2020-01-01T00:00:00Z" : "2099-05-01T10:00:00Z"
+        (roomyFlights + [departedFlight]).map { flight in
+            let departs = flight == departedFlight ? "2020-01-01T00:00:00Z" : "2099-05-01T10:00:00Z"
             return FlightChange(flight, to: destination, departs: departs, seats: 1_000_000, revision: 1)
         }
     }
@@ -56,7 +56,7 @@ package struct ChainMaker: Sendable {
     /// Makes a request, changes and comments, and often a cancellation among them or after them.
     private mutating func booking(email: String) -> Chain {
         let id = "\(prefix)-k\(serial)"
-        let flight = random.happens(80) ? roomy[0] : nil
+        let flight = random.happens(80) ? roomyFlights[0] : nil
         var request = random.request(id, name: "", email: email, to: destination, on: flight)
         request.fields["passenger_name"] = .text("Ana")
         request.fields["email"] = .text(email)
@@ -87,8 +87,8 @@ package struct ChainMaker: Sendable {
             switch random.number(0...19) {
             case 0..<9: details.name = random.one(of: ["Ana", "Bea", "Zoë"])
             case 9..<14: details.email = random.one(of: [email, "b.\(email)", "c.\(email)"])
-            case 14..<19: details.flight = random.one(of: roomy)
-            default: details.flight = random.one(of: [departed, "\(prefix)-KX"])
+            case 14..<19: details.flight = random.one(of: roomyFlights)
+            default: details.flight = random.one(of: [departedFlight, "\(prefix)-KX"])
             }
         }
         return details

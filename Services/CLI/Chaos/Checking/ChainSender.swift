@@ -16,15 +16,15 @@ package final class ChainSender: Sendable {
     private let addresses: [AMQPAddress]
     private let translator: Translator
     private let chains = Locked<[SentChain]>([])
-    private let isOver = Locked(false)
+    private let isStopped = Locked(false)
 
     private static let replyTo = "amq.rabbitmq.reply-to"
 
     /// The broker has not taken a message.
-    private struct NotTaken: Error {}
+    private struct NotAccepted: Error {}
 
     /// A link, by the indices of its chain and of itself.
-    private struct Place: Hashable {
+    private struct LinkPosition: Hashable {
         let chain: Int
         let link: Int
     }
@@ -34,9 +34,9 @@ package final class ChainSender: Sendable {
         /// The number of chains that it has dealt with.
         var chains = 0
         var lastTag: UInt64 = 0
-        var unconfirmed: [UInt64: Place] = [:]
+        var unconfirmed: [UInt64: LinkPosition] = [:]
         /// Confirmed links behind an unconfirmed one of their chain.
-        var ahead: Set<Place> = []
+        var confirmedAhead: Set<LinkPosition> = []
         /// The broker has an alarm, and reads nothing.
         var isBlocked = false
     }
@@ -69,16 +69,16 @@ package final class ChainSender: Sendable {
     /// The broker has confirmed every link.
     package var isConfirmed: Bool { chains.withLock { $0.allSatisfy { $0.confirmed == $0.chain.links.count } } }
 
-    package func stop() { isOver.withLock { $0 = true } }
+    package func stop() { isStopped.withLock { $0 = true } }
 
     private func run() {
         var node = 0
-        while !isOver.withLock({ $0 }) {
+        while !isStopped.withLock({ $0 }) {
             var progress = Progress()
-            try? work(at: addresses[node % addresses.count], &progress)
+            try? runChannel(at: addresses[node % addresses.count], &progress)
             chains.withLock { chains in
-                for place in progress.unconfirmed.values where chains[place.chain].resentFrom == nil {
-                    chains[place.chain].resentFrom = chains[place.chain].confirmed
+                for position in progress.unconfirmed.values where chains[position.chain].resentFrom == nil {
+                    chains[position.chain].resentFrom = chains[position.chain].confirmed
                 }
             }
             node += 1
@@ -86,14 +86,14 @@ package final class ChainSender: Sendable {
         }
     }
 
-    private func work(at address: AMQPAddress, _ progress: inout Progress) throws {
+    private func runChannel(at address: AMQPAddress, _ progress: inout Progress) throws {
         var connection = try AMQPConnection(to: address, name: "caramelo-chains")
         try connection.openChannel(1)
         try connection.selectConfirms(channel: 1)
         try connection.consume(Self.replyTo, prefetch: 0, channel: 1, noAck: true)
-        while !isOver.withLock({ $0 }) {
+        while !isStopped.withLock({ $0 }) {
             if !progress.isBlocked { try publishNew(on: &connection, &progress) }
-            while let incoming = try connection.next() { try take(incoming, &progress) }
+            while let incoming = try connection.next() { try handle(incoming, &progress) }
             usleep(10_000)
         }
         connection.close()
@@ -104,10 +104,10 @@ package final class ChainSender: Sendable {
         for sent in chains.withLock({ Array($0[first...]) }) {
             guard connection.isWritable else { break }
             for index in sent.confirmed..<sent.chain.links.count {
-                let place = Place(chain: progress.chains, link: index)
+                let position = LinkPosition(chain: progress.chains, link: index)
                 progress.lastTag += 1
-                progress.unconfirmed[progress.lastTag] = place
-                let (message, key) = Self.message(of: sent.chain, at: place)
+                progress.unconfirmed[progress.lastTag] = position
+                let (message, key) = Self.message(of: sent.chain, at: position)
                 try connection.publish(message, to: Exchange.bookings, routingKey: key, isMandatory: true, channel: 1)
             }
             progress.chains += 1
@@ -115,8 +115,8 @@ package final class ChainSender: Sendable {
         try connection.flush()
     }
 
-    private static func message(of chain: Chain, at place: Place) -> (AMQPMessage, key: String) {
-        let link = chain.links[place.link]
+    private static func message(of chain: Chain, at position: LinkPosition) -> (AMQPMessage, key: String) {
+        let link = chain.links[position.link]
         let publisher = Publishers.names[Publishers.index(of: chain.subject)]
         var message = AMQPMessage(body: link.command.body)
         message.contentType = "application/json"
@@ -124,42 +124,44 @@ package final class ChainSender: Sendable {
         message.appID = publisher
         if link.wantsReply {
             message.replyTo = replyTo
-            message.correlationID = "\(place.chain) \(place.link)"
+            message.correlationID = "\(position.chain) \(position.link)"
         }
         let key = link.command.routingKey
         return (message, chain.isNamed && link.command.takesName ? "\(key).\(publisher)" : key)
     }
 
-    private func take(_ incoming: AMQPIncoming, _ progress: inout Progress) throws {
+    private func handle(_ incoming: AMQPIncoming, _ progress: inout Progress) throws {
         switch incoming {
         case .confirmed(let last, let isMultiple, _):
             let tags = isMultiple ? progress.unconfirmed.keys.filter { $0 <= last } : [last]
             for tag in tags {
-                if let place = progress.unconfirmed.removeValue(forKey: tag) { confirm(place, &progress.ahead) }
+                if let position = progress.unconfirmed.removeValue(forKey: tag) {
+                    confirm(position, &progress.confirmedAhead)
+                }
             }
-        case .delivery(let delivery): note(delivery.message)
+        case .delivery(let delivery): recordReply(delivery.message)
         case .blocked: progress.isBlocked = true
         case .unblocked: progress.isBlocked = false
-        case .refused, .returned, .consumerCancelled: throw NotTaken()
+        case .refused, .returned, .consumerCancelled: throw NotAccepted()
         case .empty: break
         }
     }
 
     /// Queues confirm independently of each other, so a link may be confirmed before an earlier one.
-    private func confirm(_ place: Place, _ ahead: inout Set<Place>) {
-        ahead.insert(place)
-        var count = chains.withLock { $0[place.chain].confirmed }
-        while ahead.remove(Place(chain: place.chain, link: count)) != nil { count += 1 }
-        chains.withLock { [count] in $0[place.chain].confirmed = count }
+    private func confirm(_ position: LinkPosition, _ confirmedAhead: inout Set<LinkPosition>) {
+        confirmedAhead.insert(position)
+        var count = chains.withLock { $0[position.chain].confirmed }
+        while confirmedAhead.remove(LinkPosition(chain: position.chain, link: count)) != nil { count += 1 }
+        chains.withLock { [count] in $0[position.chain].confirmed = count }
     }
 
-    private func note(_ answer: AMQPMessage) {
-        let numbers = (answer.correlationID ?? "").split(separator: " ").compactMap { Int($0) }
+    private func recordReply(_ message: AMQPMessage) {
+        let numbers = (message.correlationID ?? "").split(separator: " ").compactMap { Int($0) }
         guard numbers.count == 2 else { return }
         let (chain, link) = (numbers[0], numbers[1])
         chains.withLock { chains in
             guard chains[chain].replies[link] == nil else { return }
-            let reply = try? translator.reply(answer.body, to: chains[chain].chain.links[link].command)
+            let reply = try? translator.reply(message.body, to: chains[chain].chain.links[link].command)
             chains[chain].replies[link] = reply ?? .refused("an unreadable answer")
         }
     }

@@ -54,10 +54,10 @@ package struct EventComparison {
 
     private mutating func check(_ id: String, _ booking: Oracle.Booking) {
         if booking.isRecord { return checkRecord(id, booking) }
-        let wasConfirmed = booking.settled.status == .confirmed
+        let wasConfirmed = booking.decided.status == .confirmed
         let candies = oracle.candies(of: booking)
-        let points = booking.settled.points ?? 0
-        let isFirst = booking.settled.isFirst == true
+        let points = booking.decided.points ?? 0
+        let isFirst = booking.decided.isFirst == true
         let expected: [String: Bool] = [
             "booking.confirmed": wasConfirmed, "booking.rejected": !wasConfirmed,
             "booking.cancelled": booking.isCancelled, "booking.accepted": wasConfirmed, "booking.priced": wasConfirmed,
@@ -72,18 +72,18 @@ package struct EventComparison {
         let others = Set((seen.byRequest[id] ?? [:]).keys).subtracting(expected.keys)
         if !others.isEmpty { differences.append(Difference(id, "unknown events: \(others)")) }
         let outcomes = seen.outcomes[id] ?? Outcomes()
-        if let settled = outcomes.settled, settled != booking.settled {
-            differences.append(Difference(id, "was announced as \(settled), but is \(booking.settled)"))
+        if let decided = outcomes.decided, decided != booking.decided {
+            differences.append(Difference(id, "was announced as \(decided), but is \(booking.decided)"))
         }
         if let cancelled = outcomes.cancelled, cancelled != booking.cancelled {
-            differences.append(Difference(id, "was cancelled as \(cancelled), but was \(booking.settled)"))
+            differences.append(Difference(id, "was cancelled as \(cancelled), but was \(booking.decided)"))
         }
         if events.contains("booking.changed"), let name = booking.correctedName,
             seen.changes[id]?.values.contains(where: { $0.name == name }) != true
         {
             differences.append(Difference(id, "its name \(name) was not announced", .lost))
         }
-        guard let amounts = booking.settled.amounts else { return }
+        guard let amounts = booking.decided.amounts else { return }
         compare("booking.accepted", id, ["base_fare": amounts.base, "tax": amounts.tax, "pet_tax": amounts.petTax])
         compare("booking.priced", id, ["discount": amounts.discount, "total_price": amounts.total])
         compare("loyalty.awarded", id, ["points": points])
@@ -111,11 +111,11 @@ package struct EventComparison {
     }
 
     /// Compares numbers in an event, if it was seen.
-    private mutating func compare(_ name: String, _ id: String, _ figures: [String: Int]) {
+    private mutating func compare(_ name: String, _ id: String, _ fields: [String: Int]) {
         guard let event = seen.event(name, of: id) else { return }
-        for (field, figure) in figures where event.integer(field) != Int64(figure) {
+        for (field, value) in fields where event.integer(field) != Int64(value) {
             let body = String(decoding: event.body, as: UTF8.self)
-            differences.append(Difference(id, "\(name) should have \(field) \(figure): \(body)"))
+            differences.append(Difference(id, "\(name) should have \(field) \(value): \(body)"))
         }
     }
 }

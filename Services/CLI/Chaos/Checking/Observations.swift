@@ -30,11 +30,11 @@ package struct Observations: Sendable {
 
         /// The outcomes that led to the stored one.
         package var outcomes: Outcomes {
-            guard var settled = outcome else { return Outcomes() }
-            guard settled.status == .cancelled else { return Outcomes(settled: settled) }
-            settled.status = .confirmed
-            settled.reason = nil
-            return Outcomes(settled: settled, cancelled: outcome)
+            guard var decided = outcome else { return Outcomes() }
+            guard decided.status == .cancelled else { return Outcomes(decided: decided) }
+            decided.status = .confirmed
+            decided.reason = nil
+            return Outcomes(decided: decided, cancelled: outcome)
         }
     }
 
@@ -86,7 +86,7 @@ package struct Observations: Sendable {
     package struct DeadLetter: Sendable, Equatable {
         package var body: [UInt8]
         /// The queue and the reason.
-        package var why = ""
+        package var reason = ""
 
         package init(_ body: [UInt8]) { self.body = body }
 
@@ -94,7 +94,7 @@ package struct Observations: Sendable {
         package init(_ listed: [String: Any]) {
             let bytes = (listed["body_base64"] as? String).flatMap { Data(base64Encoded: $0) }.map(Array.init)
             body = (listed["body"] as? String).map { Array($0.utf8) } ?? bytes ?? []
-            why = ["queue", "reason", "detail"].compactMap { listed[$0] as? String }.joined(separator: ", ")
+            reason = ["queue", "reason", "detail"].compactMap { listed[$0] as? String }.joined(separator: ", ")
         }
     }
 

@@ -13,7 +13,7 @@ package struct Observer: Sendable {
     }
 
     package func reports(_ filters: [Observations.Filter]) async throws -> [Observations.Filter: ReportStatistics] {
-        try await each(filters) { translator.statistics(try await report($0)) }
+        try await queryEach(filters) { translator.statistics(try await report($0)) }
     }
 
     /// Asks for a report as the contract defines it.
@@ -27,19 +27,19 @@ package struct Observer: Sendable {
 
     /// Asks for bookings by request id, and leaves out those that aren't stored.
     package func bookings(_ ids: some Sequence<String>) async throws -> [String: Observations.Booking] {
-        try await each(ids) { id in
+        try await queryEach(ids) { id in
             switch try await ask("query.booking", BookingQuery(requestID: id), BookingStatus.self) {
-            case .answered(.decided(let told)): booking(told)
+            case .answered(.decided(let outcome)): booking(outcome)
             case .answered(.pending): .init(outcome: nil)
             case .failed: nil
             }
         }
     }
 
-    private func booking(_ told: BookingOutcome) -> Observations.Booking {
+    private func booking(_ outcome: BookingOutcome) -> Observations.Booking {
         var booking = Observations.Booking(
-            outcome: translator.outcome(told), eventID: told.eventID, flight: told.flightID)
-        booking.departs = told.departsAt.map { Int($0.milliseconds) }
+            outcome: translator.outcome(outcome), eventID: outcome.eventID, flight: outcome.flightID)
+        booking.departs = outcome.departsAt.map { Int($0.milliseconds) }
         return booking
     }
 
@@ -59,25 +59,25 @@ package struct Observer: Sendable {
 
     /// Asks for flights by id, and leaves out unknown ones.
     package func flights(_ ids: some Sequence<String>) async throws -> [String: Observations.Flight] {
-        try await each(ids) { id in
-            guard case .answered(let told) = try await ask("query.flight", FlightQuery(flightID: id), Flight.self)
+        try await queryEach(ids) { id in
+            guard case .answered(let reply) = try await ask("query.flight", FlightQuery(flightID: id), Flight.self)
             else { return nil }
             let scheduled = ScheduledFlight(
-                destination: told.destination, departs: Int(told.departsAt.milliseconds), seats: told.seats,
-                baseFare: told.baseFare)
-            return .init(scheduled, taken: told.seatsTaken, held: told.seatsHeld, free: told.seatsFree)
+                destination: reply.destination, departs: Int(reply.departsAt.milliseconds), seats: reply.seats,
+                baseFare: reply.baseFare)
+            return .init(scheduled, taken: reply.seatsTaken, held: reply.seatsHeld, free: reply.seatsFree)
         }
     }
 
     /// Asks for customers by address, and leaves out unknown ones.
     package func customers(_ addresses: some Sequence<String>) async throws -> [String: Observations.Customer] {
-        try await each(addresses) { email in
+        try await queryEach(addresses) { email in
             // In upper case, because the case must not matter.
             let query = CustomerQuery(email: email.uppercased())
-            guard case .answered(let told) = try await ask("query.customer", query, CustomerAnswer.self) else {
+            guard case .answered(let reply) = try await ask("query.customer", query, CustomerAnswer.self) else {
                 return nil
             }
-            return .init(points: told.loyaltyPoints, bookings: told.bookings)
+            return .init(points: reply.loyaltyPoints, bookings: reply.bookings)
         }
     }
 
@@ -89,23 +89,23 @@ package struct Observer: Sendable {
             uniquingKeysWith: { $1 })
     }
 
-    func ask<Answered: Decodable & Sendable>(
-        _ key: String, _ query: some Encodable, _ type: Answered.Type
-    ) async throws -> Answer<Answered> {
+    func ask<Response: Decodable & Sendable>(
+        _ key: String, _ query: some Encodable, _ type: Response.Type
+    ) async throws -> Answer<Response> {
         try await client.ask(key, query, as: type, timeout: .seconds(30))
     }
 
     /// Asks about each key, 32 at a time.
-    private func each<Key: Hashable & Sendable, Told: Sendable>(
-        _ keys: some Sequence<Key>, _ ask: @escaping @Sendable (Key) async throws -> Told?
-    ) async throws -> [Key: Told] {
-        try await withThrowingTaskGroup(of: (Key, Told?).self) { group in
-            var all: [Key: Told] = [:]
+    private func queryEach<Key: Hashable & Sendable, Found: Sendable>(
+        _ keys: some Sequence<Key>, _ ask: @escaping @Sendable (Key) async throws -> Found?
+    ) async throws -> [Key: Found] {
+        try await withThrowingTaskGroup(of: (Key, Found?).self) { group in
+            var all: [Key: Found] = [:]
             for (index, key) in keys.enumerated() {
-                if index >= 32, let (key, told) = try await group.next() { all[key] = told }
+                if index >= 32, let (key, reply) = try await group.next() { all[key] = reply }
                 group.addTask { (key, try await ask(key)) }
             }
-            for try await (key, told) in group { all[key] = told }
+            for try await (key, reply) in group { all[key] = reply }
             return all
         }
     }
@@ -114,18 +114,18 @@ package struct Observer: Sendable {
     /// - Parameter client: publishes the cancellations.
     /// - Returns: the request ids that may still be booked.
     package func cancel(_ ids: Set<String>, by client: BookingClient) async -> Set<String> {
-        var left = ids
-        for _ in 0..<30 where !left.isEmpty {
+        var remaining = ids
+        for _ in 0..<30 where !remaining.isEmpty {
             // Requests that aren't stored yet must wait, because a cancellation of nothing becomes a dead letter.
-            if let known = try? await bookings(left) {
-                left = left.filter { id in known[id]?.outcome.map { $0.status == .confirmed } ?? true }
-                let messages = left.filter { known[$0] != nil }.map {
+            if let known = try? await bookings(remaining) {
+                remaining = remaining.filter { id in known[id]?.outcome.map { $0.status == .confirmed } ?? true }
+                let messages = remaining.filter { known[$0] != nil }.map {
                     ClientMessage(RoutingKey.bookingCancel, Command.cancel($0).body)
                 }
                 try? await client.publish(messages, timeout: .seconds(60))
             }
-            if !left.isEmpty { try? await Task.sleep(for: .seconds(2)) }
+            if !remaining.isEmpty { try? await Task.sleep(for: .seconds(2)) }
         }
-        return left
+        return remaining
     }
 }

@@ -29,7 +29,7 @@ package final class Probe: Sendable {
     private let sources: [Source]
     private let onOutcome: @Sendable (String) -> Void
     private let seenEvents: Locked<SeenEvents>
-    private let isOver = Locked(false)
+    private let isStopped = Locked(false)
     private let state = Locked<Result<Void, any Error>?>(nil)
 
     /// Binds the queues and starts to listen. The services must have declared the exchanges.
@@ -61,16 +61,16 @@ package final class Probe: Sendable {
     /// The number of distinct events of a name so far.
     package func count(of name: String) -> Int { seenEvents.withLock { $0.counts[name, default: 0] } }
 
-    package func isSettled(_ id: String) -> Bool { seenEvents.withLock { $0.outcomes[id]?.settled != nil } }
+    package func isDecided(_ id: String) -> Bool { seenEvents.withLock { $0.outcomes[id]?.decided != nil } }
 
     /// Stops listening. The broker deletes the queues after ten minutes.
-    package func stop() { isOver.withLock { $0 = true } }
+    package func stop() { isStopped.withLock { $0 = true } }
 
     private func listen() {
         var node = 0
-        while !isOver.withLock({ $0 }) {
+        while !isStopped.withLock({ $0 }) {
             do {
-                try takeAll(at: node)
+                try receiveEvents(at: node)
             } catch {
                 node += 1
                 // The first attempt must succeed; later the broker may be down for a while.
@@ -80,13 +80,13 @@ package final class Probe: Sendable {
         }
     }
 
-    private func takeAll(at node: Int) throws {
+    private func receiveEvents(at node: Int) throws {
         var raw = try RawChannel(url, node: node)
         for (index, source) in sources.enumerated() {
             try raw.listen("\(name)-\(index)", to: source.exchange, key: source.key, expires: .seconds(600))
         }
         state.withLock { $0 = .success(()) }
-        while !isOver.withLock({ $0 }) {
+        while !isStopped.withLock({ $0 }) {
             for delivery in try raw.take(1, within: 0.05) {
                 let requestID = seenEvents.withLock { seen in
                     seen.add(delivery.message, isRedelivered: delivery.isRedelivered)

@@ -62,7 +62,7 @@ extension SeededGenerator {
 
     /// Makes one to three fields of a request invalid.
     package mutating func invalidated(_ request: SentRequest) -> SentRequest {
-        let faults: [(String, Value)] = [
+        let invalidFields: [(String, Value)] = [
             ("passenger_age", .integer(131)), ("passenger_age", .text("9")), ("passenger_age", .flag(true)),
             ("passenger_age", .decimal(9.5)), ("passenger_name", .text("")), ("passenger_name", .null),
             ("passenger_name", .text(String(repeating: "é", count: 201))), ("passenger_name", .text("a\0b")),
@@ -74,7 +74,7 @@ extension SeededGenerator {
         ]
         var request = request
         for _ in 0..<number(1...3) {
-            if let (field, value) = one(of: faults) { request.fields[field] = value }
+            if let (field, value) = one(of: invalidFields) { request.fields[field] = value }
         }
         return request
     }

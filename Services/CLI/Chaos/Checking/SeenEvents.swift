@@ -60,7 +60,7 @@ package struct SeenEvents: Sendable {
             if !isRedelivered { events[id]?.copies += 1 }
             if message.body != known.body {
                 let bodies = [known.body, message.body].map { String(decoding: $0, as: UTF8.self) }
-                fault(
+                report(
                     known.string("request_id") ?? id,
                     "\(id) was published again with a different body: \(bodies.joined(separator: ", then "))")
             }
@@ -69,56 +69,56 @@ package struct SeenEvents: Sendable {
         guard let object = try? JSON.object(message.body), let name = object["event"]?.string,
             let requestID = object["request_id"]?.string
         else {
-            fault(id, "is unreadable: \(String(decoding: message.body, as: UTF8.self))")
+            report(id, "is unreadable: \(String(decoding: message.body, as: UTF8.self))")
             return nil
         }
         guard isOurs(requestID) else { return nil }
         events[id] = SeenEvent(body: message.body)
         counts[name, default: 0] += 1
-        if object["event_id"]?.string != id { fault(requestID, "\(id) has another event_id") }
+        if object["event_id"]?.string != id { report(requestID, "\(id) has another event_id") }
         let isDescribed = message.type == name && message.contentType == "application/json" && message.isPersistent
         if !isDescribed || message.timestamp == nil || message.appID == nil {
-            fault(requestID, "\(id) lacks properties: \(message)")
+            report(requestID, "\(id) lacks properties: \(message)")
         }
         if name == RoutingKey.bookingChanged {
             guard let change = try? JSON.decode(BookingChanged.self, from: message.body) else {
-                fault(requestID, "\(id) is unreadable")
+                report(requestID, "\(id) is unreadable")
                 return nil
             }
             let details = translator.details(change.booking)
             epochsOfChanges[requestID, default: [:]][change.change] = change.booking.epoch
             if changes[requestID, default: [:]].updateValue(details, forKey: change.change) != nil {
-                fault(requestID, "has two changes \(change.change)", .duplicated)
+                report(requestID, "has two changes \(change.change)", .duplicated)
             }
             return nil
         }
         if let other = byRequest[requestID, default: [:]].updateValue(id, forKey: name) {
-            fault(requestID, "has two \(name): \(other) and \(id)", .duplicated)
+            report(requestID, "has two \(name): \(other) and \(id)", .duplicated)
         }
         guard let outcome = try? JSON.decode(BookingOutcome.self, from: message.body),
             name == "booking.\(outcome.status.rawValue)"
         else { return nil }
         if outcome.status == .confirmed, (outcome.departsAt == nil) != (outcome.flightID == nil) {
-            fault(requestID, "\(id) has only one of flight_id and departs_at")
+            report(requestID, "\(id) has only one of flight_id and departs_at")
         }
         if let currency = outcome.currency, currency != translator.currency {
-            fault(requestID, "\(id) is in \(currency), but the installation's currency is \(translator.currency)")
+            report(requestID, "\(id) is in \(currency), but the installation's currency is \(translator.currency)")
         }
-        note(translator.outcome(outcome), of: requestID)
+        record(translator.outcome(outcome), of: requestID)
         return requestID
     }
 
-    private mutating func note(_ outcome: Outcome, of requestID: String) {
+    private mutating func record(_ outcome: Outcome, of requestID: String) {
         if outcome.status == .cancelled {
             outcomes[requestID, default: Outcomes()].cancelled = outcome
-        } else if outcomes[requestID, default: Outcomes()].settled == nil {
-            outcomes[requestID, default: Outcomes()].settled = outcome
+        } else if outcomes[requestID, default: Outcomes()].decided == nil {
+            outcomes[requestID, default: Outcomes()].decided = outcome
         } else {
-            fault(requestID, "has a second final outcome: \(outcome)", .duplicated)
+            report(requestID, "has a second final outcome: \(outcome)", .duplicated)
         }
     }
 
-    private mutating func fault(_ subject: String, _ problem: String, _ kind: Difference.Kind = .unexpected) {
+    private mutating func report(_ subject: String, _ problem: String, _ kind: Difference.Kind = .unexpected) {
         differences.append(Difference(subject, problem, kind))
     }
 }

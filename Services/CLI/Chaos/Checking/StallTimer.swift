@@ -13,7 +13,7 @@ package final class StallTimer: Sendable {
         lastProgress = Locked(now)
     }
 
-    package func noteProgress(now: ContinuousClock.Instant = .now) { lastProgress.withLock { $0 = max($0, now) } }
+    package func recordProgress(now: ContinuousClock.Instant = .now) { lastProgress.withLock { $0 = max($0, now) } }
 
     /// Whether a step that began at `start` has waited for the whole limit, and no other step made progress meanwhile.
     package func hasExpired(since start: ContinuousClock.Instant, now: ContinuousClock.Instant = .now) -> Bool {

@@ -11,8 +11,8 @@ package struct StateComparison {
         self.observed = observed
         compareBookings()
         for (filter, report) in observed.reports {
-            let right = oracle.statistics(of: filter.destination, days: filter.days, publisher: filter.publisher)
-            differences += report.differences(from: right, subject: "\(filter)")
+            let expected = oracle.statistics(of: filter.destination, days: filter.days, publisher: filter.publisher)
+            differences += report.differences(from: expected, subject: "\(filter)")
         }
         for (filter, ledger) in observed.ledgers { differences += ledger.differences(from: oracle, filter) }
         compareFlights()
@@ -27,11 +27,11 @@ package struct StateComparison {
 
     private mutating func compareBookings() {
         for (id, booking) in oracle.bookings {
-            guard let told = observed.bookings[id]?.outcome else {
+            guard let actual = observed.bookings[id]?.outcome else {
                 report(id, "no outcome, but \(booking.outcome)", .lost)
                 continue
             }
-            if told != booking.outcome { report(id, "\(told), but \(booking.outcome)") }
+            if actual != booking.outcome { report(id, "\(actual), but \(booking.outcome)") }
             if booking.isLive { compareDeparture(of: id) }
         }
         for (id, stored) in observed.bookings where oracle.bookings[id] == nil && stored.outcome != nil {
@@ -40,62 +40,65 @@ package struct StateComparison {
     }
 
     private mutating func compareDeparture(of id: String) {
-        guard let told = observed.bookings[id], let departs = told.departs else { return }
-        let scheduled = told.flight.flatMap { oracle.flights[$0] }
+        guard let actual = observed.bookings[id], let departs = actual.departs else { return }
+        let scheduled = actual.flight.flatMap { oracle.flights[$0] }
         if departs != scheduled?.departs { report(id, "departs at \(departs), but its flight does not") }
     }
 
     private mutating func compareFlights() {
         let allTaken = oracle.seatsTaken(on: Set(oracle.flights.keys))
         for (id, scheduled) in oracle.flights {
-            guard let told = observed.flights[id] else {
+            guard let actual = observed.flights[id] else {
                 report(id, "is unknown", .lost)
                 continue
             }
             let seats = scheduled.seats
             let taken = allTaken[id, default: 0]
-            if told.taken != taken {
-                report(id, "\(told.taken) seats taken, not \(taken)", .of(told.taken, insteadOf: taken))
+            if actual.taken != taken {
+                report(id, "\(actual.taken) seats taken, not \(taken)", .of(actual.taken, insteadOf: taken))
             }
-            if told.taken > seats { report(id, "\(told.taken) of \(seats) seats taken") }
-            if let held = told.held, let free = told.free, held != 0 || free < told.scheduled.seats - told.taken {
+            if actual.taken > seats { report(id, "\(actual.taken) of \(seats) seats taken") }
+            if let held = actual.held, let free = actual.free, held != 0 || free < actual.scheduled.seats - actual.taken
+            {
                 report(id, "\(held) seats held and \(free) free after all holds have ended", .blocked)
             }
             let isAsScheduled =
-                told.scheduled.destination == scheduled.destination && told.scheduled.departs == scheduled.departs
-                && told.scheduled.seats == seats && told.scheduled.baseFare == scheduled.baseFare
-            if !isAsScheduled { report(id, "\(told.scheduled), but \(scheduled)") }
+                actual.scheduled.destination == scheduled.destination && actual.scheduled.departs == scheduled.departs
+                && actual.scheduled.seats == seats && actual.scheduled.baseFare == scheduled.baseFare
+            if !isAsScheduled { report(id, "\(actual.scheduled), but \(scheduled)") }
         }
     }
 
     private mutating func compareCustomers() {
         let customers = oracle.customers
-        for (email, right) in customers {
-            guard let told = observed.customers[email] else {
+        for (email, expected) in customers {
+            guard let actual = observed.customers[email] else {
                 report(email, "is unknown", .lost)
                 continue
             }
-            if told.points != right.points {
-                report(email, "\(told.points) points, not \(right.points)", .of(told.points, insteadOf: right.points))
-            }
-            if told.bookings != right.bookings {
+            if actual.points != expected.points {
                 report(
-                    email, "\(told.bookings) bookings, not \(right.bookings)",
-                    .of(told.bookings, insteadOf: right.bookings))
+                    email, "\(actual.points) points, not \(expected.points)",
+                    .of(actual.points, insteadOf: expected.points))
+            }
+            if actual.bookings != expected.bookings {
+                report(
+                    email, "\(actual.bookings) bookings, not \(expected.bookings)",
+                    .of(actual.bookings, insteadOf: expected.bookings))
             }
         }
-        for (email, told) in observed.customers where customers[email] == nil {
-            report(email, "is a customer without a confirmed booking: \(told)")
+        for (email, actual) in observed.customers where customers[email] == nil {
+            report(email, "is a customer without a confirmed booking: \(actual)")
         }
     }
 
     private mutating func compareDestinations() {
         for (name, known) in oracle.destinations {
-            guard let told = observed.destinations[name] else {
+            guard let actual = observed.destinations[name] else {
                 report(name, "is unknown", .lost)
                 continue
             }
-            if told != known.fare { report(name, "\(told), but \(known.fare)") }
+            if actual != known.fare { report(name, "\(actual), but \(known.fare)") }
         }
         for name in observed.destinations.keys where oracle.destinations[name] == nil {
             report(name, "is known, but was never set")
@@ -115,7 +118,7 @@ package struct StateComparison {
             } else if expected[letter.body] != nil {
                 report(text(letter.body), "is an extra dead letter", .duplicated)
             } else {
-                report(text(letter.body), "is a dead letter (\(letter.why))", .bystander)
+                report(text(letter.body), "is a dead letter (\(letter.reason))", .bystander)
             }
         }
         for (body, missing) in expected where missing > 0 {

@@ -15,7 +15,7 @@ package struct Translator: Sendable {
     }
 
     /// A time zone in which the date differs from UTC's right now, so that wrong days are noticed.
-    package static var farZone: String {
+    package static var zoneWithOtherDate: String {
         let hour = Timestamp.now.milliseconds / 3_600_000 % 24
         return hour >= 10 ? "Pacific/Kiritimati" : "Pacific/Niue"
     }

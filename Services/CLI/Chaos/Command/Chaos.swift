@@ -160,7 +160,7 @@ struct Chaos: LongRun {
             }
             log.line("The finding needs only: --seed \(seed) \(Fault.option(needed))")
         }
-        try tell(verdict)
+        try writeReport(verdict)
         guard verdict.isValid else { throw ExitCode(1) }
     }
 
@@ -178,11 +178,11 @@ struct Chaos: LongRun {
                 isFromOutside: fromOutside
             ).run()
         }
-        verdict.judgeTimes(maxP99: maxP99)
+        verdict.checkTimes(maxP99: maxP99)
         return verdict
     }
 
-    private func tell(_ verdict: Verdict) throws {
+    private func writeReport(_ verdict: Verdict) throws {
         verdict.printTable()
         if json {
             var short = verdict

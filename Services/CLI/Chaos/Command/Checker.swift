@@ -27,16 +27,16 @@ struct Checker {
         deleted: Set<String> = [], seesChanges: Bool = true, misdelivered: [Difference] = []
     ) {
         self.oracle = oracle
-        for step in history.setup { judge(Phase(begins: history.begins, ends: history.ends, step.map(\.issued))) }
-        judge(Self.phase(of: history, seen, observed, seesChanges: seesChanges))
+        for step in history.setup { check(Phase(begins: history.begins, ends: history.ends, step.map(\.issued))) }
+        check(Self.phase(of: history, seen, observed, seesChanges: seesChanges))
         // A rebuild of the figures restores lost candies, but doesn't publish their events again.
         let mayBeMissing: Set =
             deleted.contains { $0.hasPrefix("candy-accounting.confirmed") } ? ["candy.accounted"] : []
         let events = Self.events.union(seesChanges ? ["booking.changed"] : [])
-        note(EventComparison(self.oracle, seen, events: events, mayBeMissing: mayBeMissing).differences)
-        note(StateComparison(self.oracle, observed).differences)
-        note(Corrections.differences(history, seen, observed))
-        note(misdelivered)
+        record(EventComparison(self.oracle, seen, events: events, mayBeMissing: mayBeMissing).differences)
+        record(StateComparison(self.oracle, observed).differences)
+        record(CorrectionChecker.differences(history, seen, observed))
+        record(misdelivered)
         count(history, observed)
         counts.announcedAgain = seen.repeated
     }
@@ -50,15 +50,15 @@ struct Checker {
             outcomes: observed.bookings.mapValues(\.outcomes))
         phase.chains = history.chains
         phase.checkouts = history.checkouts
-        let corrected = history.load.filter { $0.order.kind == .change }.flatMap(\.order.command.requestIDs)
+        let corrected = history.load.filter { $0.planned.kind == .change }.flatMap(\.planned.command.requestIDs)
         phase.trips = history.trips
         let changed = Set(corrected + history.chains.map(\.chain.subject) + history.trips.flatMap(\.requestIDs))
         phase.traces = observed.traces(of: changed.union(movable(in: history, observed)), seesChanges ? seen : nil)
         // Only its event tells under which name and address a changed booking was confirmed.
         for id in changed {
-            guard let announced = seen.outcomes[id]?.settled, announced.status == .confirmed else { continue }
+            guard let published = seen.outcomes[id]?.decided, published.status == .confirmed else { continue }
             for field in ["passenger_name", "email"] {
-                phase.outcomes[id]?.settled?.echo[field] = announced.echo[field]
+                phase.outcomes[id]?.decided?.echo[field] = published.echo[field]
             }
         }
         return phase
@@ -67,13 +67,13 @@ struct Checker {
     /// The bookings that are now on an alternative to a cancelled flight.
     private static func movable(in history: History, _ observed: Observations) -> [String] {
         var alternatives: Set<String?> = []
-        for case .end(_, let others, _) in history.load.map(\.order.command) { alternatives.formUnion(others) }
+        for case .end(_, let others, _) in history.load.map(\.planned.command) { alternatives.formUnion(others) }
         return observed.bookings.filter { alternatives.contains($0.value.flight) }.map(\.key)
     }
 
-    private mutating func judge(_ phase: Phase) { note(oracle.judge(phase)) }
+    private mutating func check(_ phase: Phase) { record(oracle.check(phase)) }
 
-    private mutating func note(_ differences: [Difference]) {
+    private mutating func record(_ differences: [Difference]) {
         findings += differences.map {
             Verdict.Finding(kind: $0.kind.rawValue, subject: $0.subject, problem: $0.problem)
         }
@@ -81,11 +81,11 @@ struct Checker {
 
     private mutating func count(_ history: History, _ observed: Observations) {
         let all = history.all
-        for entry in all { counts.commands[entry.order.kind.rawValue, default: 0] += 1 }
-        counts.confirmed = all.count(where: \.isCertain)
+        for entry in all { counts.commands[entry.planned.kind.rawValue, default: 0] += 1 }
+        counts.confirmed = all.count(where: \.isAcknowledged)
         counts.unknown = all.count - counts.confirmed
-        for entry in all where !entry.isCertain && entry.order.wantsReply {
-            counts.unanswered[entry.order.kind.rawValue, default: 0] += 1
+        for entry in all where !entry.isAcknowledged && entry.planned.wantsReply {
+            counts.unanswered[entry.planned.kind.rawValue, default: 0] += 1
         }
         counts.recovered = recovered(all, observed)
         for chain in history.chains { count(chain) }
@@ -106,7 +106,7 @@ struct Checker {
     }
 
     private mutating func count(_ sent: SentChain) {
-        for link in sent.chain.links { counts.commands[Order.Kind(link).rawValue, default: 0] += 1 }
+        for link in sent.chain.links { counts.commands[PlannedCommand.Kind(link).rawValue, default: 0] += 1 }
         counts.confirmed += sent.confirmed
         counts.unknown += sent.chain.links.count - sent.confirmed
         counts.chains += 1
@@ -133,9 +133,10 @@ struct Checker {
 
     /// Counts the unconfirmed commands that took effect, unless a confirmed command can have had the same effect.
     private func recovered(_ all: [History.Entry], _ observed: Observations) -> Int {
-        let certain = Set(all.filter(\.isCertain).compactMap { Effect($0.order.command) })
+        let acknowledged = Set(all.filter(\.isAcknowledged).compactMap { Effect($0.planned.command) })
         let deadLetters = Set(observed.deadLetters.map(\.body))
-        let effects = Set(all.filter { !$0.isCertain }.compactMap { Effect($0.order.command) }).subtracting(certain)
+        let effects = Set(all.filter { !$0.isAcknowledged }.compactMap { Effect($0.planned.command) }).subtracting(
+            acknowledged)
         return effects.count { effect in
             switch effect {
             case .stored(let id): observed.bookings[id] != nil

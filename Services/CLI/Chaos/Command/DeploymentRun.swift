@@ -21,28 +21,30 @@ struct DeploymentRun {
         let prefix = "\(Contract.testPrefix)\(UInt32.random(in: .min ... .max))"
         let zone = ProcessInfo.processInfo.environment["REPORT_TIME_ZONE"] ?? "America/Bogota"
         let session = try await Session(
-            setup, amqpURL: amqpURL, prefix: prefix, zone: zone, timeout: timeout, scope: .answered)
+            setup, amqpURL: amqpURL, prefix: prefix, zone: zone, timeout: timeout, scope: .repliesOnly)
         log.line("Booking under the name \(prefix)")
         log.line("The installation uses \(session.translator.currency) and \(session.translator.zone.identifier)")
         let result: Result<Verdict, any Error>
-        do { result = .success(try await judge(session)) } catch { result = .failure(error) }
+        do { result = .success(try await runAndCheck(session)) } catch { result = .failure(error) }
         // In a task of its own, because this one may be cancelled.
-        let left = await Task { await cancelEverything(session) }.value
+        let remaining = await Task { await cancelEverything(session) }.value
         await session.close()
         let verdict = try result.get()
         // What was lost can't be cancelled, and is a finding already.
-        if left > 0, verdict.isValid { throw TestFailure("\(left) bookings of \(prefix) could not be cancelled") }
+        if remaining > 0, verdict.isValid {
+            throw TestFailure("\(remaining) bookings of \(prefix) could not be cancelled")
+        }
         return verdict
     }
 
-    private func judge(_ session: Session) async throws -> Verdict {
+    private func runAndCheck(_ session: Session) async throws -> Verdict {
         let watch = Task { await session.watch(log) }
         defer { watch.cancel() }
         let history = try await session.run { try await meanwhile(session) }
-        session.timeline.noteHealed()
+        session.timeline.recordHealed()
         log.line("All commands are sent; waiting for the outcomes")
         if try await waitUntilQuiet(session) {
-            session.timeline.noteQuiet()
+            session.timeline.recordQuiet()
             log.line("Every request has its outcome; comparing with the expected results")
         }
         let health = try await FinalHealth.wait(at: amqpURL, timeout: timeout, log)
@@ -52,20 +54,20 @@ struct DeploymentRun {
             let checker = try await compare(history, in: session)
             verdict.counts = checker.counts
             verdict.findings = checker.findings
-            verdict.noteInferred(checker.oracle.rules, insteadOf: history.rules)
+            verdict.recordInferred(checker.oracle.rules, insteadOf: history.rules)
         } catch let error as ClientError where !health.findings.isEmpty && !Task.isCancelled {
             verdict.skip("results", because: "a query failed: \(error)")
         }
-        verdict.noteCoverage(of: session, health)
+        verdict.recordCoverage(of: session, health)
         verdict.timeline = session.timeline.timeline
         verdict.latency = session.latencies.summary
-        verdict.noteWaits(session.latencies.taken)
+        verdict.recordWaits(session.latencies.samples)
         return verdict
     }
 
     private func compare(_ history: History, in session: Session) async throws -> Checker {
         let known = session.destinations
-        return try await session.judge(history, after: session.inferredOracle(history.rules), log) {
+        return try await session.check(history, after: session.inferredOracle(history.rules), log) {
             var observed = try await session.observe()
             observed.destinations = observed.destinations.filter { known.contains($0.key) }
             observed.bookings = try await session.observer.bookings(requests(session))
@@ -74,12 +76,12 @@ struct DeploymentRun {
         }
     }
 
-    private func requests(_ session: Session, onlyCertain: Bool = false) -> Set<String> {
-        let chains = session.load.chains.sent.filter { $0.confirmed > 0 || !onlyCertain }
+    private func requests(_ session: Session, onlyAcknowledged: Bool = false) -> Set<String> {
+        let chains = session.load.chains.sent.filter { $0.confirmed > 0 || !onlyAcknowledged }
         return Set(
-            session.entries.filter { $0.isCertain || !onlyCertain }.flatMap { entry -> [String] in
-                switch entry.order.command {
-                case .request, .group: entry.order.command.requestIDs
+            session.entries.filter { $0.isAcknowledged || !onlyAcknowledged }.flatMap { entry -> [String] in
+                switch entry.planned.command {
+                case .request, .group: entry.planned.command.requestIDs
                 default: []
                 }
             }
@@ -87,23 +89,23 @@ struct DeploymentRun {
     }
 
     /// Waits until every request has an outcome and neither the figures change nor answers come. Commands may wait
-    /// in booking-intake's database, which can't be seen from here; ``Session/judge`` waits for those that are later.
+    /// in booking-intake's database, which can't be seen from here; ``Session/check`` waits for those that are later.
     /// - Returns: false if that didn't happen in time.
     private func waitUntilQuiet(_ session: Session) async throws -> Bool {
         let end = ContinuousClock.now + timeout * 2.5
-        let ids = requests(session, onlyCertain: true)
+        let ids = requests(session, onlyAcknowledged: true)
         let filters = session.generator.destinations.map { Observations.Filter($0) }
         var last: [Observations.Filter: ReportStatistics] = [:]
-        var lastAnswers = 0
+        var lastReplyCount = 0
         while ContinuousClock.now < end {
             let outcomes = session.probe.seen.outcomes
             // Whatever was broken may still be away.
             let reports = (try? await session.observer.reports(filters)) ?? [:]
-            let answers = session.load.chains.sent.reduce(0) { $0 + $1.replies.count }
-            let isStill = !reports.isEmpty && reports == last && answers == lastAnswers
-            if isStill, ids.allSatisfy({ outcomes[$0]?.settled != nil }) { return true }
+            let replyCount = session.load.chains.sent.reduce(0) { $0 + $1.replies.count }
+            let isUnchanged = !reports.isEmpty && reports == last && replyCount == lastReplyCount
+            if isUnchanged, ids.allSatisfy({ outcomes[$0]?.decided != nil }) { return true }
             last = reports
-            lastAnswers = answers
+            lastReplyCount = replyCount
             try await Task.sleep(for: .seconds(2))
         }
         return false
@@ -113,7 +115,7 @@ struct DeploymentRun {
     private func cancelEverything(_ session: Session) async -> Int {
         session.stopLoad()
         log.line("Cancelling the bookings")
-        let left = await session.observer.cancel(requests(session), by: session.client)
-        return left.intersection(requests(session, onlyCertain: true)).count
+        let remaining = await session.observer.cancel(requests(session), by: session.client)
+        return remaining.intersection(requests(session, onlyAcknowledged: true)).count
     }
 }

@@ -27,7 +27,7 @@ struct Generator: Sendable {
     private var corrected: (id: String, revision: Int)?
     /// The requests on the next flight that ends.
     private var passengers: [String] = []
-    private var endedFlights = 0
+    private var cancelledFlightCount = 0
     /// The requests that already have a cancellation.
     private var cancelled: Set<String> = []
     /// The revision of the flight and the destination that change during the run.
@@ -53,18 +53,18 @@ struct Generator: Sendable {
     /// The destination of the trips.
     var destinationOfTrips: String { "\(prefix) Isla de viajes" }
     /// A destination whose fare grows with every revision.
-    var changing: String { "\(prefix) Isla variable" }
+    var changingDestination: String { "\(prefix) Isla variable" }
     /// A flight to that destination, with seats for everyone.
     var flightToChanging: String { "\(prefix)-C" }
     /// Flights with seats for everyone.
-    var roomy: [String] { (1...5).map { "\(prefix)-R\($0)" } }
+    var roomyFlights: [String] { (1...5).map { "\(prefix)-R\($0)" } }
     /// Flights with few seats. Each is in high demand for a while, then the next.
-    var scarce: [String] { (0...count / 400).map { "\(prefix)-S\($0)" } }
+    var scarceFlights: [String] { (0...count / 400).map { "\(prefix)-S\($0)" } }
     /// A flight that gets more seats with every revision.
-    var growing: String { "\(prefix)-G" }
-    var departed: String { "\(prefix)-D" }
+    var growingFlight: String { "\(prefix)-G" }
+    var departedFlight: String { "\(prefix)-D" }
     /// Flights that are cancelled, each with two alternatives that have seats for four of its six passengers.
-    var ending: [(flight: String, others: [String])] {
+    var flightsToCancel: [(flight: String, others: [String])] {
         (0...count / 500).map { ("\(prefix)-E\($0)", ["\(prefix)-T\($0)", "\(prefix)-U\($0)"]) }
     }
     /// The number of customers: few enough that each books several times.
@@ -72,34 +72,34 @@ struct Generator: Sendable {
     /// The e-mail address of a customer, numbered from 1.
     func address(_ number: Int) -> String { "p\(number).\(prefix)@example.com" }
     /// A destination that is never set.
-    var nowhere: String { "Nowhere \(prefix)" }
+    var unknownDestination: String { "Nowhere \(prefix)" }
     /// The destination of all records, which is never set either.
-    var past: String { "Historia \(prefix)" }
+    var recordDestination: String { "Historia \(prefix)" }
 
     /// Creates the destinations, then the flights.
-    mutating func setup() -> [[Order]] {
-        let places = (destinations + [changing]).map { name in
+    mutating func setup() -> [[PlannedCommand]] {
+        let fares = (destinations + [changingDestination]).map { name in
             let fare = Fare(
                 base: random.number(5_000_000...60_000_000), tax: random.number(0...5_000_000),
                 petTax: random.number(0...9_000_000))
-            return order(.set, .set(DestinationChange(name, fare, revision: 1)))
+            return plan(.set, .set(DestinationChange(name, fare, revision: 1)))
         }
-        let roomy = zip(roomy, destinations).map { schedule($0, to: $1, seats: 1_000_000) }
-        let scarce = scarce.enumerated().map { index, flight in
+        let roomy = zip(roomyFlights, destinations).map { schedule($0, to: $1, seats: 1_000_000) }
+        let scarce = scarceFlights.enumerated().map { index, flight in
             schedule(flight, to: destination(ofScarce: index), seats: random.number(1...25))
         }
         let others = [
-            schedule(growing, to: destinations[0], seats: 5),
-            schedule(flightToChanging, to: changing, seats: 1_000_000),
-            schedule(departed, to: destinations[1], seats: 9, departs: "2020-01-01T00:00:00-05:00"),
+            schedule(growingFlight, to: destinations[0], seats: 5),
+            schedule(flightToChanging, to: changingDestination, seats: 1_000_000),
+            schedule(departedFlight, to: destinations[1], seats: 9, departs: "2020-01-01T00:00:00-05:00"),
         ]
-        let ending = hasDeadLetters ? ending : []
-        let pairs = ending.flatMap { flight, others in
+        let toCancel = hasDeadLetters ? flightsToCancel : []
+        let withAlternatives = toCancel.flatMap { flight, others in
             zip([flight] + others, [10, 1, 3]).map { schedule($0, to: destinations[0], seats: $1) }
         }
-        let ofChains = flightsOfChains.map { order(.schedule, .schedule($0)) }
-        let ofTrips = order(.set, .set(DestinationChange(destinationOfTrips, TripMaker.fare, revision: 1)))
-        return [places + [ofTrips], roomy + scarce + others + pairs + ofChains]
+        let ofChains = flightsOfChains.map { plan(.schedule, .schedule($0)) }
+        let ofTrips = plan(.set, .set(DestinationChange(destinationOfTrips, TripMaker.fare, revision: 1)))
+        return [fares + [ofTrips], roomy + scarce + others + withAlternatives + ofChains]
     }
 
     private func destination(ofScarce index: Int) -> String { destinations[index % destinations.count] }
@@ -107,21 +107,21 @@ struct Generator: Sendable {
     private mutating func schedule(
         _ flight: String, to destination: String, seats: Int, departs: String = "2099-05-01T10:00:00Z",
         revision: Int = 1
-    ) -> Order {
+    ) -> PlannedCommand {
         let change = FlightChange(flight, to: destination, departs: departs, seats: seats, revision: revision)
-        return order(.schedule, .schedule(change))
+        return plan(.schedule, .schedule(change))
     }
 
     // MARK: The load
 
     /// A chain is sent beside this many other commands.
-    static let ordersPerChain = 30
+    static let commandsPerChain = 30
 
     mutating func nextChain() -> Chain {
         chains.next(email: address(random.number(1...addresses)))
     }
 
-    mutating func next() -> Order {
+    mutating func next() -> PlannedCommand {
         switch random.number(0...999) {
         case 0..<50: submit(invalidRequest(), .invalid)
         case 50..<90: submit(rejectedRequest())
@@ -130,52 +130,52 @@ struct Generator: Sendable {
         case 165..<245: cancellation(after: .outcome)
         case 245..<260: cancellation(after: .confirm)
         case 260..<270: cancellation(after: .nothing)
-        case 270..<280: hasDeadLetters ? order(.cancel, .cancel("\(prefix)-none-\(serial)")) : submit(request())
-        case 280..<284: order(.cancel, .cancel("\(prefix)-none-\(serial)"), wantsReply: true)
+        case 270..<280: hasDeadLetters ? plan(.cancel, .cancel("\(prefix)-none-\(serial)")) : submit(request())
+        case 280..<284: plan(.cancel, .cancel("\(prefix)-none-\(serial)"), wantsReply: true)
         case 284..<300:
             hasDeadLetters
-                ? order(.unreadable, .unreadable(random.unreadableBody("\(prefix) \(serial)"))) : submit(request())
-        case 300..<306: hasDeadLetters ? order(.refused, refused()) : submit(request())
-        case 306..<309: growth()
+                ? plan(.unreadable, .unreadable(random.unreadableBody("\(prefix) \(serial)"))) : submit(request())
+        case 300..<306: hasDeadLetters ? plan(.refused, refused()) : submit(request())
+        case 306..<309: fareOrFlightChange()
         case 309..<339: hasDeadLetters ? record() : submit(request())
         case 339..<379: hasDeadLetters ? group() : submit(request())
         case 379..<399: hasDeadLetters ? correction() : submit(request())
-        case 399..<414: hasDeadLetters ? passengerOrEnd() : submit(request())
+        case 399..<414: hasDeadLetters ? passengerOrFlightCancellation() : submit(request())
         default: submit(request())
         }
     }
 
     /// Corrects a booking's name several times, or comments on it; now and then it makes another one for that.
-    private mutating func correction() -> Order {
+    private mutating func correction() -> PlannedCommand {
         if let (id, revision) = corrected, !random.happens(20) {
             if random.happens(30) {
-                var order = order(.comment, .comment(id, text: "Comment \(serial)"), wantsReply: true)
-                order.after = id
-                return order
+                var planned = plan(.comment, .comment(id, text: "Comment \(serial)"), wantsReply: true)
+                planned.after = id
+                return planned
             }
             corrected = (id, revision + 1)
             let name = "Corrected \(serial)"
-            var order = order(.change, .correct(id, name: name, revision: revision + 1), wantsReply: true)
-            order.after = id
-            return order
+            var planned = plan(.change, .correct(id, name: name, revision: revision + 1), wantsReply: true)
+            planned.after = id
+            return planned
         }
         var request = request()
-        request.fields["flight_id"] = requiresFlight ? .text(roomy[0]) : nil
+        request.fields["flight_id"] = requiresFlight ? .text(roomyFlights[0]) : nil
         if requiresFlight { request.fields["destination"] = .text(destinations[0]) }
         corrected = (request.id, 0)
-        return order(.request, .request(request))
+        return plan(.request, .request(request))
     }
 
     /// Books a flight for six passengers, and cancels it when the last of them has an outcome.
-    private mutating func passengerOrEnd() -> Order {
-        guard endedFlights < ending.count else { return submit(request()) }
-        let (flight, others) = ending[endedFlights]
+    private mutating func passengerOrFlightCancellation() -> PlannedCommand {
+        guard cancelledFlightCount < flightsToCancel.count else { return submit(request()) }
+        let (flight, others) = flightsToCancel[cancelledFlightCount]
         if passengers.count == 6 {
-            var order = order(.end, .end(flight: flight, moveTo: others), wantsReply: true)
-            order.after = passengers.last
+            var planned = plan(.end, .end(flight: flight, moveTo: others), wantsReply: true)
+            planned.after = passengers.last
             passengers = []
-            endedFlights = endedFlights + 1
-            return order
+            cancelledFlightCount = cancelledFlightCount + 1
+            return planned
         }
         // Few addresses, so that some are families.
         let email = address(random.number(1...4))
@@ -183,31 +183,33 @@ struct Generator: Sendable {
             "\(prefix)-e\(serial)", name: "\(serial)", email: email, to: destinations[0], on: flight)
         request.fields["passenger_age"] = .integer(random.happens(30) ? 8 : 40)
         passengers.append(request.id)
-        return order(.request, .request(request))
+        return plan(.request, .request(request))
     }
 
-    private mutating func order(_ kind: Order.Kind, _ command: Command, wantsReply: Bool = false) -> Order {
+    private mutating func plan(_ kind: PlannedCommand.Kind, _ command: Command, wantsReply: Bool = false)
+        -> PlannedCommand
+    {
         serial += 1
-        return Order(id: "\(prefix)-m\(serial)", kind: kind, command: command, wantsReply: wantsReply)
+        return PlannedCommand(id: "\(prefix)-m\(serial)", kind: kind, command: command, wantsReply: wantsReply)
     }
 
-    private mutating func submit(_ request: SentRequest, _ kind: Order.Kind = .request) -> Order {
+    private mutating func submit(_ request: SentRequest, _ kind: PlannedCommand.Kind = .request) -> PlannedCommand {
         recent.append(request)
         if recent.count > 2_000 {
             for old in recent.prefix(1_000) { cancelled.remove(old.id) }
             recent.removeFirst(1_000)
         }
-        return order(kind, .request(request), wantsReply: random.happens(4))
+        return plan(kind, .request(request), wantsReply: random.happens(4))
     }
 
     /// Makes a valid request.
     private mutating func request() -> SentRequest {
-        var destination = random.happens(8) ? changing : random.one(of: destinations) ?? ""
+        var destination = random.happens(8) ? changingDestination : random.one(of: destinations) ?? ""
         var flight: String?
         switch random.number(0...99) {
         case 0..<25:
-            let index = random.number(0...roomy.count - 1)
-            flight = roomy[index]
+            let index = random.number(0...roomyFlights.count - 1)
+            flight = roomyFlights[index]
             destination = destinations[index]
         case 25..<40:
             // About forty requests for a dozen seats.
@@ -215,10 +217,10 @@ struct Generator: Sendable {
             flight = "\(prefix)-S\(index)"
             destination = self.destination(ofScarce: index)
         case 40..<42:
-            flight = growing
+            flight = growingFlight
             destination = destinations[0]
         case 42..<96 where requiresFlight:
-            flight = destinations.firstIndex(of: destination).map { roomy[$0] } ?? flightToChanging
+            flight = destinations.firstIndex(of: destination).map { roomyFlights[$0] } ?? flightToChanging
         default: break
         }
         let email = address(random.number(1...addresses))
@@ -226,30 +228,30 @@ struct Generator: Sendable {
     }
 
     /// Makes a record of an earlier system; or repeats or cancels the last one, which may still be on its way.
-    private mutating func record() -> Order {
+    private mutating func record() -> PlannedCommand {
         if let last = lastRecord, random.happens(30) {
-            if random.happens(50) { return order(.record, .record(last), wantsReply: random.happens(50)) }
+            if random.happens(50) { return plan(.record, .record(last), wantsReply: random.happens(50)) }
             lastRecord = nil
-            var order = order(.cancel, .cancel(last.request.id), wantsReply: random.happens(50))
-            order.after = last.request.id
-            order.isRightBehind = true
-            return order
+            var planned = plan(.cancel, .cancel(last.request.id), wantsReply: random.happens(50))
+            planned.after = last.request.id
+            planned.waitsOnlyForConfirm = true
+            return planned
         }
         let email = address(random.number(1...addresses))
-        let record = random.record("\(prefix)-h\(serial)", email: email, to: past)
+        let record = random.record("\(prefix)-h\(serial)", email: email, to: recordDestination)
         lastRecord = record
-        return order(.record, .record(record), wantsReply: random.happens(20))
+        return plan(.record, .record(record), wantsReply: random.happens(20))
     }
 
     /// Makes a group of one to four, often more than a scarce flight has seats for; or repeats or cancels the last one.
-    private mutating func group() -> Order {
+    private mutating func group() -> PlannedCommand {
         if let last = lastGroup, random.happens(30) {
-            if random.happens(50) { return order(.group, .group(last), wantsReply: random.happens(20)) }
+            if random.happens(50) { return plan(.group, .group(last), wantsReply: random.happens(20)) }
             lastGroup = nil
-            var order = order(.cancelGroup, .cancelGroup(last), wantsReply: true)
-            order.after = last.requests[0].id
-            order.isRightBehind = random.happens(50)
-            return order
+            var planned = plan(.cancelGroup, .cancelGroup(last), wantsReply: true)
+            planned.after = last.requests[0].id
+            planned.waitsOnlyForConfirm = random.happens(50)
+            return planned
         }
         let id = "\(prefix)-g\(serial)"
         let first = random.happens(10) ? rejectedRequest() : request()
@@ -264,7 +266,7 @@ struct Generator: Sendable {
                 return member
             })
         lastGroup = group
-        return order(.group, .group(group), wantsReply: random.happens(20))
+        return plan(.group, .group(group), wantsReply: random.happens(20))
     }
 
     /// Makes an invalid request. Without its destination it would be counted among everybody's rejections.
@@ -282,51 +284,51 @@ struct Generator: Sendable {
         switch random.number(0...4) {
         case 0: request.fields["expires_at"] = .text("2020-01-01T00:00:00Z")
         case 1 where hasDeadLetters:
-            request.fields["destination"] = .text(nowhere)
+            request.fields["destination"] = .text(unknownDestination)
             request.fields["flight_id"] = nil
         case 2: request.fields["flight_id"] = .text("\(prefix)-X")
         case 3:
             request.fields["destination"] = .text(destinations[4])
-            request.fields["flight_id"] = .text(roomy[0])
+            request.fields["flight_id"] = .text(roomyFlights[0])
         default:
             request.fields["destination"] = .text(destinations[1])
-            request.fields["flight_id"] = .text(departed)
+            request.fields["flight_id"] = .text(departedFlight)
         }
         return request
     }
 
     /// Sends a recent or older request again, as another message.
-    private mutating func duplicate() -> Order {
+    private mutating func duplicate() -> PlannedCommand {
         guard let request = recentRequest() else { return submit(request()) }
         let copy = random.respelled(request)
-        return order(.duplicate, .request(copy.duplicates(request) ? copy : request), wantsReply: random.happens(20))
+        return plan(.duplicate, .request(copy.duplicates(request) ? copy : request), wantsReply: random.happens(20))
     }
 
     /// Makes another request with a used id. It is refused, unless it arrives first.
-    private mutating func reuse() -> Order {
+    private mutating func reuse() -> PlannedCommand {
         guard var request = recentRequest() else { return submit(request()) }
         request.fields["passenger_name"] = .text("Somebody Else")
-        if hasDeadLetters { return order(.reuse, .request(request), wantsReply: random.happens(20)) }
+        if hasDeadLetters { return plan(.reuse, .request(request), wantsReply: random.happens(20)) }
         // The refused one becomes a dead letter, unless it can be answered.
-        var order = order(.reuse, .request(request), wantsReply: true)
-        order.after = request.id
-        return order
+        var planned = plan(.reuse, .request(request), wantsReply: true)
+        planned.after = request.id
+        return planned
     }
 
     /// What a cancellation waits for, of its request.
     private enum Awaited { case nothing, confirm, outcome }
 
     /// Cancels a request, at most once, so that each effect belongs to one cancellation.
-    private mutating func cancellation(after awaited: Awaited) -> Order {
+    private mutating func cancellation(after awaited: Awaited) -> PlannedCommand {
         guard let request = awaited == .outcome ? recentRequest() : recent.last, cancelled.insert(request.id).inserted
         else {
             return submit(request())
         }
         // A refused cancellation becomes a dead letter, unless it can be answered.
-        var order = order(.cancel, .cancel(request.id), wantsReply: !hasDeadLetters || random.happens(12))
-        order.after = awaited == .nothing ? nil : request.id
-        order.isRightBehind = awaited == .confirm
-        return order
+        var planned = plan(.cancel, .cancel(request.id), wantsReply: !hasDeadLetters || random.happens(12))
+        planned.after = awaited == .nothing ? nil : request.id
+        planned.waitsOnlyForConfirm = awaited == .confirm
+        return planned
     }
 
     private mutating func recentRequest() -> SentRequest? {
@@ -336,23 +338,23 @@ struct Generator: Sendable {
     /// Makes an invalid change without a `reply_to`, which therefore becomes a dead letter.
     private mutating func refused() -> Command {
         random.happens(50)
-            ? .set(DestinationChange("\(nowhere) \(serial)", Fare(base: -1, tax: 0, petTax: 0), revision: 1))
+            ? .set(DestinationChange("\(unknownDestination) \(serial)", Fare(base: -1, tax: 0, petTax: 0), revision: 1))
             : .schedule(FlightChange("\(prefix)-N\(serial)", to: destinations[0], departs: "tomorrow", seats: 1))
     }
 
     /// Adds seats and changes the departure, or raises a fare, while bookings come in. Or it changes a flight's
     /// destination, which is refused once a seat is taken.
-    private mutating func growth() -> Order {
+    private mutating func fareOrFlightChange() -> PlannedCommand {
         revision += 1
         if random.happens(50) {
             let isMoved = hasDeadLetters && random.happens(40)
-            var order = schedule(
-                growing, to: destinations[isMoved ? 1 : 0], seats: 5 * revision,
+            var planned = schedule(
+                growingFlight, to: destinations[isMoved ? 1 : 0], seats: 5 * revision,
                 departs: "2099-05-\(10 + revision % 20)T10:00:00Z", revision: revision)
-            order.wantsReply = isMoved
-            return order
+            planned.wantsReply = isMoved
+            return planned
         }
         let fare = Fare(base: 10_000_000 + 100_000 * revision, tax: 500_000, petTax: 90_000)
-        return order(.set, .set(DestinationChange(changing, fare, revision: revision)))
+        return plan(.set, .set(DestinationChange(changingDestination, fare, revision: revision)))
     }
 }

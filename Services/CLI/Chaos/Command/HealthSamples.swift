@@ -21,13 +21,13 @@ struct HealthSamples: Sendable {
 
     /// Takes samples until the task is cancelled.
     /// - Parameter hasFaults: without faults every service replies, however late, so the command waits for that.
-    static func record(_ stage: Stage, _ session: Session, hasFaults: Bool) async throws -> HealthSamples {
+    static func record(_ testbed: Testbed, _ session: Session, hasFaults: Bool) async throws -> HealthSamples {
         var recorded = HealthSamples()
         while (try? await Task.sleep(for: interval)) != nil {
             let work = session.workDone
             let done = try await run(
                 TestEnvironment.binaries + "/bookings", ["health"] + (hasFaults ? [] : ["--timeout", "120"]),
-                environment: stage.environment)
+                environment: testbed.environment)
             guard [0, 1, 69].contains(done.status) else {
                 throw TestFailure("bookings health ended with status \(done.status): \(done.errors)")
             }
@@ -53,7 +53,7 @@ struct HealthSamples: Sendable {
                 if sample.time - greenSince > Self.maxGreenSeconds,
                     sample.work.stalled(since: lastProgress.work).contains(kind)
                 {
-                    let period = "from \(Words.clock(greenSince)) to \(Words.clock(sample.time))"
+                    let period = "from \(TimeFormat.clock(greenSince)) to \(TimeFormat.clock(sample.time))"
                     return finding("was green \(period), while \(kind) made no progress")
                 }
             }
@@ -67,7 +67,7 @@ struct HealthSamples: Sendable {
             guard let alarm = sample.alarm, sample.time - previous.time <= Self.maxGapSeconds,
                 sample.work.unchanged(since: previous.work).isEmpty
             else { return nil }
-            return finding("raised an alarm at \(Words.clock(sample.time)) without a fault: \(alarm)")
+            return finding("raised an alarm at \(TimeFormat.clock(sample.time)) without a fault: \(alarm)")
         }
     }
 

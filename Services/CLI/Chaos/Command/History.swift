@@ -2,7 +2,7 @@ import CarameloChecking
 import CarameloModel
 
 /// A command, and how it is sent.
-struct Order: Sendable, Hashable {
+struct PlannedCommand: Sendable, Hashable {
     /// The names under which the report counts commands.
     enum Kind: String, CaseIterable, Sendable {
         case request = "booking.request"
@@ -34,25 +34,25 @@ struct Order: Sendable, Hashable {
     /// The command waits until this request's outcome has been published.
     var after: String?
     /// It waits only until the broker has confirmed that request.
-    var isRightBehind = false
+    var waitsOnlyForConfirm = false
 }
 
 /// The commands that were sent, and their answers.
 struct History: Sendable {
     struct Entry: Sendable {
-        var order: Order
+        var planned: PlannedCommand
         /// The broker confirmed the command, or it was answered. Otherwise it may have been lost or not.
-        var isCertain: Bool
+        var isAcknowledged: Bool
         var reply: Reply?
         /// The command was published several times, each time as another message.
         var isRepeated = false
 
         /// The entry as the oracle takes it.
-        var issued: Issued {
-            var issued = Issued(order.command, reply: reply, wantsReply: order.wantsReply)
-            issued.isCertain = isCertain
+        var issued: IssuedCommand {
+            var issued = IssuedCommand(planned.command, reply: reply, wantsReply: planned.wantsReply)
+            issued.isAcknowledged = isAcknowledged
             issued.isRepeated = isRepeated
-            issued.mayPrecedeRequest = order.after == nil
+            issued.mayPrecedeRequest = planned.after == nil
             return issued
         }
     }

@@ -5,7 +5,7 @@ final class Latencies: Sendable {
     private struct State {
         /// When each request was due, in seconds since the start.
         var begun: [String: Double] = [:]
-        var taken: [(begun: Double, seconds: Double)] = []
+        var samples: [(begun: Double, seconds: Double)] = []
     }
 
     private let start = ContinuousClock.now
@@ -20,28 +20,28 @@ final class Latencies: Sendable {
     func end(_ requestID: String) {
         state.withLock { state in
             guard let begun = state.begun.removeValue(forKey: requestID) else { return }
-            state.taken.append((begun, now - begun))
+            state.samples.append((begun, now - begun))
         }
     }
 
     /// When each request with an outcome was due, and how long that took.
-    var taken: [(begun: Double, seconds: Double)] { state.withLock { $0.taken } }
+    var samples: [(begun: Double, seconds: Double)] { state.withLock { $0.samples } }
 
     /// Nil if there were no outcomes.
-    var summary: Verdict.Latency? { Verdict.Latency(of: taken) }
+    var summary: Verdict.Latency? { Verdict.Latency(of: samples) }
 }
 
 extension Verdict.Latency {
     /// - Parameter taken: when each request was due and how long its outcome took, in seconds.
-    init?(of taken: [(begun: Double, seconds: Double)]) {
-        guard !taken.isEmpty else { return nil }
-        let all = taken.map(\.seconds).sorted()
-        let tens = Dictionary(grouping: taken) { Int($0.begun / 10) }.values.map { $0.map(\.seconds).sorted() }
+    init?(of samples: [(begun: Double, seconds: Double)]) {
+        guard !samples.isEmpty else { return nil }
+        let all = samples.map(\.seconds).sorted()
+        let windows = Dictionary(grouping: samples) { Int($0.begun / 10) }.values.map { $0.map(\.seconds).sorted() }
         p50 = all.percentile(0.5)
         p99 = all.percentile(0.99)
         longest = all.percentile(1)
-        worstP99 = tens.map { $0.percentile(0.99) }.max() ?? p99
-        let ends = taken.map { (begun: $0.begun, at: $0.begun + $0.seconds) }.sorted { $0.at < $1.at }
+        worstP99 = windows.map { $0.percentile(0.99) }.max() ?? p99
+        let ends = samples.map { (begun: $0.begun, at: $0.begun + $0.seconds) }.sorted { $0.at < $1.at }
         var waitingSince = Double.infinity
         for (index, end) in ends.enumerated().reversed() {
             waitingSince = min(waitingSince, end.begun)

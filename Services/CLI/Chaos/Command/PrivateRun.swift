@@ -1,6 +1,7 @@
 import CarameloChecking
 import CarameloContract
 import CarameloHarness
+import CarameloLanguages
 import CarameloLocking
 import CarameloModel
 import Foundation
@@ -31,53 +32,53 @@ struct PrivateRun {
         log.line("Starting servers and \(setup.replicas) of every service")
         // Proxies take much of the processors, and only faults of the network need them.
         let routes = Set(faults.flatMap(\.routes))
-        let stage = try await Stage(
+        let testbed = try await Testbed(
             name: "chaos", replicas: setup.replicas, binaries: binaries, routes: routes,
             hasPowerCuts: faults.contains(.powerCut), hasCluster: setup.cluster,
             hasStandby: faults.contains(.postgresFailover), usesOrdinaryLogin: faults.contains(.postgresScarce),
             requiresFlight: setup.requiresFlight)
         return try await attempt {
-            guard isFromOutside else { return try await run(on: stage) }
+            guard isFromOutside else { return try await run(on: testbed) }
             var setup = setup
-            setup.deployment = withoutCredentials(stage.amqpURL)
-            return try await DeploymentRun(setup: setup, amqpURL: stage.amqpURL, log: log, timeout: timeout) {
-                _ = try await disturb(stage, $0)
+            setup.deployment = withoutCredentials(testbed.amqpURL)
+            return try await DeploymentRun(setup: setup, amqpURL: testbed.amqpURL, log: log, timeout: timeout) {
+                _ = try await injectFaults(testbed, $0)
             }.run()
         } finally: {
-            await stage.stop()
+            await testbed.stop()
         }
     }
 
-    private func run(on stage: Stage) async throws -> Verdict {
-        let zone = stage.environment["REPORT_TIME_ZONE"] ?? "America/Bogota"
-        let scope: ChainMaker.Scope = rollout.way == nil ? .everything : .answered
+    private func run(on testbed: Testbed) async throws -> Verdict {
+        let zone = testbed.environment["REPORT_TIME_ZONE"] ?? "America/Bogota"
+        let scope: ChainMaker.Scope = rollout.way == nil ? .everything : .repliesOnly
         let session = try await Session(
-            setup, amqpURL: stage.amqpURL, prefix: "c\(setup.seed)", zone: zone, timeout: timeout, scope: scope)
-        let stored = StoredBookings(stage.databaseURL, session.translator)
-        let watch = Task { await session.watch(log) { await stage.backlog().map(Session.backlog) } }
+            setup, amqpURL: testbed.amqpURL, prefix: "c\(setup.seed)", zone: zone, timeout: timeout, scope: scope)
+        let stored = StoredBookings(testbed.databaseURL, session.translator)
+        let watch = Task { await session.watch(log) { await testbed.backlog().map(Session.backlog) } }
         defer { watch.cancel() }
-        let letters = LetterWork(session.client)
+        let letters = DeadLetterLoad(session.client)
         let tally = Locked(NemesisTally())
-        let holdings = Task { setup.soak ? await stage.recordHoldings() : [] }
+        let holdings = Task { setup.soak ? await testbed.recordResourceUsage() : [] }
         defer { holdings.cancel() }
         let health = Task {
             // A replica that is being replaced may leave a health query unanswered.
             guard rollout.way == nil else { return HealthSamples() }
-            return try await HealthSamples.record(stage, session, hasFaults: !faults.isEmpty)
+            return try await HealthSamples.record(testbed, session, hasFaults: !faults.isEmpty)
         }
         defer { health.cancel() }
         let history = try await session.run {
             let work = Task { await letters.run(every: .seconds(setup.soak ? 10 : 0.2)) }
             defer { work.cancel() }
-            let done = try await disturb(stage, session)
+            let done = try await injectFaults(testbed, session)
             holdings.cancel()
             tally.withLock { $0 = done }
             for failure in done.failures { log.line("A fault could not be injected: \(failure)") }
-            for end in done.uncausedEnds { log.line("Exited unexpectedly: \(end)") }
+            for end in done.unexpectedExits { log.line("Exited unexpectedly: \(end)") }
             log.line("All faults are repaired; waiting until all work is done")
         }
-        if try await waitUntilQuiet(stage, session, stored) {
-            session.timeline.noteQuiet()
+        if try await waitUntilQuiet(testbed, session, stored) {
+            session.timeline.recordQuiet()
             log.line("All work is done; comparing with the expected results")
         } else {
             log.line("No progress for \(Self.stallTimeout); comparing anyway")
@@ -87,18 +88,18 @@ struct PrivateRun {
         log.line(
             "Health raised an alarm in \(samples.samples.count { $0.alarm != nil }) of \(samples.samples.count) samples"
         )
-        let finalHealth = try await FinalHealth.wait(at: stage.amqpURL, timeout: timeout, log)
-        let lost = try await letters.judge()
+        let finalHealth = try await FinalHealth.wait(at: testbed.amqpURL, timeout: timeout, log)
+        let lost = try await letters.check()
         let deletions = session.timeline.timeline.faults.filter { $0.fault == Fault.queueDeleted.rawValue }
-        let settings = ProcessInfo.processInfo.environment.merging(stage.environment) { $1 }
+        let settings = ProcessInfo.processInfo.environment.merging(testbed.environment) { $1 }
         let oracle = session.configuredOracle(history.rules, settings)
-        let checker = try await session.judge(history, after: oracle, deleted: Set(deletions.map(\.target)), log) {
-            try await observe(stage, session, stored)
+        let checker = try await session.check(history, after: oracle, deleted: Set(deletions.map(\.target)), log) {
+            try await observe(testbed, session, stored)
         }
         await session.close()
         await stored.close()
         var verdict = Verdict(setup: setup, counts: checker.counts, findings: checker.findings)
-        verdict.counts.lettersShown = await letters.shown.count
+        verdict.counts.lettersShown = await letters.listed.count
         verdict.counts.lettersDiscarded = await letters.discards.values.reduce(0, +)
         verdict.findings += lost.map { .init(kind: $0.kind.rawValue, subject: $0.subject, problem: $0.problem) }
         verdict.counts.lost += lost.count
@@ -107,27 +108,27 @@ struct PrivateRun {
         verdict.gaps = done.gaps
         verdict.handovers = done.handovers
         // Without faults a service has no reason to end.
-        let ends = rollout.way == nil ? done.crashes : done.uncausedEnds
-        verdict.findings += ends.map { .init(kind: "unexpected", subject: "a service", problem: $0) }
-        verdict.counts.unexpected += ends.count
+        let exits = rollout.way == nil ? done.crashes : done.unexpectedExits
+        verdict.findings += exits.map { .init(kind: "unexpected", subject: "a service", problem: $0) }
+        verdict.counts.unexpected += exits.count
         // Causes come before their effects, because only the first findings are printed.
         let misreported = samples.missedStalls + (faults.isEmpty ? samples.falseAlarms : [])
-        verdict.findings.insert(contentsOf: judgeOperations(done, session) + misreported, at: 0)
-        verdict.noteCoverage(of: session, finalHealth)
+        verdict.findings.insert(contentsOf: checkOperations(done, session) + misreported, at: 0)
+        verdict.recordCoverage(of: session, finalHealth)
         verdict.holdings = await holdings.value
         verdict.timeline = session.timeline.timeline
         verdict.latency = session.latencies.summary
-        verdict.noteWaits(session.latencies.taken)
+        verdict.recordWaits(session.latencies.samples)
         return verdict
     }
 
     /// Judges a run that had only routine operations. Other faults interrupt operations, and cause copies of events.
-    private func judgeOperations(_ done: NemesisTally, _ session: Session) -> [Verdict.Finding] {
+    private func checkOperations(_ done: NemesisTally, _ session: Session) -> [Verdict.Finding] {
         guard !faults.isEmpty, faults.isSubset(of: Fault.routine) else { return [] }
         var findings =
             done.stalls + done.failures.map { .init(kind: "unexpected", subject: "an operation", problem: $0) }
         if let (id, event) = session.probe.seen.events.max(by: { $0.value.copies < $1.value.copies }) {
-            log.line("No event was published more than \(Words.count(event.copies, "time"))")
+            log.line("No event was published more than \(NumberFormat.count(event.copies, "time"))")
             if event.copies > Self.maxCopies {
                 findings.append(.init(kind: "duplicated", subject: id, problem: "was published \(event.copies) times"))
             }
@@ -136,54 +137,55 @@ struct PrivateRun {
     }
 
     /// Replaces replicas or injects faults, and returns when everything is repaired.
-    private func disturb(_ stage: Stage, _ session: Session) async throws -> NemesisTally {
-        if let way = rollout.way {
-            let done = try await rollout.run(by: way, on: stage, session.timeline)
-            guard session.load.enough() else {
+    private func injectFaults(_ testbed: Testbed, _ session: Session) async throws -> NemesisTally {
+        if let signal = rollout.way {
+            let done = try await rollout.run(by: signal, on: testbed, session.timeline)
+            guard session.load.stopGenerating() else {
                 throw TestFailure("the load ended before all replicas were replaced: raise --seconds")
             }
             return done
         }
         guard faults.isEmpty else {
             let nemesis = Nemesis(
-                stage: stage, faults: faults, seed: setup.seed, session: session, areRare: setup.soak, log: log)
+                testbed: testbed, faults: faults, seed: setup.seed, session: session, areRare: setup.soak, log: log)
             return try await nemesis.run(for: .seconds(setup.seconds))
         }
         try await Task.sleep(for: .seconds(setup.seconds))
-        session.timeline.noteHealed()
+        session.timeline.recordHealed()
         return NemesisTally()
     }
 
     /// Waits until there is no work left for some seconds in a row, because the broker updates its counts only now and
     /// then.
     /// - Returns: false if there was no progress for too long.
-    private func waitUntilQuiet(_ stage: Stage, _ session: Session, _ stored: StoredBookings) async throws -> Bool {
+    private func waitUntilQuiet(_ testbed: Testbed, _ session: Session, _ stored: StoredBookings) async throws -> Bool {
         var end = ContinuousClock.now + Self.stallTimeout
-        var quiet = 0
-        var minLeft = Int.max
+        var idleChecks = 0
+        var minRemaining = Int.max
         var last: ReportStatistics?
         while ContinuousClock.now < end {
             do {
                 let report = try await session.observer.report()
                 let statistics = session.translator.statistics(report)
-                let waiting = await stage.backlog().map { Session.backlog($0).values.reduce(0, +) } ?? .max
-                let left = waiting == .max ? waiting : waiting + (try await stored.pending())
+                let waiting = await testbed.backlog().map { Session.backlog($0).values.reduce(0, +) } ?? .max
+                let remaining = waiting == .max ? waiting : waiting + (try await stored.pending())
                 // A rebuild keeps refilling the queue of stats, so its progress shows only in the statistics.
                 let hasRebuiltMore = report.rebuilding == true && statistics != last
-                if left < minLeft || hasRebuiltMore { end = .now + Self.stallTimeout }
-                minLeft = min(minLeft, left)
-                quiet = left == 0 && report.rebuilding != true && statistics == last ? quiet + 1 : 0
+                if remaining < minRemaining || hasRebuiltMore { end = .now + Self.stallTimeout }
+                minRemaining = min(minRemaining, remaining)
+                idleChecks = remaining == 0 && report.rebuilding != true && statistics == last ? idleChecks + 1 : 0
                 last = statistics
             } catch {
-                quiet = 0
+                idleChecks = 0
             }
-            if quiet == 4 { return true }
+            if idleChecks == 4 { return true }
             try await Task.sleep(for: .seconds(1))
         }
         return false
     }
 
-    private func observe(_ stage: Stage, _ session: Session, _ stored: StoredBookings) async throws -> Observations {
+    private func observe(_ testbed: Testbed, _ session: Session, _ stored: StoredBookings) async throws -> Observations
+    {
         let today = session.translator.day(of: .now)
         let yesterday = session.translator.day(of: .now.advanced(bySeconds: -86_400))
         let filters: [Observations.Filter] =
@@ -194,7 +196,7 @@ struct PrivateRun {
         observed.bookings = try await stored.all()
         // The command must have the version of the running service, because their messages may have changed.
         let program = rollout.binary(of: "dead-letter", after: rollout.rounds)
-        observed.deadLetters = try await stage.system.deadLetters(by: program).map(Observations.DeadLetter.init)
+        observed.deadLetters = try await testbed.system.deadLetters(by: program).map(Observations.DeadLetter.init)
         return observed
     }
 }

@@ -20,10 +20,10 @@ final class Session: Sendable {
     let shopListeners: ShopListeners?
     let load: Load
     /// Nil in a run without checkouts.
-    private let shops: CheckoutLoad?
+    private let checkoutLoad: CheckoutLoad?
     let coverage: TripCoverage
     /// Nil in a run without trips.
-    private let travellers: TripLoad?
+    private let tripLoad: TripLoad?
     let observer: Observer
     /// One for each publisher.
     private let clients: [BookingClient]
@@ -60,32 +60,32 @@ final class Session: Sendable {
             amqpURL, name: queuePrefix, to: [.notifications, .customers, .candies, .loyalty], ownEvents,
             onOutcome: { [latencies, timeline] requestID in
                 latencies.end(requestID)
-                timeline.note { $0.outcomes += 1 }
+                timeline.record { $0.outcomes += 1 }
             })
         load = Load(clients, ChainSender(addresses, translator), probe, translator, timeline, latencies)
-        shops =
+        checkoutLoad =
             setup.checkouts ? CheckoutLoad(RushMaker(seed: setup.seed, beside: generator), clients, beside: load) : nil
         observer = Observer(queries, translator)
         if coverage.withoutTrips == nil {
             let sender = TripSender(
                 addresses, translator, observer, isDisturbed: !setup.isUndisturbed, timeout: Load.longTimeout)
-            travellers = TripLoad(sender: sender, generator: generator, setup: setup)
+            tripLoad = TripLoad(sender: sender, generator: generator, setup: setup)
         } else {
-            travellers = nil
+            tripLoad = nil
         }
     }
 
     /// The destinations that the run registers, except those of chains.
     var destinations: [String] {
-        generator.destinations + [generator.changing, generator.destinationOfTrips]
-            + (shops.map { [$0.maker.destination] } ?? [])
+        generator.destinations + [generator.changingDestination, generator.destinationOfTrips]
+            + (checkoutLoad.map { [$0.maker.destination] } ?? [])
     }
 
     /// The commands that were sent after the setup, except chains, trips, holds and releases.
-    var entries: [History.Entry] { load.entries + (shops?.entries ?? []) }
+    var entries: [History.Entry] { load.entries + (checkoutLoad?.entries ?? []) }
 
     /// The trips, with the rounds that have begun.
-    var trips: [Trip] { travellers?.sender.sent ?? [] }
+    var trips: [Trip] { tripLoad?.sender.sent ?? [] }
 
     /// Services that run elsewhere may keep `booking.changed` from listeners.
     var seesChanges: Bool { setup.deployment == nil || probe.count(of: RoutingKey.bookingChanged) > 0 }
@@ -109,55 +109,56 @@ final class Session: Sendable {
         var history = History()
         history.begins = Self.now
         var generator = generator
-        for step in generator.setup() + (shops?.maker.setup ?? []) {
+        for step in generator.setup() + (checkoutLoad?.maker.setup ?? []) {
             history.setup.append(try await load.setUp(step))
             try await eventually("the destinations and flights exist", within: 60) { try await exist(step) }
         }
         let isPrivate = setup.deployment == nil
         generator.requiresFlight = isPrivate ? setup.requiresFlight : try await detectRequiredFlight()
         history.rules = .init(requiresFlight: generator.requiresFlight, currency: translator.currency)
-        let holdSeconds = isPrivate || shops == nil ? RushMaker.defaultHoldSeconds : try await detectHoldSeconds()
+        let holdSeconds =
+            isPrivate || checkoutLoad == nil ? RushMaker.defaultHoldSeconds : try await detectHoldSeconds()
         async let sent: Void = load.run(generator, rate: setup.rate)
-        async let served: Void? = shops?.run(rate: setup.rate, holdSeconds: holdSeconds)
-        async let travelled: Void? = travellers?.run(beside: load, holdSeconds: holdSeconds)
+        async let checkoutsDone: Void? = checkoutLoad?.run(rate: setup.rate, holdSeconds: holdSeconds)
+        async let tripsDone: Void? = tripLoad?.run(beside: load, holdSeconds: holdSeconds)
         try await meanwhile()
         await sent
         await load.finish(within: timeout)
         try Task.checkCancellation()
-        try await served
-        try await travelled
+        try await checkoutsDone
+        try await tripsDone
         history.trips = trips
         history.load = entries
-        history.checkouts = shops?.checkouts ?? []
-        let changes = history.load.filter { !$0.isCertain && [.set, .schedule].contains($0.order.kind) }
+        history.checkouts = checkoutLoad?.checkouts ?? []
+        let changes = history.load.filter { !$0.isAcknowledged && [.set, .schedule].contains($0.planned.kind) }
         guard changes.isEmpty else {
             throw TestFailure(
                 "changes of destinations or flights were not confirmed within \(Load.longTimeout): "
-                    + changes.map(\.order.id).joined(separator: ", "))
+                    + changes.map(\.planned.id).joined(separator: ", "))
         }
         history.ends = Self.now
         return history
     }
 
     /// Checks that destinations and flights exist. Earlier requests for them would rightly be rejected.
-    private func exist(_ orders: [Order]) async throws -> Bool {
-        var places: Set<String> = []
+    private func exist(_ commands: [PlannedCommand]) async throws -> Bool {
+        var destinations: Set<String> = []
         var flights: Set<String> = []
-        for order in orders {
-            switch order.command {
-            case .set(let change): places.insert(change.destination)
+        for planned in commands {
+            switch planned.command {
+            case .set(let change): destinations.insert(change.destination)
             case .schedule(let change): flights.insert(change.flight)
             case .request, .record, .group, .cancel, .cancelGroup, .change, .comment, .end, .trip, .unreadable: break
             }
         }
         let known = try await observer.destinations()
         return try await observer.flights(flights).count == flights.count
-            && places.allSatisfy { known[$0] != nil }
+            && destinations.allSatisfy { known[$0] != nil }
     }
 
     /// Judges the run. If there are findings it observes again for a while, because some effects may still be on their
     /// way. The oracle is evaluated after each observation.
-    func judge(
+    func check(
         _ history: History, after oracle: @autoclosure () -> Oracle, deleted: Set<String> = [], _ log: ProgressLog,
         observe: () async throws -> Observations
     ) async throws -> Checker {
@@ -169,7 +170,9 @@ final class Session: Sendable {
                 withChains(history), seen, observed, after: oracle(), deleted: deleted, seesChanges: seesChanges,
                 misdelivered: shopListeners?.differences(from: seen) ?? [])
             if checker.findings.isEmpty || ContinuousClock.now > end { return checker }
-            log.line("\(Words.count(checker.findings.count, "finding")); checking again in case some effects are late")
+            log.line(
+                "\(NumberFormat.count(checker.findings.count, "finding")); checking again in case some effects are late"
+            )
             try await Task.sleep(for: min(timeout, .seconds(10)))
         }
     }
@@ -184,12 +187,16 @@ final class Session: Sendable {
 
     /// Asks for everything that has this run's names, except bookings.
     func observe(_ more: [Observations.Filter] = []) async throws -> Observations {
-        let names = destinations + (generator.hasDeadLetters ? [generator.nowhere, generator.past] : [])
+        let names =
+            destinations
+            + (generator.hasDeadLetters ? [generator.unknownDestination, generator.recordDestination] : [])
         let flights =
-            generator.roomy + generator.scarce + [generator.growing, generator.departed, generator.flightToChanging]
-            + generator.ending.flatMap { [$0.flight] + $0.others }
+            generator.roomyFlights + generator.scarceFlights + [
+                generator.growingFlight, generator.departedFlight, generator.flightToChanging,
+            ]
+            + generator.flightsToCancel.flatMap { [$0.flight] + $0.others }
         let ofChains = generator.flightsOfChains.map(\.flight) + load.chains.sent.flights
-        let ofCheckouts = shops?.maker.flights.map(\.flight) ?? []
+        let ofCheckouts = checkoutLoad?.maker.flights.map(\.flight) ?? []
         let ofTrips = trips.flatMap(\.finalState.flights.keys)
         let addresses = (1...generator.addresses).map(generator.address)
         var observed = Observations()
@@ -214,7 +221,7 @@ final class Session: Sendable {
     /// Sends no more commands.
     func stopLoad() {
         load.stop()
-        travellers?.sender.stop()
+        tripLoad?.sender.stop()
     }
 
     func close() async {
@@ -232,25 +239,25 @@ final class Session: Sendable {
         var tick = 0
         while !Task.isCancelled {
             let waiting = await backlog?()
-            timeline.note { $0.backlog = waiting?.values.reduce(0, +) }
+            timeline.record { $0.backlog = waiting?.values.reduce(0, +) }
             tick += 1
             if tick % 5 == 0 {
                 let faults = timeline.timeline.faults
                 let recent = faults.dropFirst(reported).map { "\($0.fault) \($0.target)" }.joined(separator: ", ")
                 reported = faults.count
-                log.line(progress(waiting, isKnown: backlog != nil) + (recent.isEmpty ? "" : "; " + recent))
+                log.line(progress(waiting, showsBacklog: backlog != nil) + (recent.isEmpty ? "" : "; " + recent))
             }
             try? await Task.sleep(for: .seconds(1))
         }
     }
 
-    private func progress(_ waiting: [String: Int]?, isKnown: Bool) -> String {
+    private func progress(_ waiting: [String: Int]?, showsBacklog: Bool) -> String {
         let longest = (waiting ?? [:]).max { $0.value < $1.value }
         let outcomes = timeline.timeline.seconds.reduce(0) { $0 + $1.outcomes }
         return [
             "\(NumberFormat.count(load.sent)) sent", "\(NumberFormat.count(load.confirmed)) confirmed",
             "\(NumberFormat.count(outcomes)) outcomes",
-            isKnown ? "backlog \(waiting.map { NumberFormat.count($0.values.reduce(0, +)) } ?? "unknown")" : nil,
+            showsBacklog ? "backlog \(waiting.map { NumberFormat.count($0.values.reduce(0, +)) } ?? "unknown")" : nil,
         ].compactMap(\.self).joined(separator: ", ") + (longest.map { " (\($0.key))" } ?? "")
     }
 }

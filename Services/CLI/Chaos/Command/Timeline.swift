@@ -44,7 +44,7 @@ final class TimelineRecorder: Sendable {
     var now: Double { (ContinuousClock.now - start) / .seconds(1) }
 
     /// Changes the record of the current second.
-    func note(_ change: (inout Timeline.Second) -> Void) {
+    func record(_ change: (inout Timeline.Second) -> Void) {
         let index = Int(now)
         recorded.withLock { timeline in
             while timeline.seconds.count <= index { timeline.seconds.append(.init()) }
@@ -53,7 +53,7 @@ final class TimelineRecorder: Sendable {
     }
 
     /// Records a fault that began at `begins` and ends now.
-    func note(_ fault: String, of target: String, since begins: Double) {
+    func record(_ fault: String, of target: String, since begins: Double) {
         let span = Timeline.Span(fault: fault, target: target, begins: begins, ends: now)
         recorded.withLock { timeline in
             let index = timeline.faults.lastIndex { $0.begins <= begins }.map { $0 + 1 } ?? 0
@@ -61,7 +61,7 @@ final class TimelineRecorder: Sendable {
         }
     }
 
-    func noteHealed() { recorded.withLock { $0.healed = now } }
+    func recordHealed() { recorded.withLock { $0.healed = now } }
 
-    func noteQuiet() { recorded.withLock { $0.quiet = now } }
+    func recordQuiet() { recorded.withLock { $0.quiet = now } }
 }

@@ -15,7 +15,7 @@ extension Verdict {
         }
         Report.handovers(handovers).write(to: output)
         tableOfWaits.write(to: output)
-        Holdings.table(holdings).write(to: output)
+        ResourceUsage.table(holdings).write(to: output)
         let all = Self.sorted(counts.commands) + [("", 0)] + Self.sorted(counts.outcomes)
         output.line()
         for (name, number) in all {
@@ -32,15 +32,16 @@ extension Verdict {
         if findings.count > 20 {
             output.line("  and \(NumberFormat.count(findings.count - 20)) more, all in report.json")
         }
-        output.line(course)
+        output.line(summary)
         for part in unchecked { output.line(part.sentence) }
         if waits.bookings > 0 { output.line(waits.sentence) }
         if let checkouts = counts.checkouts { output.line(checkouts.sentence) }
         if let trips = counts.trips { output.line(trips.sentence) }
-        output.line("\(Words.count(counts.chains, "chain")), \(NumberFormat.count(counts.misordered)) out of order")
         output.line(
-            "\(Words.count(sent, "command")), \(NumberFormat.count(counts.lost)) lost, \(NumberFormat.count(counts.duplicated)) duplicated"
-                + (latency.map { ", longest silence \(Words.brief($0.longestSilence))" } ?? ""))
+            "\(NumberFormat.count(counts.chains, "chain")), \(NumberFormat.count(counts.misordered)) out of order")
+        output.line(
+            "\(NumberFormat.count(sent, "command")), \(NumberFormat.count(counts.lost)) lost, \(NumberFormat.count(counts.duplicated)) duplicated"
+                + (latency.map { ", longest silence \(TimeFormat.brief($0.longestSilence))" } ?? ""))
         output.line(
             output.styled(isValid ? "Valid: nothing lost, nothing done twice" : "INVALID", isValid ? .green : .red))
     }

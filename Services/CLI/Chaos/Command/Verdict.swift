@@ -124,7 +124,7 @@ struct Verdict: Codable, Sendable {
     var unchecked: [Unchecked] = []
     var gaps: [Gap] = []
     var handovers: [Handover] = []
-    var holdings: [Holdings] = []
+    var holdings: [ResourceUsage] = []
     /// Nil if there was no outcome.
     var latency: Latency?
     var waits = Waits()
@@ -141,18 +141,18 @@ struct Verdict: Codable, Sendable {
 
     /// Adds findings for what took too long.
     /// - Parameter maxP99: the limit for 99 % of the outcomes in any ten seconds, in seconds.
-    mutating func judgeTimes(maxP99: Double?) {
+    mutating func checkTimes(maxP99: Double?) {
         func slow(_ subject: String, _ problem: String) {
             findings.append(.init(kind: "slow", subject: subject, problem: problem))
         }
         for handover in handovers {
             if handover.starting == nil { slow(handover.replica, "its successor was not ready within two minutes") }
-            if setup.rollout?.signal == Rollout.Way.sigterm.rawValue, handover.ending > Self.maxDrainSeconds {
-                slow(handover.replica, "took \(Words.seconds(handover.ending)) to end after SIGTERM")
+            if setup.rollout?.signal == Rollout.Signal.sigterm.rawValue, handover.ending > Self.maxDrainSeconds {
+                slow(handover.replica, "took \(TimeFormat.seconds(handover.ending)) to end after SIGTERM")
             }
         }
         if let maxP99, let latency, latency.worstP99 > maxP99 {
-            slow("outcomes", "in the worst ten seconds 99 % took up to \(Words.seconds(latency.worstP99))")
+            slow("outcomes", "in the worst ten seconds 99 % took up to \(TimeFormat.seconds(latency.worstP99))")
         }
     }
 }

@@ -21,8 +21,8 @@ struct Waits: Codable, Sendable, Equatable {
 
     /// Such as `412 of 8,100 bookings waited over 1 s, 3 over 10 s, the longest 12 s`.
     var sentence: String {
-        let many = "\(NumberFormat.count(over1s)) of \(Words.count(bookings, "booking")) waited over 1 s"
-        return "\(many), \(NumberFormat.count(over10s)) over 10 s, the longest \(Words.brief(longest))"
+        let many = "\(NumberFormat.count(over1s)) of \(NumberFormat.count(bookings, "booking")) waited over 1 s"
+        return "\(many), \(NumberFormat.count(over10s)) over 10 s, the longest \(TimeFormat.brief(longest))"
     }
 }
 
@@ -30,9 +30,9 @@ extension Verdict {
     /// Counts the waits of the whole run, of each fault in the timeline, and of each kind of fault. Those of a fault
     /// are of the requests that were due in the seconds that it lasted.
     /// - Parameter taken: when each request was due and how long its outcome took, in seconds.
-    mutating func noteWaits(_ taken: [(begun: Double, seconds: Double)]) {
+    mutating func recordWaits(_ samples: [(begun: Double, seconds: Double)]) {
         var bySecond: [Int: Waits] = [:]
-        for (begun, seconds) in taken {
+        for (begun, seconds) in samples {
             let one = Waits(bookings: 1, over1s: seconds > 1 ? 1 : 0, over10s: seconds > 10 ? 1 : 0, longest: seconds)
             bySecond[Int(begun), default: Waits()].add(one)
         }
@@ -51,7 +51,7 @@ extension Verdict {
         let sorted = waitsByFault.sorted { ($1.value.longest, $0.key) < ($0.value.longest, $1.key) }
         let rows = sorted.map { fault, waits in
             let counts = [waits.bookings, waits.over1s, waits.over10s].map { NumberFormat.count($0) }
-            return [fault] + counts + [Words.brief(waits.longest)]
+            return [fault] + counts + [TimeFormat.brief(waits.longest)]
         }
         return ResultTable(
             "Waits", "bookings requested during each kind of fault; faults overlap",

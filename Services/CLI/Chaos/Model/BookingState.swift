@@ -4,7 +4,7 @@ struct BookingState: Hashable {
     var details: Details
     var comment: String?
     /// The airline has cancelled it.
-    var lostFlight = false
+    var isFlightCancelled = false
     /// The last revision of each field.
     var revisions: [String: Int] = [:]
     /// The changes that have taken effect, by `message_id`.
@@ -28,16 +28,16 @@ struct BookingState: Hashable {
         details = Details(
             name: outcome.echo["passenger_name"]?.text, email: outcome.echo["email"]?.text,
             flight: booking.contents.flight)
-        lostFlight = booking.lostFlight
+        isFlightCancelled = booking.isFlightCancelled
         revisions = booking.revisions
     }
 
     /// Carries out a change, a comment or a cancellation.
     /// - Returns: the right answer.
     mutating func apply(_ command: Command, messageID: String? = nil, _ refusal: MoveRule) -> Reply {
-        let place = arrivals.firstIndex { $0.messageID == messageID && $0.command == command } ?? arrivals.count
-        let reply = apply(command, messageID, at: place, refusal)
-        guard let messageID, place == arrivals.count else { return reply }
+        let position = arrivals.firstIndex { $0.messageID == messageID && $0.command == command } ?? arrivals.count
+        let reply = apply(command, messageID, at: position, refusal)
+        guard let messageID, position == arrivals.count else { return reply }
         switch (command, reply) {
         case (.comment, _), (.change, .refused): arrivals.append(Arrival(messageID: messageID, command: command))
         default: break
@@ -45,14 +45,16 @@ struct BookingState: Hashable {
         return reply
     }
 
-    private mutating func apply(_ command: Command, _ messageID: String?, at place: Int, _ refusal: MoveRule) -> Reply {
+    private mutating func apply(_ command: Command, _ messageID: String?, at position: Int, _ refusal: MoveRule)
+        -> Reply
+    {
         switch command {
         case .change(let change):
-            return apply(change, messageID, at: place, refusal)
-        case .comment(_, let text) where status == .confirmed || lostFlight:
-            if isSuperseded("comment", at: place) { return .superseded }
+            return apply(change, messageID, at: position, refusal)
+        case .comment(_, let text) where status == .confirmed || isFlightCancelled:
+            if isSuperseded("comment", at: position) { return .superseded }
             comment = text
-            supersede(["comment"], before: place, revision: nil)
+            supersede(["comment"], before: position, revision: nil)
             return .done
         case .cancel where status != .rejected:
             status = .cancelled
@@ -62,13 +64,13 @@ struct BookingState: Hashable {
         }
     }
 
-    private func isSuperseded(_ field: String, at place: Int) -> Bool {
-        place < arrivals.count && arrivals[place].superseded.contains(field)
+    private func isSuperseded(_ field: String, at position: Int) -> Bool {
+        position < arrivals.count && arrivals[position].superseded.contains(field)
     }
 
     /// Between two changes with revisions, only the revisions tell which is later.
-    private mutating func supersede(_ fields: [String], before place: Int, revision: Int?) {
-        for index in 0..<place {
+    private mutating func supersede(_ fields: [String], before position: Int, revision: Int?) {
+        for index in 0..<position {
             if case .change(let earlier) = arrivals[index].command, earlier.revision != nil, revision != nil {
                 continue
             }
@@ -76,13 +78,14 @@ struct BookingState: Hashable {
         }
     }
 
-    private mutating func apply(_ change: SentChange, _ messageID: String?, at place: Int, _ refusal: MoveRule) -> Reply
+    private mutating func apply(_ change: SentChange, _ messageID: String?, at position: Int, _ refusal: MoveRule)
+        -> Reply
     {
         if let messageID, applied[messageID] == change { return .repeated }
         guard status == .confirmed else { return .refused("not_confirmed") }
         let newer = Details.fields.filter { field in
             change.details[keyPath: field.path] != nil && isNewer(change.revision, than: revisions[field.name])
-                && !isSuperseded(field.name, at: place)
+                && !isSuperseded(field.name, at: position)
         }
         if newer.isEmpty { return .superseded }
         var changed = details
@@ -91,7 +94,7 @@ struct BookingState: Hashable {
             return .refused(code)
         }
         details = changed
-        supersede(newer.map(\.name), before: place, revision: change.revision)
+        supersede(newer.map(\.name), before: position, revision: change.revision)
         for field in newer { revisions[field.name] = change.revision ?? revisions[field.name] }
         if let messageID { applied[messageID] = change }
         return .done
@@ -107,9 +110,9 @@ func isNewer(_ revision: Int?, than stored: Int?) -> Bool {
 extension Oracle.Booking {
     /// Takes over the fields that changes have set.
     mutating func correct(to details: Details) {
-        let present = BookingState(self).details
-        if details.name != present.name { correctedName = details.name }
-        if details.email != present.email { correctedEmail = details.email }
+        let current = BookingState(self).details
+        if details.name != current.name { correctedName = details.name }
+        if details.email != current.email { correctedEmail = details.email }
         contents.flight = details.flight
     }
 }

@@ -61,7 +61,7 @@ package struct SentChain: Sendable {
     }
 
     /// Every link with a `reply_to` has an answer.
-    package var isAnswered: Bool { replies.count == chain.links.count(where: \.wantsReply) }
+    package var hasAllReplies: Bool { replies.count == chain.links.count(where: \.wantsReply) }
 }
 
 /// What the system shows of a booking, flight or destination after all commands about it.

@@ -195,7 +195,7 @@ package struct FlightChange: Sendable, Hashable {
 
     var isValid: Bool {
         Contents.text(.text(flight), 1...100) != nil && Contents.text(.text(destination), 1...100) != nil
-            && Clock.milliseconds(departs) != nil && seats >= 0
+            && TimeParser.milliseconds(departs) != nil && seats >= 0
     }
 }
 

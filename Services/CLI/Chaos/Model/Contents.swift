@@ -25,7 +25,7 @@ struct Contents: Sendable, Hashable {
         hasPromotion = read("has_promotion", of: request, otherwise: false, \.flag)
         flight = optional("flight_id", of: request) { Self.text($0, 1...100) }
         if rules.requiresFlight, request.fields["flight_id", default: .null] == .null { invalid["flight_id"] = .null }
-        expires = optional("expires_at", of: request) { $0.text.flatMap(Clock.milliseconds) }
+        expires = optional("expires_at", of: request) { $0.text.flatMap(TimeParser.milliseconds) }
         expectedTotal = optional("expected_total", of: request, \.integer)
     }
 

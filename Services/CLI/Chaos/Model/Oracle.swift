@@ -10,14 +10,14 @@ package struct Oracle: Sendable {
         /// The destination whose report counts the booking; nil if the request names none that was registered.
         package let destination: String?
         /// The confirmation or rejection.
-        package let settled: Outcome
+        package let decided: Outcome
         /// It came as a record: it was published to nobody, and brought no points.
         package var isRecord = false
         /// A cancellation took effect after the confirmation.
         package internal(set) var isCancelled = false
 
         /// It was cancelled with its flight.
-        var lostFlight = false
+        var isFlightCancelled = false
         /// It was cancelled by an exchange.
         var isExchanged = false
         /// The passenger's name, if it was corrected.
@@ -28,11 +28,11 @@ package struct Oracle: Sendable {
         var revisions: [String: Int] = [:]
 
         /// The current outcome.
-        package var outcome: Outcome { isCancelled ? cancelled : corrected(settled) }
+        package var outcome: Outcome { isCancelled ? cancelled : corrected(decided) }
         /// Its cancellation, if there is one.
         package var cancelled: Outcome {
-            var outcome = settled.cancelled
-            if lostFlight { outcome.reason = "flight_cancelled" }
+            var outcome = decided.cancelled
+            if isFlightCancelled { outcome.reason = "flight_cancelled" }
             if isExchanged { outcome.reason = "exchanged" }
             return corrected(outcome)
         }
@@ -43,9 +43,9 @@ package struct Oracle: Sendable {
             return outcome
         }
         /// The booking is confirmed and not cancelled, so it has a seat and counts in every figure.
-        package var isLive: Bool { settled.status == .confirmed && !isCancelled }
+        package var isLive: Bool { decided.status == .confirmed && !isCancelled }
         /// The points that its price brings.
-        func earned(by rules: Rules) -> Int { isRecord ? 0 : settled.amounts.map(rules.points) ?? 0 }
+        func earned(by rules: Rules) -> Int { isRecord ? 0 : decided.amounts.map(rules.points) ?? 0 }
     }
 
     package let rules: Rules
@@ -81,11 +81,11 @@ package struct Oracle: Sendable {
 
     /// Takes the commands of a phase into account.
     /// - Returns: the results that break the rules. If there are any, the state afterwards is a guess.
-    package mutating func judge(_ phase: Phase) -> [Difference] {
-        var judgement = Judgement(phase, of: self)
-        judgement.judge()
-        self = judgement.after
-        return judgement.differences
+    package mutating func check(_ phase: Phase) -> [Difference] {
+        var checker = PhaseChecker(phase, of: self)
+        checker.checkAll()
+        self = checker.after
+        return checker.differences
     }
 
     package func seatsTaken(on flight: String) -> Int { seatsTaken(on: [flight])[flight, default: 0] }
@@ -114,7 +114,7 @@ package struct Oracle: Sendable {
 
     /// The candies that a booking got with its confirmation; nil if none.
     package func candies(of booking: Booking) -> (count: Int, cost: Int)? {
-        guard booking.settled.status == .confirmed, let age = booking.contents.age, age < rules.candyMaximumAge else {
+        guard booking.decided.status == .confirmed, let age = booking.contents.age, age < rules.candyMaximumAge else {
             return nil
         }
         return (rules.candiesPerChild, rules.candiesPerChild * rules.candyCost)
@@ -137,9 +137,9 @@ package struct Oracle: Sendable {
         var statistics = ReportStatistics(counts: [:])
         var lines: [String: ReportStatistics.Line] = [:]
         for booking in bookings(to: destination, by: publisher).values {
-            if let days, !days.contains(booking.settled.day) { continue }
+            if let days, !days.contains(booking.decided.day) { continue }
             add(booking, to: &statistics)
-            guard booking.isLive, let name = booking.contents.destination, let amounts = booking.settled.amounts else {
+            guard booking.isLive, let name = booking.contents.destination, let amounts = booking.decided.amounts else {
                 continue
             }
             lines[name, default: .init(name)].bookings += 1
@@ -160,7 +160,7 @@ package struct Oracle: Sendable {
 
     private func add(_ booking: Booking, to statistics: inout ReportStatistics) {
         // The points of a first booking stay when it is cancelled.
-        if booking.settled.isFirst == true, !booking.isRecord {
+        if booking.decided.isFirst == true, !booking.isRecord {
             statistics["loyalty_points"] += rules.firstBookingPoints
         }
         switch booking.outcome.status {
@@ -170,7 +170,7 @@ package struct Oracle: Sendable {
         case .cancelled: statistics["bookings_cancelled"] += 1
         case .confirmed:
             let contents = booking.contents
-            let amounts = booking.settled.amounts
+            let amounts = booking.decided.amounts
             statistics["bookings_confirmed"] += 1
             statistics["total_collected"] += amounts?.total ?? 0
             statistics["tax_collected"] += (amounts?.tax ?? 0) + (amounts?.petTax ?? 0)

@@ -9,59 +9,60 @@ struct OrderSearch<State: Hashable> {
     let isFinal: (State) -> Bool
 
     /// What an explanation must fit, besides the final state and the events.
-    enum Demand {
-        case orderAndAnswers, order
+    enum Constraint {
+        case orderAndReplies, order
         /// Any order. A link has no effect if it came too early or too late, unless it was answered `ok`.
         case effects
     }
 
     private struct Node: Hashable {
         var state: State
-        var open: Set<Int>
+        var remaining: Set<Int>
         var refused: Set<Int> = []
     }
 
     /// The links that were refused, for each explanation. It is empty if there is none.
-    func explanations(_ demand: Demand) -> Set<Set<Int>> {
+    func explanations(_ constraint: Constraint) -> Set<Set<Int>> {
         let first = sent.chain.request == nil ? 0 : 1
-        var pending = [Node(state: start, open: Set(first..<sent.chain.links.count))]
+        var pending = [Node(state: start, remaining: Set(first..<sent.chain.links.count))]
         var visited = Set(pending)
         var found: Set<Set<Int>> = []
         while let node = pending.popLast() {
-            if node.open.isEmpty, isFinal(node.state) { found.insert(node.refused) }
-            let next = node.open.flatMap { steps(from: node, by: $0, demand) } + strays(from: node, demand)
+            if node.remaining.isEmpty, isFinal(node.state) { found.insert(node.refused) }
+            let next =
+                node.remaining.flatMap { steps(from: node, by: $0, constraint) } + lateCopies(from: node, constraint)
             pending += next.filter { visited.insert($0).inserted }
         }
         return found
     }
 
     /// Carries out a link if it is its turn, or leaves it out if it may have had no effect.
-    private func steps(from node: Node, by index: Int, _ demand: Demand) -> [Node] {
-        if demand != .effects, node.open.contains(where: { sent.chain.mustPrecede($0, index) }) { return [] }
+    private func steps(from node: Node, by index: Int, _ constraint: Constraint) -> [Node] {
+        if constraint != .effects, node.remaining.contains(where: { sent.chain.mustPrecede($0, index) }) { return [] }
         var next = node
-        next.open.remove(index)
-        let mayBeLeftOut = index >= sent.confirmed || demand == .effects && sent.replies[index] != .done
+        next.remaining.remove(index)
+        let mayBeLeftOut = index >= sent.confirmed || constraint == .effects && sent.replies[index] != .done
         let leftOut = mayBeLeftOut ? [next] : []
-        guard let right = apply(&next.state, sent.chain.links[index]) else { return leftOut }
-        if demand == .orderAndAnswers, !isAllowed(sent.replies[index], insteadOf: right) { return leftOut }
-        if case .refused = right, demand != .effects { next.refused.insert(index) }
+        guard let expected = apply(&next.state, sent.chain.links[index]) else { return leftOut }
+        if constraint == .orderAndReplies, !isAllowed(sent.replies[index], insteadOf: expected) { return leftOut }
+        if case .refused = expected, constraint != .effects { next.refused.insert(index) }
         return leftOut + [next]
     }
 
     /// Carries out one copy from a lost channel. It comes after the links that were confirmed before the loss.
-    private func strays(from node: Node, _ demand: Demand) -> [Node] {
+    private func lateCopies(from node: Node, _ constraint: Constraint) -> [Node] {
         guard let first = sent.resentFrom else { return [] }
         return sent.chain.links.indices.dropFirst(first).compactMap { index in
-            let isEarly = node.open.contains { $0 < first && sent.chain.mustPrecede($0, index) }
-            if isEarly, demand != .effects { return nil }
+            let isEarly = node.remaining.contains { $0 < first && sent.chain.mustPrecede($0, index) }
+            if isEarly, constraint != .effects { return nil }
             var next = node
             return apply(&next.state, sent.chain.links[index]) == nil ? nil : next
         }
     }
 
     /// Answers are best effort. After a fault the first one that arrives may be to a second delivery.
-    private func isAllowed(_ reply: Reply?, insteadOf right: Reply) -> Bool {
-        guard let reply, reply != right, sent.resentFrom == nil else { return true }
+    private func isAllowed(_ reply: Reply?, insteadOf expected: Reply) -> Bool {
+        guard let reply, reply != expected, sent.resentFrom == nil else { return true }
         return !sent.isUndisturbed && reply != .refused("not_found")
     }
 }

@@ -48,11 +48,11 @@ package struct Outcome: Sendable, Hashable {
 
 /// The outcomes of one request: its confirmation or rejection, and its cancellation.
 package struct Outcomes: Sendable, Hashable {
-    package var settled: Outcome?
+    package var decided: Outcome?
     package var cancelled: Outcome?
 
-    package init(settled: Outcome? = nil, cancelled: Outcome? = nil) {
-        self.settled = settled
+    package init(decided: Outcome? = nil, cancelled: Outcome? = nil) {
+        self.decided = decided
         self.cancelled = cancelled
     }
 }

@@ -1,12 +1,12 @@
 /// A command that was sent, with its answer.
-package struct Issued: Sendable {
+package struct IssuedCommand: Sendable {
     package var command: Command
     /// Nil where no answer was asked for or none came.
     package var reply: Reply?
     /// The command was sent more than once, so the answer may be to the second copy.
     package var isRepeated = false
     /// The broker confirmed the command. An unconfirmed one may have arrived or not.
-    package var isCertain = true
+    package var isAcknowledged = true
     /// The command had a `reply_to`. A refused one without it becomes a dead letter.
     package var wantsReply: Bool
     /// A cancellation may miss its request: it was published before the broker had that, or a release that promises no
@@ -31,7 +31,7 @@ package struct Phase: Sendable {
     /// A time after the last command had taken effect.
     package var ends: Int
     /// The commands. Several changes of one destination or flight need a revision each.
-    package var issued: [Issued]
+    package var issued: [IssuedCommand]
     /// The outcomes by request id. Only those of requests made or cancelled in this phase are checked.
     package var outcomes: [String: Outcomes]
     /// The commands that have an order among themselves. They are not in ``issued``.
@@ -43,7 +43,7 @@ package struct Phase: Sendable {
     /// or may have moved to one of several flights.
     package var traces: [String: Trace] = [:]
 
-    package init(begins: Int = 0, ends: Int = 0, _ issued: [Issued] = [], outcomes: [String: Outcomes] = [:]) {
+    package init(begins: Int = 0, ends: Int = 0, _ issued: [IssuedCommand] = [], outcomes: [String: Outcomes] = [:]) {
         self.begins = begins
         self.ends = ends
         self.issued = issued
@@ -77,7 +77,7 @@ package struct Difference: Sendable, Equatable, CustomStringConvertible {
         case partial
 
         /// The kind of a wrong count: too low is `lost`, too high `duplicated`.
-        package static func of(_ count: Int, insteadOf right: Int) -> Kind { count < right ? .lost : .duplicated }
+        package static func of(_ count: Int, insteadOf expected: Int) -> Kind { count < expected ? .lost : .duplicated }
     }
 
     /// The request id, destination, flight or address that is affected.

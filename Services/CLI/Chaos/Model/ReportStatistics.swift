@@ -49,24 +49,25 @@ package struct ReportStatistics: Sendable, Equatable {
 
     /// Lists what differs from the right figures.
     /// - Parameter subject: names the report in the differences.
-    package func differences(from right: ReportStatistics, subject: String = "report") -> [Difference] {
+    package func differences(from correct: ReportStatistics, subject: String = "report") -> [Difference] {
         var found: [Difference] = []
-        for name in Self.names where self[name] != right[name] {
+        for name in Self.names where self[name] != correct[name] {
             let count = self[name]
-            let expected = right[name]
+            let expected = correct[name]
             found.append(Difference(subject, "\(name): \(count), not \(expected)", .of(count, insteadOf: expected)))
         }
-        if customers != right.customers {
+        if customers != correct.customers {
             let count = customers ?? 0
-            let expected = right.customers ?? 0
+            let expected = correct.customers ?? 0
             found.append(Difference(subject, "customers: \(count), not \(expected)", .of(count, insteadOf: expected)))
         }
-        if preferred != right.preferred {
-            found.append(Difference(subject, "preferred: \(preferred ?? "none"), not \(right.preferred ?? "none")"))
+        if preferred != correct.preferred {
+            found.append(Difference(subject, "preferred: \(preferred ?? "none"), not \(correct.preferred ?? "none")"))
         }
-        if lines != right.lines { found.append(Difference(subject, "destinations: \(lines), not \(right.lines)")) }
-        for (reason, count) in rejections where reason != "unknown" && count > right.rejections[reason, default: 0] {
-            found.append(Difference(subject, "\(count) rejections for \(reason), in \(right.rejections)", .duplicated))
+        if lines != correct.lines { found.append(Difference(subject, "destinations: \(lines), not \(correct.lines)")) }
+        for (reason, count) in rejections where reason != "unknown" && count > correct.rejections[reason, default: 0] {
+            found.append(
+                Difference(subject, "\(count) rejections for \(reason), in \(correct.rejections)", .duplicated))
         }
         return found
     }
@@ -79,46 +80,47 @@ extension ReportStatistics {
     /// - Parameter fare: the fare of the report's only destination, if it never changed. The sums then follow exactly
     ///   from the counts.
     package func contradictions(_ rules: Rules, fare: Fare? = nil) -> [String] {
-        var wrong = Self.names.filter { self[$0] < 0 }.map { "\($0) is \(self[$0])" }
-        func equal(_ name: String, _ expected: Int, _ why: String) {
-            if self[name] != expected { wrong.append("\(name) is \(self[name]), not \(expected) \(why)") }
+        var problems = Self.names.filter { self[$0] < 0 }.map { "\($0) is \(self[$0])" }
+        func expectEqual(_ name: String, _ expected: Int, _ explanation: String) {
+            if self[name] != expected { problems.append("\(name) is \(self[name]), not \(expected) \(explanation)") }
         }
-        func atMost(_ name: String, _ limit: Int, _ why: String) {
-            if self[name] > limit { wrong.append("\(name) is \(self[name]), more than \(limit) \(why)") }
+        func expectAtMost(_ name: String, _ limit: Int, _ explanation: String) {
+            if self[name] > limit { problems.append("\(name) is \(self[name]), more than \(limit) \(explanation)") }
         }
-        for line in lines where line.bookings < 0 || line.collected < 0 || line.tax < 0 { wrong.append("\(line)") }
-        equal("bookings_confirmed", lines.reduce(0) { $0 + $1.bookings }, "as in the destinations")
-        equal("total_collected", lines.reduce(0) { $0 + $1.collected }, "as in the destinations")
-        equal("tax_collected", lines.reduce(0) { $0 + $1.tax }, "as in the destinations")
-        if !rejections.isEmpty { equal("bookings_rejected", rejections.values.reduce(0, +), "as in the reasons") }
-        for name in ["pets", "infants", "promotions"] { atMost(name, self["bookings_confirmed"], "bookings") }
+        for line in lines where line.bookings < 0 || line.collected < 0 || line.tax < 0 { problems.append("\(line)") }
+        expectEqual("bookings_confirmed", lines.reduce(0) { $0 + $1.bookings }, "as in the destinations")
+        expectEqual("total_collected", lines.reduce(0) { $0 + $1.collected }, "as in the destinations")
+        expectEqual("tax_collected", lines.reduce(0) { $0 + $1.tax }, "as in the destinations")
+        if !rejections.isEmpty { expectEqual("bookings_rejected", rejections.values.reduce(0, +), "as in the reasons") }
+        for name in ["pets", "infants", "promotions"] { expectAtMost(name, self["bookings_confirmed"], "bookings") }
         // Candies are counted after their booking, so some may be missing for a while.
         if rules.candyMaximumAge == rules.infantsBelow {
-            atMost("candies", self["infants"] * rules.candiesPerChild, "for the infants")
+            expectAtMost("candies", self["infants"] * rules.candiesPerChild, "for the infants")
         }
-        equal("candy_cost", self["candies"] * rules.candyCost, "for the candies")
-        if let preferred, preferred != lines.first?.destination { wrong.append("preferred is \(preferred)") }
-        if let customers, customers < 0 { wrong.append("customers is \(customers)") }
+        expectEqual("candy_cost", self["candies"] * rules.candyCost, "for the candies")
+        if let preferred, preferred != lines.first?.destination { problems.append("preferred is \(preferred)") }
+        if let customers, customers < 0 { problems.append("customers is \(customers)") }
         if let fare {
             let bookings = self["bookings_confirmed"]
             let discount = fare.amounts(hasPet: false, hasPromotion: true).discount
-            equal("discounts", self["promotions"] * discount, "for the promotions")
-            equal("tax_collected", bookings * fare.tax + self["pets"] * fare.petTax, "for the bookings and pets")
-            equal("total_collected", bookings * fare.base - self["discounts"] + self["tax_collected"], "by the fare")
+            expectEqual("discounts", self["promotions"] * discount, "for the promotions")
+            expectEqual("tax_collected", bookings * fare.tax + self["pets"] * fare.petTax, "for the bookings and pets")
+            expectEqual(
+                "total_collected", bookings * fare.base - self["discounts"] + self["tax_collected"], "by the fare")
         }
-        return wrong
+        return problems
     }
 
     /// Lists the counts that are lower in a later report although they can only grow.
     package func contradictions(later: ReportStatistics) -> [String] {
-        func fewer(_ name: String, _ count: (ReportStatistics) -> Int) -> String? {
+        func decrease(_ name: String, _ count: (ReportStatistics) -> Int) -> String? {
             count(later) < count(self) ? "\(name) went from \(count(self)) to \(count(later))" : nil
         }
         return [
-            fewer("bookings_rejected") { $0["bookings_rejected"] },
-            fewer("bookings_cancelled") { $0["bookings_cancelled"] },
-            fewer("bookings_confirmed and cancelled") { $0["bookings_confirmed"] + $0["bookings_cancelled"] },
-            fewer("customers") { $0.customers ?? 0 },
+            decrease("bookings_rejected") { $0["bookings_rejected"] },
+            decrease("bookings_cancelled") { $0["bookings_cancelled"] },
+            decrease("bookings_confirmed and cancelled") { $0["bookings_confirmed"] + $0["bookings_cancelled"] },
+            decrease("customers") { $0.customers ?? 0 },
         ].compactMap(\.self)
     }
 }

@@ -5,36 +5,36 @@ import CarameloRandom
 
 extension Generator {
     /// Cancels a confirmed booking, up to three times at once.
-    mutating func cancellations() -> [Move] {
+    mutating func cancellations() -> [Scenario] {
         guard let id = random.one(of: some(where: \.isLive)) else { return [] }
         return (0..<(random.happens(30) ? random.number(2...3) : 1)).map { _ in .ask(.cancel(id)) }
     }
 
     /// Cancels a booking that isn't confirmed, or that doesn't exist.
-    mutating func uselessCancellation() -> [Move] {
-        if allowsSlowMoves, random.happens(60) { return [.ask(.cancel("none-\(next())"))] }
+    mutating func uselessCancellation() -> [Scenario] {
+        if allowsSlowScenarios, random.happens(60) { return [.ask(.cancel("none-\(next())"))] }
         return random.one(of: some { !$0.isLive }).map { [.ask(.cancel($0))] } ?? []
     }
 
     /// Cancels a request just before it is sent, together with it, or right behind it on the same channel.
-    mutating func race(_ given: SentRequest? = nil) -> Move {
+    mutating func race(_ given: SentRequest? = nil) -> Scenario {
         let request = given ?? request()
         remember(request)
         var booking = Step(commands: [.request(request)])
         var cancellation = Step(commands: [.cancel(request.id)], wantsReply: true, mayPrecedeRequest: true)
         switch random.number(0...9) {
         case 0..<4: booking.delay = random.number(5...250)
-        case 4 where allowsSlowMoves: booking.delay = random.number(600...1000)
+        case 4 where allowsSlowScenarios: booking.delay = random.number(600...1000)
         case 5..<7: break
         case 7: cancellation.delay = random.number(1...60)
         default: return .send([.request(request), .cancel(request.id)])
         }
         if random.happens(20) { booking.commands.append(.request(random.respelled(request))) }
-        return Move(steps: [booking] + Array(repeating: cancellation, count: random.happens(25) ? 2 : 1))
+        return Scenario(steps: [booking] + Array(repeating: cancellation, count: random.happens(25) ? 2 : 1))
     }
 
     /// Changes a destination once without a revision, or several times with revisions.
-    mutating func destinationChanges() -> [Move] {
+    mutating func destinationChanges() -> [Scenario] {
         guard let name = random.one(of: Self.changing), changed.insert(name).inserted else { return [] }
         let stored = oracle.destinations[name]?.revision
         var revisions: [Int?] = [nil]
@@ -51,7 +51,7 @@ extension Generator {
     }
 
     /// Changes the seats or the destination of a flight that may be receiving bookings.
-    mutating func flightChanges() -> [Move] {
+    mutating func flightChanges() -> [Scenario] {
         let flights = scarce.suffix(10).filter { oracle.flights[$0] != nil }
         guard let flight = random.one(of: flights), changed.insert(flight).inserted,
             let scheduled = oracle.flights[flight]
@@ -72,7 +72,7 @@ extension Generator {
     }
 
     /// Makes a command that becomes a dead letter, or is refused if it can be answered.
-    mutating func unreadable() -> Move {
+    mutating func unreadable() -> Scenario {
         let number = next()
         let wrong: [Command] = [
             .set(DestinationChange("Cali", Fare(base: -number, tax: 0, petTax: 0))),
@@ -86,6 +86,6 @@ extension Generator {
         let key = random.happens(70) ? RoutingKey.bookingRequest : RoutingKey.bookingCancel
         let large = "{\"request_id\": \"r\(number)\", \"x\": \"\(String(repeating: "x", count: 65_536))\"}"
         let body = random.one(of: [random.unreadableBody("a \(number)"), Array(large.utf8), []]) ?? []
-        return Move(steps: [Step(commands: [.unreadable(body)], key: key)])
+        return Scenario(steps: [Step(commands: [.unreadable(body)], key: key)])
     }
 }

@@ -5,7 +5,7 @@ import CarameloRandom
 extension Generator {
     /// Makes commands that wait for each other's answers. They have a destination, a flight and a customer of their
     /// own.
-    mutating func dialogue() -> Move {
+    mutating func dialogue() -> Scenario {
         let number = next()
         func booking(_ name: String, to destination: String, _ more: [String: Value] = [:]) -> SentRequest {
             var request = request(email: "c\(number)@example.com")
@@ -19,16 +19,18 @@ extension Generator {
         var dearer = fare
         dearer.base += 1_000_000
         if random.happens(25) {
-            let place = "Isla \(number)"
-            let first = booking("1", to: place)
-            let second = booking("2", to: place)
-            let third = booking("3", to: place)
+            let destination = "Isla \(number)"
+            let first = booking("1", to: destination)
+            let second = booking("2", to: destination)
+            let third = booking("3", to: destination)
             return .dialogue([
-                .request(booking("0", to: place)), .set(DestinationChange(place, fare, revision: 3)), .request(first),
-                .set(DestinationChange(place, dearer, revision: 3)),
-                .set(DestinationChange(place, dearer, revision: 4)),
+                .request(booking("0", to: destination)), .set(DestinationChange(destination, fare, revision: 3)),
+                .request(first),
+                .set(DestinationChange(destination, dearer, revision: 3)),
+                .set(DestinationChange(destination, dearer, revision: 4)),
                 .request(second), .correct(first.id, name: "Zoë \(number)", revision: 1), .cancel(first.id),
-                .correct(first.id, name: "Nobody", revision: 2), .set(DestinationChange(place, fare, revision: 2)),
+                .correct(first.id, name: "Nobody", revision: 2),
+                .set(DestinationChange(destination, fare, revision: 2)),
                 .request(third), .correct(third.id, name: "Ana \(number)", revision: 1), .request(first),
                 .cancel(first.id),
                 .request(second), .cancel("c\(number)-0"),
@@ -36,16 +38,17 @@ extension Generator {
         }
         let flight = "C\(number)"
         let seat: [String: Value] = ["flight_id": .text(flight)]
-        let place = random.one(of: Self.fixed) ?? ""
+        let destination = random.one(of: Self.fixed) ?? ""
         func schedule(_ seats: Int, _ revision: Int) -> Command {
-            .schedule(FlightChange(flight, to: place, departs: Self.future, seats: seats, revision: revision))
+            .schedule(FlightChange(flight, to: destination, departs: Self.future, seats: seats, revision: revision))
         }
-        let requests = (0...4).map { booking("\($0)", to: place, seat) }
-        if random.happens(30) { return departure(of: flight, to: place, with: requests[0]) }
+        let requests = (0...4).map { booking("\($0)", to: destination, seat) }
+        if random.happens(30) { return departure(of: flight, to: destination, with: requests[0]) }
         if random.happens(60) {
             // One of three passengers can move to each other flight, unless they are a family with a child.
-            let other = FlightChange("\(flight)-other", to: place, departs: Self.future, seats: 1, revision: 1)
-            let later = FlightChange("\(flight)-later", to: place, departs: Self.future, seats: random.number(1...3))
+            let other = FlightChange("\(flight)-other", to: destination, departs: Self.future, seats: 1, revision: 1)
+            let later = FlightChange(
+                "\(flight)-later", to: destination, departs: Self.future, seats: random.number(1...3))
             let alternatives = [other.flight] + (random.happens(60) ? [later.flight] : [])
             return .dialogue(
                 [schedule(3, 1), .schedule(other), .schedule(later)] + requests.prefix(3).map(Command.request)
@@ -57,7 +60,7 @@ extension Generator {
                     ])
         }
         let elsewhere = FlightChange(
-            flight, to: Self.fixed.first { $0 != place } ?? "", departs: Self.future, seats: 1, revision: 2)
+            flight, to: Self.fixed.first { $0 != destination } ?? "", departs: Self.future, seats: 1, revision: 2)
         return .dialogue([
             .request(requests[0]), schedule(1, 1), .request(requests[1]), .request(requests[2]), schedule(0, 2),
             .schedule(elsewhere),
@@ -67,12 +70,13 @@ extension Generator {
     }
 
     /// Lets a flight leave with a passenger, who can't move then. Only force cancels it.
-    private func departure(of flight: String, to place: String, with request: SentRequest) -> Move {
+    private func departure(of flight: String, to destination: String, with request: SentRequest) -> Scenario {
         let other = "\(flight)-other"
         func schedule(_ flight: String, departs: String = Self.future, seats: Int, _ revision: Int) -> Command {
-            .schedule(FlightChange(flight, to: place, departs: departs, seats: seats, revision: revision))
+            .schedule(FlightChange(flight, to: destination, departs: departs, seats: seats, revision: revision))
         }
-        let left = FlightChange(flight, to: place, departs: "2020-01-01T00:00:00Z", seats: 1, revision: 2, force: true)
+        let left = FlightChange(
+            flight, to: destination, departs: "2020-01-01T00:00:00Z", seats: 1, revision: 2, force: true)
         return .dialogue([
             schedule(flight, seats: 1, 1), schedule(other, seats: 1, 1), .request(request),
             schedule(flight, departs: left.departs, seats: 1, 2), .schedule(left), .move(request.id, flight: other),

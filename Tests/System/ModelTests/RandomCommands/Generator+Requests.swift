@@ -35,13 +35,13 @@ extension Generator {
     }
 
     /// Publishes a request, with or without asking for an answer.
-    mutating func submit(_ request: SentRequest) -> Move {
+    mutating func submit(_ request: SentRequest) -> Scenario {
         remember(request)
         return random.happens(10) ? .ask(.request(request)) : .send([.request(request)])
     }
 
     /// Makes more requests for a scarce flight than it has seats.
-    mutating func rush() -> [Move] {
+    mutating func rush() -> [Scenario] {
         let flights = scarce.suffix(8).filter { oracle.flights[$0] != nil }
         guard let flight = random.one(of: flights), let scheduled = oracle.flights[flight] else { return [] }
         return (0..<random.number(3...12)).map { _ in
@@ -53,7 +53,7 @@ extension Generator {
     }
 
     /// Brings in a few bookings of another system, some of them twice.
-    mutating func records() -> [Move] {
+    mutating func records() -> [Scenario] {
         (0..<random.number(1...4)).map { _ in
             let destination = random.one(of: Self.changing + [Self.past]) ?? ""
             let record = random.record(
@@ -67,7 +67,7 @@ extension Generator {
 
     /// Books a few groups, most of them on flights with few seats, some of them twice; and cancels some in the same
     /// phase.
-    mutating func groups() -> [Move] {
+    mutating func groups() -> [Scenario] {
         let flights = scarce.suffix(8).filter { oracle.flights[$0] != nil }
         return (0..<random.number(2...6)).map { _ in
             let id = "g\(next())"
@@ -89,7 +89,7 @@ extension Generator {
     // MARK: Twins
 
     /// Sends a new request two or three times at once.
-    mutating func duplicates() -> [Move] {
+    mutating func duplicates() -> [Scenario] {
         let request = request()
         remember(request)
         if random.happens(40) { return [.send([.request(request), .request(random.respelled(request))])] }
@@ -100,14 +100,14 @@ extension Generator {
     }
 
     /// Sends an earlier request again, with the same contents or others.
-    mutating func olderTwin() -> [Move] {
+    mutating func olderDuplicate() -> [Scenario] {
         guard let id = random.one(of: some { _ in true }), let request = sent[id] else { return [] }
         let duplicate = random.happens(50) ? random.respelled(request) : altered(request)
         return random.happens(80) ? [.ask(.request(duplicate))] : [.send([.request(duplicate)])]
     }
 
     /// Sends two new requests with one id and different contents at once. Only one of them is accepted.
-    mutating func contest() -> [Move] {
+    mutating func conflictingRequests() -> [Scenario] {
         let request = request()
         // Not remembered, because only the outcome tells which one later twins must match.
         let copies = [Command.request(request), .request(altered(request))]

@@ -38,7 +38,7 @@ struct Generator {
     /// In this phase few customers book few flights, so that transactions compete for locks.
     private(set) var isCrowded = false
     /// This phase may have cancellations without a request. They wait for one, so the phase takes longer.
-    private(set) var allowsSlowMoves = false
+    private(set) var allowsSlowScenarios = false
 
     init(seed: UInt64, commands: Int) {
         random = SeededGenerator(seed: seed)
@@ -49,7 +49,7 @@ struct Generator {
     }
 
     /// Schedules the first flights.
-    mutating func firstPhase() -> [Move] {
+    mutating func firstPhase() -> [Scenario] {
         let roomy = zip(Self.roomy, Self.fixed).map { FlightChange($0, to: $1, departs: Self.future, seats: 100_000) }
         let gone = FlightChange("D1", to: "Cartagena", departs: "2020-01-01T00:00:00-05:00", seats: 9, revision: 1)
         return (roomy + [gone] + chains.flights).map { .ask(.schedule($0)) } + newFlights()
@@ -57,33 +57,33 @@ struct Generator {
     }
 
     /// Makes about `size` commands.
-    mutating func phase(size: Int, after oracle: Oracle) -> [Move] {
+    mutating func phase(size: Int, after oracle: Oracle) -> [Scenario] {
         self.oracle = oracle
         changed = []
         isCrowded = random.happens(25)
-        allowsSlowMoves = random.happens(30)
-        var moves = newFlights() + [dialogue()]
-        var count = moves.reduce(0) { $0 + $1.commandCount }
+        allowsSlowScenarios = random.happens(30)
+        var scenarios = newFlights() + [dialogue()]
+        var count = scenarios.reduce(0) { $0 + $1.commandCount }
         while count < size {
-            let more = move()
-            moves += more
+            let more = scenario()
+            scenarios += more
             count += more.reduce(0) { $0 + $1.commandCount }
         }
-        moves.shuffle(using: &random)
-        return moves
+        scenarios.shuffle(using: &random)
+        return scenarios
     }
 
-    private mutating func move() -> [Move] {
+    private mutating func scenario() -> [Scenario] {
         if isCrowded, random.happens(60) { return random.happens(70) ? [race()] : cancellations() }
         switch random.number(0...99) {
         case 0..<28: return [submit(request())]
-        case 28..<31: return [Move(steps: [], trip: trips.next(email: "t\(next())@example.com"))]
-        case 31..<40: return [Move(steps: [], chain: chains.next(email: "k\(next())@example.com"))]
+        case 28..<31: return [Scenario(steps: [], trip: trips.next(email: "t\(next())@example.com"))]
+        case 31..<40: return [Scenario(steps: [], chain: chains.next(email: "k\(next())@example.com"))]
         case 40..<46: return [submit(random.invalidated(request()))]
         case 46..<54: return [submit(rejectedRequest())]
         case 54..<58: return duplicates()
-        case 58..<64: return olderTwin()
-        case 64..<66: return contest()
+        case 58..<64: return olderDuplicate()
+        case 64..<66: return conflictingRequests()
         case 66..<73: return cancellations()
         case 73..<80: return [race()]
         case 80..<83: return uselessCancellation()
@@ -118,7 +118,7 @@ struct Generator {
         sent[request.id] = request
     }
 
-    private mutating func newFlights() -> [Move] {
+    private mutating func newFlights() -> [Scenario] {
         (0..<random.number(1...2)).map { _ in
             let flight = "S\(next())"
             scarce.append(flight)

@@ -11,13 +11,13 @@ struct Load: Sendable {
     /// One for each publisher.
     let publishers: [BookingClient]
     let sender: ChainSender
-    let travellers: TripSender
+    let tripSender: TripSender
     let probe: Probe
     let translator: Translator
 
     /// A command with its answer and times.
     private struct Performed: Sendable {
-        let issued: Issued
+        let issued: IssuedCommand
         let begins: Int
         let ends: Int
     }
@@ -26,18 +26,18 @@ struct Load: Sendable {
     /// - Parameter oracle: the state before them.
     /// - Returns: the phases to judge in this order: the commands that were in flight together, each step of each
     ///   dialogue, and the chains with the trips.
-    func run(_ moves: [Move], after oracle: Oracle) async throws -> [Phase] {
+    func run(_ scenarios: [Scenario], after oracle: Oracle) async throws -> [Phase] {
         let earlierChains = sender.sent.count
-        for chain in moves.compactMap(\.chain) { sender.send(chain) }
+        for chain in scenarios.compactMap(\.chain) { sender.send(chain) }
         let begins = Self.now
-        async let trips = perform(moves.compactMap(\.trip))
+        async let trips = perform(scenarios.compactMap(\.trip))
         let results = try await withThrowingTaskGroup(of: (Bool, [Performed]).self) { group in
-            for move in moves { group.addTask { (move.isDialogue, try await perform(move)) } }
+            for scenario in scenarios { group.addTask { (scenario.isDialogue, try await perform(scenario)) } }
             return try await group.reduce(into: [(Bool, [Performed])]()) { $0.append($1) }
         }
         let performed = results.flatMap(\.1)
         let ids = Set(performed.flatMap(\.issued.command.requestIDs))
-        try await settle(performed)
+        try await waitForEffects(performed)
         // Records are not announced.
         let records = try await Observer(client, translator).bookings(ids.filter(Self.isRecord))
         let outcomes = probe.outcomes(of: ids).merging(records.mapValues(\.outcomes)) { $1 }
@@ -63,24 +63,25 @@ struct Load: Sendable {
                 return Phase(begins: step.begins, ends: step.ends, [step.issued], outcomes: outcomes)
             }
         }
-        return phases + [try await settleChains(from: earlierChains, trips, begins: begins, after: oracle)]
+        return phases + [try await waitForChains(from: earlierChains, trips, begins: begins, after: oracle)]
     }
 
     private func perform(_ trips: [Trip]) async throws -> [Trip] {
         try await withThrowingTaskGroup(of: Trip.self) { group in
-            for trip in trips { group.addTask { try await travellers.perform(trip) } }
+            for trip in trips { group.addTask { try await tripSender.perform(trip) } }
             return try await group.reduce(into: []) { $0.append($1) }
         }
     }
 
     /// Waits up to a minute until the chains and trips have their answers and the right effects.
     /// - Parameter first: the number of chains of earlier phases.
-    private func settleChains(from first: Int, _ trips: [Trip], begins: Int, after oracle: Oracle) async throws -> Phase
+    private func waitForChains(from first: Int, _ trips: [Trip], begins: Int, after oracle: Oracle) async throws
+        -> Phase
     {
         try? await eventually("the effects of the chains", within: 60) {
-            guard sender.isConfirmed, sender.sent[first...].allSatisfy(\.isAnswered) else { return false }
+            guard sender.isConfirmed, sender.sent[first...].allSatisfy(\.hasAllReplies) else { return false }
             var copy = oracle
-            return copy.judge(try await observeChains(from: first, trips, begins: begins)).isEmpty
+            return copy.check(try await observeChains(from: first, trips, begins: begins)).isEmpty
         }
         return try await observeChains(from: first, trips, begins: begins)
     }
@@ -105,14 +106,14 @@ struct Load: Sendable {
 
     private static var now: Int { Int(Timestamp.now.milliseconds) }
 
-    private func perform(_ move: Move) async throws -> [Performed] {
-        if move.isDialogue {
+    private func perform(_ scenario: Scenario) async throws -> [Performed] {
+        if scenario.isDialogue {
             var performed: [Performed] = []
-            for step in move.steps { performed += try await perform(step, inDialogue: true) }
+            for step in scenario.steps { performed += try await perform(step, inDialogue: true) }
             return performed
         }
         return try await withThrowingTaskGroup(of: [Performed].self) { group in
-            for step in move.steps { group.addTask { try await perform(step, inDialogue: false) } }
+            for step in scenario.steps { group.addTask { try await perform(step, inDialogue: false) } }
             return try await group.reduce(into: []) { $0 += $1 }
         }
     }
@@ -122,17 +123,17 @@ struct Load: Sendable {
         let begins = Self.now
         let client = publishers[step.commands.first?.requestIDs.first.map(Publishers.index) ?? 0]
         let messages = step.commands.map { ClientMessage(step.key ?? $0.routingKey, $0.body) }
-        var issued = step.commands.map { Issued($0, wantsReply: step.wantsReply) }
+        var issued = step.commands.map { IssuedCommand($0, wantsReply: step.wantsReply) }
         issued[0].mayPrecedeRequest = step.mayPrecedeRequest
         if step.wantsReply, let command = step.commands.first {
             let start = ContinuousClock.now
-            let answer: [UInt8]
+            let body: [UInt8]
             if inDialogue, case .request(let request) = command {
-                answer = try await client.request(command.body, requestID: request.id, timeout: .hang)
+                body = try await client.request(command.body, requestID: request.id, timeout: .hang)
             } else {
-                answer = try await client.ask(command.routingKey, command.body, timeout: .hang)
+                body = try await client.ask(command.routingKey, command.body, timeout: .hang)
             }
-            issued[0].reply = try translator.reply(answer, to: command)
+            issued[0].reply = try translator.reply(body, to: command)
             // The client sends the command again after two seconds.
             issued[0].isRepeated = ContinuousClock.now - start > .milliseconds(1900)
         } else {
@@ -143,7 +144,7 @@ struct Load: Sendable {
     }
 
     /// Waits until every request has an outcome and every cancellation its effect.
-    private func settle(_ performed: [Performed]) async throws {
+    private func waitForEffects(_ performed: [Performed]) async throws {
         var requested: Set<String> = []
         var cancelled: Set<String> = []
         var recorded: Set<String> = []
@@ -163,14 +164,14 @@ struct Load: Sendable {
         try? await eventually("outcomes", within: 60) {
             let outcomes = probe.outcomes(of: awaited.0.union(awaited.1))
             let records = try await Observer(client, translator).bookings(awaited.2)
-            return records.count == awaited.2.count && awaited.0.allSatisfy { outcomes[$0]?.settled != nil }
+            return records.count == awaited.2.count && awaited.0.allSatisfy { outcomes[$0]?.decided != nil }
                 && awaited.1.allSatisfy { id in
-                    outcomes[id].map { $0.cancelled != nil || $0.settled?.status == .rejected } ?? false
+                    outcomes[id].map { $0.cancelled != nil || $0.decided?.status == .rejected } ?? false
                 }
         }
         // Its cancellations are announced at about the time of its answer.
-        let hasEnds = performed.contains { if case .end = $0.issued.command { true } else { false } }
-        if hasEnds { try await Task.sleep(for: .seconds(1)) }
+        let cancelsFlights = performed.contains { if case .end = $0.issued.command { true } else { false } }
+        if cancelsFlights { try await Task.sleep(for: .seconds(1)) }
         // The second copy of a command may take effect after the answer to the first.
         let mayChangeMore = performed.map(\.issued).contains { issued in
             guard issued.isRepeated else { return false }

@@ -10,12 +10,12 @@ import Synchronization
 final class Sampler: Sendable {
     struct Findings: Sendable {
         var samples = 0
-        var faults: [String] = []
+        var problems: [String] = []
     }
 
     private let system: TestSystem
     private let translator: Translator
-    private let isOver = Mutex(false)
+    private let isStopped = Mutex(false)
     private let findings = Mutex(Findings())
     /// The flights and customers to ask for.
     private let subjects = Mutex<(flights: [String], addresses: [String])>(([], []))
@@ -30,30 +30,30 @@ final class Sampler: Sendable {
     /// Asks until ``stop()`` is called.
     func run() async -> Findings {
         var last = ReportStatistics(counts: [:])
-        while !isOver.withLock({ $0 }) {
+        while !isStopped.withLock({ $0 }) {
             do {
-                let figures = translator.statistics(try await system.report())
-                note(figures.contradictions(Rules()) + last.contradictions(later: figures), "report")
-                last = figures
+                let statistics = translator.statistics(try await system.report())
+                record(statistics.contradictions(Rules()) + last.contradictions(later: statistics), "report")
+                last = statistics
                 let destination = Generator.fixed.randomElement() ?? ""
                 let part = translator.statistics(try await system.report(ReportQuery(destination: destination)))
-                note(part.contradictions(Rules(), fare: Oracle.firstDestinations[destination]), destination)
+                record(part.contradictions(Rules(), fare: Oracle.firstDestinations[destination]), destination)
                 let (flights, addresses) = subjects.withLock { $0 }
                 if let id = flights.randomElement(),
                     case .answered(let flight) = try await ask("query.flight", FlightQuery(flightID: id), Flight.self),
                     !(0...flight.seats).contains(flight.seatsTaken)
                 {
-                    note(["\(flight.seatsTaken) of \(flight.seats) seats taken"], id)
+                    record(["\(flight.seatsTaken) of \(flight.seats) seats taken"], id)
                 }
                 if let email = addresses.randomElement(),
                     case .answered(let customer) = try await ask(
                         "query.customer", CustomerQuery(email: email), CustomerAnswer.self),
                     customer.bookings < 0 || customer.loyaltyPoints < 0
                 {
-                    note(["\(customer)"], email)
+                    record(["\(customer)"], email)
                 }
             } catch {
-                note(["no answer: \(error)"], "sample")
+                record(["no answer: \(error)"], "sample")
             }
             findings.withLock { $0.samples += 1 }
             try? await Task.sleep(for: .milliseconds(100))
@@ -61,15 +61,15 @@ final class Sampler: Sendable {
         return findings.withLock { $0 }
     }
 
-    func stop() { isOver.withLock { $0 = true } }
+    func stop() { isStopped.withLock { $0 = true } }
 
-    private func ask<Answered: Decodable & Sendable>(
-        _ key: String, _ question: some Encodable, _ type: Answered.Type
-    ) async throws -> Answer<Answered> {
-        try await system.client.ask(key, question, as: type, timeout: .hang)
+    private func ask<Response: Decodable & Sendable>(
+        _ key: String, _ query: some Encodable, _ type: Response.Type
+    ) async throws -> Answer<Response> {
+        try await system.client.ask(key, query, as: type, timeout: .hang)
     }
 
-    private func note(_ faults: [String], _ subject: String) {
-        findings.withLock { $0.faults += faults.map { "\(subject): \($0)" } }
+    private func record(_ problems: [String], _ subject: String) {
+        findings.withLock { $0.problems += problems.map { "\(subject): \($0)" } }
     }
 }

@@ -20,7 +20,7 @@ struct WholeSystemTests {
         print(
             "Seed \(seed): CARAMELO_TEST_SEED=\(seed) sends the same commands again, but their order of arrival differs"
         )
-        let zone = Translator.farZone
+        let zone = Translator.zoneWithOtherDate
         let environment = ["REPORT_TIME_ZONE": zone, "LOG_LEVEL": "info"]
         try await TestSystem.with(TestSystem.services + TestSystem.services, environment: environment) { system in
             let translator = Translator(zone: try #require(TimeZone(identifier: zone)))
@@ -34,15 +34,15 @@ struct WholeSystemTests {
             let publishers = Publishers.names.map { BookingClient(addresses: addresses, name: $0) }
             let sender = ChainSender(addresses, translator)
             defer { sender.stop() }
-            let travellers = TripSender(
+            let tripSender = TripSender(
                 addresses, translator, Observer(system.client, translator), isDisturbed: false, timeout: .hang)
-            defer { travellers.stop() }
+            defer { tripSender.stop() }
             let result: History
             do {
                 let load = Load(
-                    client: system.client, publishers: publishers, sender: sender, travellers: travellers, probe: probe,
+                    client: system.client, publishers: publishers, sender: sender, tripSender: tripSender, probe: probe,
                     translator: translator)
-                result = try await work(system, load, sampler, seed)
+                result = try await sendCommands(system, load, sampler, seed)
             } catch {
                 sampler.stop()
                 throw error
@@ -50,9 +50,9 @@ struct WholeSystemTests {
             sampler.stop()
             let samples = await sampling
             expectNone(result.differences, "phases", seed)
-            expectNone(samples.faults, "samples", seed)
+            expectNone(samples.problems, "samples", seed)
             #expect(samples.samples > 0)
-            try await judge(result, probe, system, translator, seed)
+            try await check(result, probe, system, translator, seed)
             print(summary(result, probe.seen), "\(samples.samples) samples")
         }
     }
@@ -70,7 +70,7 @@ struct WholeSystemTests {
         var records: Set<String> = []
 
         mutating func add(_ phase: Phase) {
-            differences += oracle.judge(phase)
+            differences += oracle.check(phase)
             sent += phase.issued.count + phase.chains.reduce(0) { $0 + $1.chain.links.count }
             chains += phase.chains.count
             sent += phase.trips.flatMap(\.commands).count
@@ -88,35 +88,35 @@ struct WholeSystemTests {
     }
 
     /// Sends the commands in phases, and judges each phase.
-    private func work(
+    private func sendCommands(
         _ system: TestSystem, _ load: Load, _ sampler: Sampler, _ seed: UInt64
     ) async throws -> History {
         var generator = Generator(seed: seed, commands: Self.commands)
         var history = History()
-        var moves = generator.firstPhase()
+        var scenarios = generator.firstPhase()
         let start = ContinuousClock.now
         while true {
-            for phase in try await load.run(moves, after: history.oracle) { history.add(phase) }
+            for phase in try await load.run(scenarios, after: history.oracle) { history.add(phase) }
             // Stops at the first differences, because they cause others later.
             if history.sent >= Self.commands || !history.differences.isEmpty { break }
             let oracle = history.oracle
             sampler.look(atFlights: Array(oracle.flights.keys), addresses: Array(oracle.firstBookings.keys))
-            moves = generator.phase(size: min(400, Self.commands - history.sent), after: oracle)
+            scenarios = generator.phase(size: min(400, Self.commands - history.sent), after: oracle)
         }
         print("\(history.sent) commands in \(ContinuousClock.now - start)")
         return history
     }
 
     /// Waits until all work is done, then compares all answers and events with the oracle.
-    private func judge(
+    private func check(
         _ history: History, _ probe: Probe, _ system: TestSystem, _ translator: Translator, _ seed: UInt64
     ) async throws {
         let oracle = history.oracle
         try? await eventually("the report and the dead letters are complete") {
-            let figures = try await Observer(system.client, translator).reports([.init()])
+            let reports = try await Observer(system.client, translator).reports([.init()])
             let bodies = try await system.deadLetters().map { Observations.DeadLetter($0).body }
             let expected = Set(oracle.deadLetters)
-            return figures[.init()]?.differences(from: oracle.statistics()).isEmpty == true
+            return reports[.init()]?.differences(from: oracle.statistics()).isEmpty == true
                 && expected.isSubset(of: bodies)
                 && bodies.count(where: expected.contains) >= oracle.deadLetters.count
         }
@@ -132,12 +132,12 @@ struct WholeSystemTests {
         }
         #expect(withoutDeparture.isEmpty, "confirmed bookings on a flight, but without its departure")
         expectNone(EventComparison(oracle, seen).differences, "events", seed)
-        let answers = observations.bookings.filter { id, told in
+        let mismatches = observations.bookings.filter { id, actual in
             !history.records.contains(id)
-                && seen.event("booking.\(told.outcome?.status.rawValue ?? "")", of: id)?.string("event_id")
-                    != told.eventID
+                && seen.event("booking.\(actual.outcome?.status.rawValue ?? "")", of: id)?.string("event_id")
+                    != actual.eventID
         }
-        #expect(answers.isEmpty, "answers with other event ids than the published events")
+        #expect(mismatches.isEmpty, "answers with other event ids than the published events")
         let deadlocks = "SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()"
         let count = try await system.stored(deadlocks)
         #expect(count == 0, "replicas had deadlocks")
@@ -150,10 +150,10 @@ struct WholeSystemTests {
     private func comparePublishers(_ system: TestSystem, _ oracle: Oracle) async throws {
         let lines = try await system.report().publishers ?? []
         for name in Publishers.names {
-            let right = oracle.statistics(publisher: name)
+            let expected = oracle.statistics(publisher: name)
             let line = lines.first { $0.publisher == name }
-            #expect((line?.bookings ?? 0) == right["bookings_confirmed"], "\(name)")
-            #expect((line?.collected ?? 0) == right["total_collected"], "\(name)")
+            #expect((line?.bookings ?? 0) == expected["bookings_confirmed"], "\(name)")
+            #expect((line?.collected ?? 0) == expected["total_collected"], "\(name)")
         }
     }
 
@@ -172,7 +172,7 @@ struct WholeSystemTests {
             [Observations.Filter()] + names.map { .init($0) } + days.map { .init(days: $0) }
             + names.prefix(5).flatMap { name in days.map { .init(name, days: $0) } }
             + Publishers.names.flatMap { name in [.init(publisher: name), .init(days: days[2], publisher: name)] }
-        let rejected = oracle.bookings.values.compactMap { $0.settled.echo["email"] }
+        let rejected = oracle.bookings.values.compactMap { $0.decided.echo["email"] }
             .compactMap { if case .text(let email) = $0 { email.lowercased() } else { nil } }
         var observations = Observations()
         observations.reports = try await observer.reports(filters)
@@ -202,9 +202,9 @@ struct WholeSystemTests {
     }
 
     /// Reports an issue with the first faults, if there are any.
-    private func expectNone(_ faults: [some CustomStringConvertible], _ what: String, _ seed: UInt64) {
-        if faults.isEmpty { return }
-        let lines = faults.prefix(10).map(\.description).joined(separator: "\n")
-        Issue.record("seed \(seed), \(what): \(faults.count)\n\(lines)")
+    private func expectNone(_ problems: [some CustomStringConvertible], _ what: String, _ seed: UInt64) {
+        if problems.isEmpty { return }
+        let lines = problems.prefix(10).map(\.description).joined(separator: "\n")
+        Issue.record("seed \(seed), \(what): \(problems.count)\n\(lines)")
     }
 }

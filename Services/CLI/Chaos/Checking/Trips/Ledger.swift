@@ -30,16 +30,16 @@ package struct Ledger: Sendable {
                     Difference(subject, "each \(kind) adds up to \(sum), but the report has \(reported)"))
             }
             let expected = bookings.filter { _, booking in
-                kind == .refund ? booking.isCancelled : filter.days?.contains(booking.settled.day) ?? true
-            }.compactMapValues(\.settled.amounts)
+                kind == .refund ? booking.isCancelled : filter.days?.contains(booking.decided.day) ?? true
+            }.compactMapValues(\.decided.amounts)
             let found = Dictionary(grouping: rows, by: \.requestID).mapValues { $0.map { $0.amounts(times: sign) } }
             for id in Set(expected.keys).union(found.keys) {
-                let right = expected[id].map { [$0] } ?? []
+                let correct = expected[id].map { [$0] } ?? []
                 let seen = found[id] ?? []
-                if seen == right { continue }
+                if seen == correct { continue }
                 let error: Difference.Kind =
-                    seen.count == right.count ? .unexpected : .of(seen.count, insteadOf: right.count)
-                differences.append(Difference(id, "its \(kind) in the \(subject) is \(seen), not \(right)", error))
+                    seen.count == correct.count ? .unexpected : .of(seen.count, insteadOf: correct.count)
+                differences.append(Difference(id, "its \(kind) in the \(subject) is \(seen), not \(correct)", error))
             }
         }
         return differences

@@ -14,10 +14,10 @@ extension Observer {
         for booking in page.bookings {
             switch booking {
             case .pending(let id, _): view.pending.insert(id)
-            case .decided(let told):
-                view.members[told.requestID] = .init(
-                    translator.outcome(told).status, translator.details(told), replaces: told.replaces,
-                    replacedBy: told.replacedBy)
+            case .decided(let outcome):
+                view.members[outcome.requestID] = .init(
+                    translator.outcome(outcome).status, translator.details(outcome), replaces: outcome.replaces,
+                    replacedBy: outcome.replacedBy)
             }
         }
         return view

@@ -20,7 +20,7 @@ struct TripScript {
 
     /// The outbound flights: two with a seat for each passenger, and one that lacks a seat.
     private var outbound: [String] { ["first", "dearer", "small"].map { "\(trip.id)-\($0)" } }
-    private var back: String { "\(trip.id)-return" }
+    private var returnFlight: String { "\(trip.id)-return" }
 
     init(_ trip: Trip, to destination: String, email: String, holdSeconds: Int?, seed: UInt64) {
         self.trip = trip
@@ -33,36 +33,38 @@ struct TripScript {
 
     /// Schedules the flights, and books them as a group or as a single request.
     mutating func book(passengers: Int, hasReturn: Bool) {
-        let legs = [outbound[0]] + (hasReturn ? [back] : [])
+        let legs = [outbound[0]] + (hasReturn ? [returnFlight] : [])
         for flight in legs + outbound.dropFirst() {
             var change = FlightChange(
-                flight, to: destination, departs: "2099-05-\(flight == back ? 20 : 10)T10:00:00Z",
+                flight, to: destination, departs: "2099-05-\(flight == returnFlight ? 20 : 10)T10:00:00Z",
                 seats: flight == outbound[2] ? passengers - 1 : passengers, revision: 1)
             if flight == outbound[1] { change.baseFare = trip.fare.base + 3_000_000 }
             add(.schedule(change))
         }
         endRound()
-        let party = legs.flatMap { flight in (1...passengers).map { request(name: "Viajero \($0)", on: flight) } }
-        add(party.count == 1 && random.happens(50) ? .request(party[0]) : .group(SentGroup(id: trip.id, party)))
+        let bookings = legs.flatMap { flight in (1...passengers).map { request(name: "Viajero \($0)", on: flight) } }
+        add(
+            bookings.count == 1 && random.happens(50) ? .request(bookings[0]) : .group(SentGroup(id: trip.id, bookings))
+        )
     }
 
     mutating func endRound() { isRoundOpen = false }
 
     /// Adds a random command, unless the trip has no suitable bookings.
     mutating func addCommand() {
-        guard let someone = random.one(of: confirmed()) else { return }
+        guard let booking = random.one(of: confirmed()) else { return }
         switch random.number(0...99) {
         case 0..<22: move()
         case 22..<36: add(.trip(.change(confirmed() + cancelledMember(), Details(email: "t\(serial).\(email)"))))
         case 36..<46:
-            let name = state.view.members[someone]?.details.name
+            let name = state.view.members[booking]?.details.name
             let ids = random.happens(75) ? confirmed { $0.name == name } : confirmed()
             add(.trip(.change(ids, Details(name: "Corregido \(serial)"))))
-        case 46..<54: exchangeOnSameFlights(leg(of: someone))
-        case 54..<74: exchange(random.happens(75) ? leg(of: someone) : [someone])
+        case 46..<54: exchangeOnSameFlights(leg(of: booking))
+        case 54..<74: exchange(random.happens(75) ? leg(of: booking) : [booking])
         case 74..<88:
-            let stranger = state.rejected.suffix(random.happens(40) ? 1 : 0)
-            add(.trip(.cancel((random.happens(60) ? leg(of: someone) : [someone]) + stranger + cancelledMember())))
+            let rejectedID = state.rejected.suffix(random.happens(40) ? 1 : 0)
+            add(.trip(.cancel((random.happens(60) ? leg(of: booking) : [booking]) + rejectedID + cancelledMember())))
         default: if let link = random.one(of: executed) { add(link) }
         }
     }
@@ -80,13 +82,14 @@ struct TripScript {
         endRound()
         switch random.number(0...3) {
         case 0: add(.trip(.cancel(confirmed())))
-        case 1: add(.trip(.exchange(replacements(for: confirmed(), on: outbound.first { $0 != flight } ?? back))))
-        default: if flight != back { move() }
+        case 1:
+            add(.trip(.exchange(replacements(for: confirmed(), on: outbound.first { $0 != flight } ?? returnFlight))))
+        default: if flight != returnFlight { move() }
         }
     }
 
     private mutating func move() {
-        let ids = confirmed { $0.flight != back }
+        let ids = confirmed { $0.flight != returnFlight }
         let current = ids.map { state.view.members[$0]?.details.flight }
         guard !ids.isEmpty, let flight = random.one(of: outbound.filter { !current.contains($0) }) else { return }
         add(.trip(.change(ids, Details(flight: flight))))
@@ -94,7 +97,7 @@ struct TripScript {
 
     private mutating func exchange(_ ids: [String]) {
         let current = ids.map { state.view.members[$0]?.details.flight }
-        let flight = current.contains(back) ? back : random.one(of: outbound) ?? back
+        let flight = current.contains(returnFlight) ? returnFlight : random.one(of: outbound) ?? returnFlight
         var requests = replacements(for: ids + cancelledMember(), on: flight)
         if random.happens(60) {
             let error = random.happens(25) ? 1 : 0
@@ -116,7 +119,7 @@ struct TripScript {
 
     /// Omits the flights, and mostly keeps the fares.
     private mutating func exchangeOnSameFlights(_ ids: [String]) {
-        var requests = replacements(for: ids, on: back)
+        var requests = replacements(for: ids, on: returnFlight)
         let keepsFare = random.happens(70)
         for (index, id) in ids.enumerated() {
             requests[index].fields["flight_id"] = nil
@@ -147,7 +150,7 @@ struct TripScript {
 
     /// The confirmed bookings in the same direction as a booking.
     private func leg(of id: String) -> [String] {
-        confirmed { ($0.flight == back) == (state.view.members[id]?.details.flight == back) }
+        confirmed { ($0.flight == returnFlight) == (state.view.members[id]?.details.flight == returnFlight) }
     }
 
     /// Sometimes returns a cancelled booking, which makes a change or an exchange fail. A replaced booking also

@@ -12,7 +12,7 @@ package final class TripSender: Sendable {
     private let trips = Locked<[String: Trip]>([:])
 
     /// A round is sent again after this time without all its replies. The time doubles with each attempt, up to a limit.
-    private static let patience = Duration.seconds(5)...Duration.seconds(20)
+    private static let resendDelays = Duration.seconds(5)...Duration.seconds(20)
 
     /// - Parameters:
     ///   - isDisturbed: there may be faults, after which the broker delivers commands again.
@@ -41,7 +41,7 @@ package final class TripSender: Sendable {
             trip.rounds.append(round)
             trips.withLock { [trip] in $0[trip.id] = trip }
             trip.rounds[trip.rounds.count - 1] = try await perform(round, of: trip)
-            timer.noteProgress()
+            timer.recordProgress()
         }
         trips.withLock { [trip] in $0[trip.id] = trip }
         return trip
@@ -65,7 +65,7 @@ package final class TripSender: Sendable {
     private func send(_ chain: Chain, since start: ContinuousClock.Instant) async throws -> Trip.Round {
         var round = Trip.Round(chain.links)
         var attempts: [Int] = []
-        var patience = Self.patience.lowerBound
+        var resendDelay = Self.resendDelays.lowerBound
         var due = ContinuousClock.now
         while round.replies.count < chain.links.count {
             guard !timer.hasExpired(since: start) else {
@@ -75,8 +75,8 @@ package final class TripSender: Sendable {
             // ChainSender itself repeats what the broker has not confirmed.
             if due <= .now, attempts.last.map({ chains[$0].confirmed == chain.links.count }) ?? true {
                 attempts.append(chains.send(chain))
-                due = .now + patience
-                patience = min(patience * 2, Self.patience.upperBound)
+                due = .now + resendDelay
+                resendDelay = min(resendDelay * 2, Self.resendDelays.upperBound)
             }
             try await Task.sleep(for: .milliseconds(50))
             for attempt in attempts { round.replies.merge(chains[attempt].replies) { first, _ in first } }
@@ -91,7 +91,7 @@ package final class TripSender: Sendable {
     ) async throws -> TripView {
         try await Task.sleep(for: delay)
         repeat {
-            if let view = try? await trip.markingUnsettled(in: observer.view(of: trip)), condition(view) { return view }
+            if let view = try? await trip.markingPending(in: observer.view(of: trip)), condition(view) { return view }
             try await Task.sleep(for: .milliseconds(300))
         } while !timer.hasExpired(since: start)
         throw TestFailure("query.trip of \(trip.id) had no reply without unsettled bookings within \(timer.limit)")

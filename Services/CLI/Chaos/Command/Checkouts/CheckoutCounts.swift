@@ -48,6 +48,6 @@ struct CheckoutCounts: Codable, Sendable {
     /// Such as `60 checkouts, 0 oversold, 0 dishonoured, 0 mispriced, 0 blocked`.
     var sentence: String {
         let violations = rows.filter(\.mustBeZero).map { "\(NumberFormat.count($0.number)) \($0.name)" }
-        return ([Words.count(customers, "checkout")] + violations).joined(separator: ", ")
+        return ([NumberFormat.count(customers, "checkout")] + violations).joined(separator: ", ")
     }
 }

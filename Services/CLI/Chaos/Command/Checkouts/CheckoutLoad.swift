@@ -36,14 +36,14 @@ final class CheckoutLoad: Sendable {
             while !load.isComplete, let rush = maker.next() {
                 for customer in rush.customers { group.addTask { try await self.serve(customer) } }
                 group.addTask { try await self.changeFares(rush.fareChanges) }
-                due += .seconds(RushMaker.ordersPerRush) / rate
+                due += .seconds(RushMaker.commandsPerRush) / rate
                 while .now < due, !load.isComplete, !Task.isCancelled { try? await Task.sleep(for: .milliseconds(50)) }
                 try Task.checkCancellation()
             }
         }
     }
 
-    private func changeFares(_ changes: [Order]) async throws {
+    private func changeFares(_ changes: [PlannedCommand]) async throws {
         for change in changes {
             try await Task.sleep(for: .milliseconds(300))
             await send(change)
@@ -110,11 +110,11 @@ final class CheckoutLoad: Sendable {
 
     /// Returns when the seats and prices are decided, which the reply `pending` also shows.
     private func book(_ requests: [SentRequest], id: String) async throws {
-        let order =
+        let planned =
             requests.count == 1
-            ? Order(id: id, kind: .request, command: .request(requests[0]), wantsReply: true)
-            : Order(id: id, kind: .group, command: .group(SentGroup(id: id, requests)), wantsReply: true)
-        _ = try await untilReply(to: "\(order.kind.rawValue) of \(id)") { await send(order).reply }
+            ? PlannedCommand(id: id, kind: .request, command: .request(requests[0]), wantsReply: true)
+            : PlannedCommand(id: id, kind: .group, command: .group(SentGroup(id: id, requests)), wantsReply: true)
+        _ = try await untilReply(to: "\(planned.kind.rawValue) of \(id)") { await send(planned).reply }
     }
 
     private func ask(_ key: String, _ body: [UInt8], _ customer: Rush.Customer) async throws -> [UInt8] {
@@ -125,8 +125,8 @@ final class CheckoutLoad: Sendable {
     }
 
     @discardableResult
-    private func send(_ order: Order) async -> History.Entry {
-        let entry = await load.send(order)
+    private func send(_ planned: PlannedCommand) async -> History.Entry {
+        let entry = await load.send(planned)
         sent.withLock { $0.append(entry) }
         return entry
     }
@@ -135,7 +135,7 @@ final class CheckoutLoad: Sendable {
         let start = ContinuousClock.now
         repeat {
             if let reply = await attempt() {
-                timer.noteProgress()
+                timer.recordProgress()
                 return reply
             }
             try await Task.sleep(for: .milliseconds(200))

@@ -36,13 +36,13 @@ struct Rush: Sendable, Hashable {
     }
 
     var customers: [Customer]
-    var fareChanges: [Order]
+    var fareChanges: [PlannedCommand]
 }
 
 /// Makes the rushes of a run from its seed alone. Each rush has its own flight, and some trips add the next flight.
 struct RushMaker: Sendable {
     /// A rush begins after this many other commands.
-    static let ordersPerRush = 300
+    static let commandsPerRush = 300
     static let defaultHoldSeconds = 900
     private static let fare = Fare(base: 20_000_000, tax: 800_000, petTax: 4_000_000)
 
@@ -58,7 +58,7 @@ struct RushMaker: Sendable {
     init(seed: UInt64, beside generator: Generator) {
         var random = SeededGenerator(seed: ~seed)
         let destination = "\(generator.prefix) Isla en venta"
-        flights = (0...generator.count / Self.ordersPerRush + 1).map { number in
+        flights = (0...generator.count / Self.commandsPerRush + 1).map { number in
             FlightChange(
                 "\(generator.prefix)-V\(number)", to: destination, departs: "2099-05-01T10:00:00Z",
                 seats: random.number(6...12), revision: 1)
@@ -70,9 +70,9 @@ struct RushMaker: Sendable {
     }
 
     /// Creates the destination, then the flights.
-    var setup: [[Order]] {
+    var setup: [[PlannedCommand]] {
         let change = DestinationChange(destination, Self.fare, revision: 1)
-        return [[Order(id: "\(prefix)-V", kind: .set, command: .set(change))], flights.map(Self.order)]
+        return [[PlannedCommand(id: "\(prefix)-V", kind: .set, command: .set(change))], flights.map(Self.plan)]
     }
 
     /// Nil after the last rush.
@@ -83,13 +83,13 @@ struct RushMaker: Sendable {
             var change = flights[made]
             change.revision = revision
             change.baseFare = random.number(10_000_000...40_000_000)
-            return Self.order(change)
+            return Self.plan(change)
         }
         return Rush(customers: (1...12).map { customer("\(prefix)-v\(made)-\($0)") }, fareChanges: changes)
     }
 
-    private static func order(_ change: FlightChange) -> Order {
-        Order(id: "\(change.flight)-\(change.revision ?? 0)", kind: .schedule, command: .schedule(change))
+    private static func plan(_ change: FlightChange) -> PlannedCommand {
+        PlannedCommand(id: "\(change.flight)-\(change.revision ?? 0)", kind: .schedule, command: .schedule(change))
     }
 
     private mutating func customer(_ id: String) -> Rush.Customer {

@@ -37,7 +37,7 @@ struct FinalHealth {
         problems
             + HealthStep.allCases.compactMap { step in
                 guard let (service, messages) = backlogs[step], messages > 0 else { return nil }
-                let problem = "the step \(step.rawValue) has a backlog of \(Words.count(messages, "message"))"
+                let problem = "the step \(step.rawValue) has a backlog of \(NumberFormat.count(messages, "message"))"
                 return Verdict.Finding(kind: "unhealthy", subject: service, problem: problem)
             }
     }

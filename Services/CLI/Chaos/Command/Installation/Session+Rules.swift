@@ -8,7 +8,7 @@ extension Session {
     func inferredOracle(_ defaults: Rules) -> Oracle {
         let seen = probe.seen
         var rules = defaults
-        rules.inferPointAmount(from: seen.outcomes.values.compactMap(\.settled))
+        rules.inferPointAmount(from: seen.outcomes.values.compactMap(\.decided))
         let costs = seen.byRequest.keys.compactMap { seen.event(RoutingKey.candyAccounted, of: $0)?.integer("cost") }
         rules.inferCandyCost(from: costs.map(Int.init))
         return Oracle(destinations: [:], rules: rules)

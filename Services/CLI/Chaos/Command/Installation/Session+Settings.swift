@@ -15,7 +15,7 @@ extension Session {
             "destination": .text(generator.destinations[0]), "expires_at": .text("2020-01-01T00:00:00Z"),
         ]
         let request = SentRequest(id: id, fields: fields)
-        await load.perform(Order(id: id, kind: .request, command: .request(request), wantsReply: true))
+        await load.perform(PlannedCommand(id: id, kind: .request, command: .request(request), wantsReply: true))
         var outcome: Outcome?
         try await eventually("a request without a flight has an outcome") {
             outcome = try await observer.bookings([id])[id]?.outcome

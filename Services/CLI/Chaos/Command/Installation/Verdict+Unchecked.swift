@@ -10,7 +10,7 @@ extension Verdict {
     }
 
     /// Adds the final state of the services, and names what the run could not check.
-    mutating func noteCoverage(of session: Session, _ health: FinalHealth) {
+    mutating func recordCoverage(of session: Session, _ health: FinalHealth) {
         // Causes come before their effects, because only the first findings are printed.
         findings.insert(contentsOf: health.findings, at: 0)
         if !health.isPermitted { skip("consumers", because: "the login may not send query.health.*") }
@@ -29,7 +29,7 @@ extension Verdict {
     }
 
     /// Names the settings whose values the run took from the events that it checks.
-    mutating func noteInferred(_ rules: Rules, insteadOf defaults: Rules) {
+    mutating func recordInferred(_ rules: Rules, insteadOf defaults: Rules) {
         let settings: KeyValuePairs = ["LOYALTY_POINT_AMOUNT": \Rules.pointAmount, "CANDY_COST": \Rules.candyCost]
         for (name, value) in settings where rules[keyPath: value] != defaults[keyPath: value] {
             let reason = "no query returns it; the run used \(rules[keyPath: value]), which fits the events"

@@ -8,7 +8,7 @@ import Foundation
 ///
 /// A service kills itself when it reaches a gap for which there is a file in the folder for crash points.
 struct Gaps: Sendable {
-    let stage: Stage
+    let testbed: Testbed
     let timeline: TimelineRecorder
     /// A registered destination, for queries.
     private let destination: String
@@ -34,13 +34,13 @@ struct Gaps: Sendable {
     /// The number of gaps that may wait at the same time, each of another queue.
     private static let maxArmed = 3
 
-    init(stage: Stage, seed: UInt64, timeline: TimelineRecorder, destination: String) {
+    init(testbed: Testbed, seed: UInt64, timeline: TimelineRecorder, destination: String) {
         self.destination = destination
-        self.stage = stage
+        self.testbed = testbed
         self.timeline = timeline
-        var numbers = SeededGenerator(seed: seed)
-        let mixed = Self.all.shuffled(using: &numbers)
-        order = (0...2).flatMap { rank in mixed.filter { $0.rank == rank } }
+        var random = SeededGenerator(seed: seed)
+        let shuffled = Self.all.shuffled(using: &random)
+        order = (0...2).flatMap { rank in shuffled.filter { $0.rank == rank } }
     }
 
     /// The gaps for each queue and kind of message. Every consumer receives, stores (or computes) and acknowledges.
@@ -50,7 +50,7 @@ struct Gaps: Sendable {
         let catalog = ["destination.set", "flight.schedule"]
         let trips = ["trip.change", "trip.cancel", "trip.exchange"]
         let aftersales = ["booking.change", "booking.comment", "flight.cancel"] + trips
-        let announced = [
+        let publishingCommands = [
             "booking.cancel", "booking.group_cancel", "booking.change", "flight.schedule", "flight.cancel",
         ]
         let publishing = [
@@ -87,7 +87,7 @@ struct Gaps: Sendable {
         return gaps(publishing, ["received", "stored", "published", "confirmed", "acked"])
             + gaps(notPublishing, ["received", "stored", "acked"])
             // Commands that wait in the inbox have been acknowledged.
-            + gaps(["inbox": announced + trips], ["received", "stored", "published", "confirmed"])
+            + gaps(["inbox": publishingCommands + trips], ["received", "stored", "published", "confirmed"])
             + gaps(["inbox": ["booking.comment", "destination.set"]], ["received", "stored"])
     }()
 
@@ -118,7 +118,7 @@ struct Gaps: Sendable {
             let isOver = ContinuousClock.now >= end || Task.isCancelled
             for (gap, since) in armed {
                 let mustEnd = isOver || ContinuousClock.now - since > Self.armedTimeout
-                guard let isHit = look(at: gap, mustEnd: mustEnd) else { continue }
+                guard let isHit = checkHit(at: gap, mustEnd: mustEnd) else { continue }
                 armed[gap] = nil
                 if isHit { hits[gap, default: 0] += 1 }
             }
@@ -149,17 +149,17 @@ struct Gaps: Sendable {
         let cause = causes[gap.key] ?? gap.key
         let body = cause == "figures.replay" ? Self.rebuild : queries.first { $0.key == cause }?.value
         guard let body else { return }
-        Task { try? await stage.system.client.publish(ClientMessage(cause, Array(body.utf8)), timeout: .seconds(5)) }
+        Task { try? await testbed.system.client.publish(ClientMessage(cause, Array(body.utf8)), timeout: .seconds(5)) }
     }
 
     /// Checks whether a service was killed in a gap, because it removes the file before.
     /// - Returns: nil while the gap still waits.
-    private func look(at gap: Gap, mustEnd: Bool) -> Bool? {
+    private func checkHit(at gap: Gap, mustEnd: Bool) -> Bool? {
         let isHit = access(path(of: gap), F_OK) != 0 || mustEnd && unlink(path(of: gap)) != 0
         guard isHit else { return mustEnd ? false : nil }
-        timeline.note(Fault.gaps.rawValue, of: "\(gap.queue) \(gap.key) \(gap.gap)", since: timeline.now)
+        timeline.record(Fault.gaps.rawValue, of: "\(gap.queue) \(gap.key) \(gap.gap)", since: timeline.now)
         return true
     }
 
-    private func path(of gap: Gap) -> String { "\(stage.crashPoints)/\(gap.file)" }
+    private func path(of gap: Gap) -> String { "\(testbed.crashPoints)/\(gap.file)" }
 }

@@ -2,7 +2,7 @@ import CarameloHarness
 
 /// Injects faults by a schedule that follows from the seed alone, and repairs them.
 struct Nemesis: Sendable {
-    let stage: Stage
+    let testbed: Testbed
     let faults: Set<Fault>
     let seed: UInt64
     let session: Session
@@ -18,23 +18,24 @@ struct Nemesis: Sendable {
     func run(for duration: Duration) async throws -> NemesisTally {
         let begin = ContinuousClock.now
         let end = begin + duration
-        let replicas = await stage.supervisor.replicas.count / TestSystem.services.count
+        let replicas = await testbed.supervisor.replicas.count / TestSystem.services.count
         let schedule = Schedule(
             faults: faults, seed: seed, seconds: duration / .seconds(1), replicas: replicas,
-            hasCluster: stage.cluster != nil, areRare: areRare)
+            hasCluster: testbed.cluster != nil, areRare: areRare)
         async let gaps: [Verdict.Gap] =
             faults.contains(.gaps)
-            ? Gaps(stage: stage, seed: seed, timeline: timeline, destination: session.generator.destinations[0]).run(
-                until: end) : []
+            ? Gaps(testbed: testbed, seed: seed, timeline: timeline, destination: session.generator.destinations[0])
+                .run(
+                    until: end) : []
         var tally = await withTaskGroup { group in
             for lane in schedule.lanes { group.addTask { await inject(lane, from: begin, until: end) } }
             return await group.reduce(into: NemesisTally()) { $0.add($1) }
         }
         tally.gaps = await gaps
         try Task.checkCancellation()
-        try await stage.repair(faults, deletedQueues: schedule.deletedQueues, log)
-        timeline.noteHealed()
-        await tally.add(stage.supervisor)
+        try await testbed.repair(faults, deletedQueues: schedule.deletedQueues, log)
+        timeline.recordHealed()
+        await tally.add(testbed.supervisor)
         return tally
     }
 
@@ -43,21 +44,21 @@ struct Nemesis: Sendable {
     ) async -> NemesisTally {
         var tally = NemesisTally()
         for step in lane {
-            guard (try? await stage.pause(until: begin + .seconds(step.begins))) != nil, ContinuousClock.now < end
+            guard (try? await testbed.pause(until: begin + .seconds(step.begins))) != nil, ContinuousClock.now < end
             else { break }
             let start = timeline.now
             do {
                 if step.fault.lane == .operations {
                     tally.stalls += try await operate(step)
                 } else {
-                    try await stage.inject(step, until: end)
+                    try await testbed.inject(step, until: end)
                 }
                 if Self.killsOfServers.contains(step.fault) { tally.kills += 1 }
-                if step.fault == .powerCut { tally.kills += stage.cluster == nil ? 3 : 1 }
+                if step.fault == .powerCut { tally.kills += testbed.cluster == nil ? 3 : 1 }
             } catch {
                 tally.failures.append("\(step.fault.rawValue) of \(step.target): \(error)")
             }
-            timeline.note(step.fault.rawValue, of: "\(step.target)", since: start)
+            timeline.record(step.fault.rawValue, of: "\(step.target)", since: start)
         }
         return tally
     }
@@ -66,14 +67,16 @@ struct Nemesis: Sendable {
     /// commands have made progress.
     /// - Returns: a finding for each kind of work that made none.
     private func operate(_ step: Schedule.Step) async throws -> [Verdict.Finding] {
-        let isAlone = faults.isSubset(of: Fault.routine)
+        let hasOnlyRoutineFaults = faults.isSubset(of: Fault.routine)
         if step.fault == .rowLocked {
-            return try await RowLock(stage: stage, session: session, step: step, isAlone: isAlone).run()
+            return try await RowLock(
+                testbed: testbed, session: session, step: step, hasOnlyRoutineFaults: hasOnlyRoutineFaults
+            ).run()
         }
         var stalled: [WorkDone.Kind] = []
-        try await stage.operate(step, mayRestart: !faults.contains { $0.lane == .servers }) {
-            try await stage.pause(until: .now + .seconds(step.length))
-            if isAlone { stalled = try await session.waitForProgress() }
+        try await testbed.operate(step, mayRestart: !faults.contains { $0.lane == .servers }) {
+            try await testbed.pause(until: .now + .seconds(step.length))
+            if hasOnlyRoutineFaults { stalled = try await session.waitForProgress() }
         }
         return stalled.map {
             .init(
@@ -89,7 +92,7 @@ struct NemesisTally: Sendable {
     /// All gaps, with their number of kills.
     var gaps: [Verdict.Gap] = []
     /// Services that ended for no known reason, with the end of their logs.
-    var uncausedEnds: [String] = []
+    var unexpectedExits: [String] = []
     /// Those of them that crashed.
     var crashes: [String] = []
     /// The replaced replicas, in a run that replaces them.
@@ -104,10 +107,10 @@ struct NemesisTally: Sendable {
         let selfKills = await supervisor.selfKills
         let hits = gaps.reduce(0) { $0 + $1.hits }
         kills += await supervisor.kills + selfKills
-        uncausedEnds = await supervisor.uncausedEnds
+        unexpectedExits = await supervisor.unexpectedExits
         crashes = await supervisor.crashes
         if selfKills > hits {
-            uncausedEnds.append("\(selfKills - hits) services were killed with SIGKILL, but not by this run")
+            unexpectedExits.append("\(selfKills - hits) services were killed with SIGKILL, but not by this run")
         }
     }
 

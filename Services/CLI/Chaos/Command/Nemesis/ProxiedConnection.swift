@@ -17,9 +17,9 @@ struct ProxiedConnection {
     private var sockets: [Int32]
     private var flows = [Flow(), Flow()]
     /// Both sides are closed.
-    private(set) var isOver = false
+    private(set) var isClosed = false
 
-    private static let largest = 65_536
+    private static let bufferSize = 65_536
 
     /// - Parameter server: -1 for none. The service's data then gets no answer.
     init(client: Int32, server: Int32) {
@@ -52,18 +52,18 @@ struct ProxiedConnection {
     /// Forwards data as far as the network and the sockets allow.
     mutating func pass(_ network: Proxy.Network) {
         if hasNoServer { return discardInput() }
-        for index in flows.indices where !isOver && !network.blocks(index) {
+        for index in flows.indices where !isClosed && !network.blocks(index) {
             receive(index, delay: network.delay)
             forward(index)
             if flows[index].bytes.isEmpty, flows[index].end != .open { forwardEnd(index) }
         }
-        if !isOver, flows.allSatisfy(\.isEndPassedOn) { closeBoth() }
+        if !isClosed, flows.allSatisfy(\.isEndPassedOn) { closeBoth() }
     }
 
     private mutating func receive(_ index: Int, delay: Duration) {
         guard flows[index].bytes.isEmpty, flows[index].end == .open else { return }
         var count = 0
-        let bytes = [UInt8](unsafeUninitializedCapacity: Self.largest) { buffer, used in
+        let bytes = [UInt8](unsafeUninitializedCapacity: Self.bufferSize) { buffer, used in
             count = recv(sockets[index], buffer.baseAddress, buffer.count, 0)
             used = max(0, count)
         }
@@ -100,7 +100,7 @@ struct ProxiedConnection {
     }
 
     private mutating func discardInput() {
-        var bytes = [UInt8](repeating: 0, count: Self.largest)
+        var bytes = [UInt8](repeating: 0, count: Self.bufferSize)
         let count = recv(sockets[0], &bytes, bytes.count, 0)
         if count == 0 || count < 0 && errno != EAGAIN && errno != EINTR { closeBoth() }
     }
@@ -116,12 +116,12 @@ struct ProxiedConnection {
     /// Resets both sides.
     mutating func reset() {
         for socket in sockets where socket >= 0 { Socket.reset(socket) }
-        isOver = true
+        isClosed = true
     }
 
     private mutating func closeBoth() {
         for socket in sockets where socket >= 0 { close(socket) }
-        isOver = true
+        isClosed = true
     }
 }
 

@@ -49,7 +49,7 @@ final class Proxy: @unchecked Sendable {
     private let listener: Int32
     private let wakeUp: (read: Int32, write: Int32)
     /// The requested states that the thread hasn't applied yet; nil ends it.
-    private let orders = Locked<[Network?]>([])
+    private let requestedStates = Locked<[Network?]>([])
     private var network = Network.fine
     private var connections: [ProxiedConnection] = []
 
@@ -67,21 +67,21 @@ final class Proxy: @unchecked Sendable {
     }
 
     /// Changes the state. The thread applies it a moment later.
-    func set(_ network: Network) { order(network) }
+    func set(_ network: Network) { request(network) }
 
     /// Resets all connections and stops listening.
-    func stop() { order(nil) }
+    func stop() { request(nil) }
 
-    private func order(_ network: Network?) {
-        orders.withLock { orders in
-            orders.append(network)
+    private func request(_ network: Network?) {
+        requestedStates.withLock { requestedStates in
+            requestedStates.append(network)
             // Inside the lock: after a nil the thread closes the pipe, and writing to it later would end the process.
             _ = write(wakeUp.write, [1], 1)
         }
     }
 
     private func run() {
-        while applyOrders() {
+        while applyRequestedStates() {
             let now = ContinuousClock.now
             var files = [wakeUp.read, listener].map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
             for connection in connections { files += connection.interests(network, now) }
@@ -91,7 +91,7 @@ final class Proxy: @unchecked Sendable {
                 let events = files[(2 + 2 * index)..<(4 + 2 * index)]
                 if events.contains(where: { $0.revents != 0 }) { connections[index].pass(network) }
             }
-            connections.removeAll(where: \.isOver)
+            connections.removeAll(where: \.isClosed)
             if files[0].revents != 0 {
                 var bytes: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 0]
                 _ = read(wakeUp.read, &bytes, bytes.count)
@@ -103,20 +103,20 @@ final class Proxy: @unchecked Sendable {
 
     /// Applies the requested states.
     /// - Returns: false to end the thread.
-    private func applyOrders() -> Bool {
-        let orders = orders.withLock { orders in
-            defer { orders = [] }
-            return orders
+    private func applyRequestedStates() -> Bool {
+        let requestedStates = requestedStates.withLock { requestedStates in
+            defer { requestedStates = [] }
+            return requestedStates
         }
-        for order in orders {
-            let isCut = order == nil || order == .cut
+        for state in requestedStates {
+            let isCut = state == nil || state == .cut
             for index in connections.indices {
                 if isCut || connections[index].hasNoServer { connections[index].reset() }
-                if order == .halfOpen { connections[index].closeServer() }
+                if state == .halfOpen { connections[index].closeServer() }
             }
-            connections.removeAll(where: \.isOver)
-            guard let order else { return false }
-            network = order
+            connections.removeAll(where: \.isClosed)
+            guard let state else { return false }
+            network = state
         }
         return true
     }

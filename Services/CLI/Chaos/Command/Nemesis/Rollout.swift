@@ -6,10 +6,10 @@ import Foundation
 /// Replaces the replicas of all services under load, one after the other, as an update does.
 struct Rollout: ParsableArguments, Sendable {
     /// The signal that ends the replicas. The raw values are the names for `--rollout`.
-    enum Way: String, CaseIterable, ExpressibleByArgument, Sendable {
+    enum Signal: String, CaseIterable, ExpressibleByArgument, Sendable {
         case sigterm, sigkill
 
-        fileprivate var signal: Int32 { self == .sigterm ? SIGTERM : SIGKILL }
+        fileprivate var number: Int32 { self == .sigterm ? SIGTERM : SIGKILL }
     }
 
     @Option(
@@ -18,7 +18,7 @@ struct Rollout: ParsableArguments, Sendable {
             "Replace every replica of every service instead of injecting faults: end one by sigterm or sigkill, wait until its "
                 + "successor is ready, and go on with the next. The load goes on until all are replaced.",
             valueName: "signal"))
-    var way: Way?
+    var way: Signal?
     @Option(help: "With --rollout: the number of rounds.")
     var rounds = 2
     @Option(
@@ -54,29 +54,30 @@ struct Rollout: ParsableArguments, Sendable {
     }
 
     /// How long the load runs before the first replacement and after the last.
-    private static let calm = Duration.seconds(3)
+    private static let undisturbedPeriod = Duration.seconds(3)
 
     /// Replaces all replicas.
     /// - Throws: ``TestFailure`` if not all are ready two minutes later.
-    func run(by way: Way, on stage: Stage, _ timeline: TimelineRecorder) async throws -> NemesisTally {
+    func run(by signal: Signal, on testbed: Testbed, _ timeline: TimelineRecorder) async throws -> NemesisTally {
         var tally = NemesisTally()
-        try await Task.sleep(for: Self.calm)
-        let replicas = await stage.supervisor.replicas
+        try await Task.sleep(for: Self.undisturbedPeriod)
+        let replicas = await testbed.supervisor.replicas
         for round in 1...rounds {
             for replica in replicas {
                 let begins = timeline.now
                 let next = from == nil ? nil : binary(of: replica.service, after: round)
-                let took = await stage.supervisor.restart(
-                    replica, by: way.signal, binary: next, readyWithin: .seconds(120))
+                let durations = await testbed.supervisor.restart(
+                    replica, by: signal.number, binary: next, readyWithin: .seconds(120))
                 try Task.checkCancellation()
-                timeline.note("rollout", of: "\(replica)", since: begins)
-                tally.handovers.append(.init(replica: "\(replica)", ending: took.ending, starting: took.starting))
+                timeline.record("rollout", of: "\(replica)", since: begins)
+                tally.handovers.append(
+                    .init(replica: "\(replica)", ending: durations.ending, starting: durations.starting))
             }
         }
-        try await stage.supervisor.ready(within: .seconds(120))
-        timeline.noteHealed()
-        try await Task.sleep(for: Self.calm)
-        await tally.add(stage.supervisor)
+        try await testbed.supervisor.ready(within: .seconds(120))
+        timeline.recordHealed()
+        try await Task.sleep(for: Self.undisturbedPeriod)
+        await tally.add(testbed.supervisor)
         return tally
     }
 }

@@ -11,34 +11,36 @@ struct RowLock: Sendable {
     /// The commands for one set of bookings.
     private struct Commands {
         /// The bookings that are made before the rows are locked.
-        var earlier: [Order] = []
+        var earlier: [PlannedCommand] = []
         /// The commands that are sent while the rows are locked.
-        var later: [Order] = []
+        var later: [PlannedCommand] = []
     }
 
-    let stage: Stage
+    let testbed: Testbed
     let session: Session
     let step: Schedule.Step
     /// Whether no other fault can delay commands. Only then is the isolation checked.
-    let isAlone: Bool
+    let hasOnlyRoutineFaults: Bool
 
     private var generator: Generator { session.generator }
-    private var timeout: Duration { isAlone ? session.timeout : .seconds(step.length) }
+    private var timeout: Duration { hasOnlyRoutineFaults ? session.timeout : .seconds(step.length) }
 
     /// Holds the locks for the length of the step, and then until the unrelated commands have taken effect.
     /// - Returns: a finding for each unrelated command that had no effect while the rows were locked.
     func run() async throws -> [Verdict.Finding] {
-        let (blocked, unrelated) = (blockedCommands, isAlone ? unrelatedCommands : Commands())
+        let (blocked, unrelated) = (blockedCommands, hasOnlyRoutineFaults ? unrelatedCommands : Commands())
         let unconfirmed = try await complete(blocked.earlier + unrelated.earlier)
-        if isAlone, let order = unconfirmed.first { throw TestFailure("\(order.id) got no outcome before the lock") }
-        return try await stage.withDatabase { database in
+        if hasOnlyRoutineFaults, let planned = unconfirmed.first {
+            throw TestFailure("\(planned.id) got no outcome before the lock")
+        }
+        return try await testbed.withDatabase { database in
             try await lockRows(on: database)
-            await send(blocked.later.filter { $0.after.map(session.probe.isSettled) ?? true })
-            try await stage.pause(until: .now + .seconds(step.length))
-            return try await complete(unrelated.later).map { order in
+            await send(blocked.later.filter { $0.after.map(session.probe.isDecided) ?? true })
+            try await testbed.pause(until: .now + .seconds(step.length))
+            return try await complete(unrelated.later).map { planned in
                 Verdict.Finding(
-                    kind: "stalled", subject: order.command.requestIDs[0],
-                    problem: "\(order.kind.rawValue) had no effect while unrelated rows were locked")
+                    kind: "stalled", subject: planned.command.requestIDs[0],
+                    problem: "\(planned.kind.rawValue) had no effect while unrelated rows were locked")
             }
         }
     }
@@ -47,7 +49,7 @@ struct RowLock: Sendable {
 
     private var lockedBookings: [String] { [id("locked-changed"), id("locked-cancelled")] }
     /// The load books seats on the first flight, and its chains move bookings to and from the second flight.
-    private var lockedFlights: [String] { [generator.roomy[0], generator.flightsOfChains[1].flight] }
+    private var lockedFlights: [String] { [generator.roomyFlights[0], generator.flightsOfChains[1].flight] }
     private var lockedCustomer: String { generator.address(1) }
 
     /// Leaves a transaction open, which ends when the connection is closed.
@@ -64,7 +66,7 @@ struct RowLock: Sendable {
                 script: "SET idle_in_transaction_session_timeout = 0; SET lock_timeout = '100ms'; BEGIN")
             for (sql, keys) in locks {
                 let rows = try await database.query(sql, [.texts(keys)])
-                if isAlone, rows.count < keys.count { throw TestFailure("a row is missing among \(keys)") }
+                if hasOnlyRoutineFaults, rows.count < keys.count { throw TestFailure("a row is missing among \(keys)") }
             }
             return true
         }
@@ -96,47 +98,48 @@ struct RowLock: Sendable {
     private func id(_ name: String) -> String { "\(generator.prefix)-l\(Int(step.begins)).\(name)" }
 
     /// - Parameter flight: an index into the generator's roomy flights.
-    private func request(_ name: String, onFlight flight: Int? = nil, by email: String? = nil) -> Order {
+    private func request(_ name: String, onFlight flight: Int? = nil, by email: String? = nil) -> PlannedCommand {
         let flight = flight ?? (session.setup.requiresFlight ? 2 : nil)
         var fields: [String: Value] = [
             "passenger_name": .text("Ana"), "passenger_age": .integer(30),
             "email": .text(email ?? generator.address(2)), "destination": .text(generator.destinations[flight ?? 0]),
         ]
-        fields["flight_id"] = flight.map { .text(generator.roomy[$0]) }
-        return Order(id: id(name), kind: .request, command: .request(SentRequest(id: id(name), fields: fields)))
+        fields["flight_id"] = flight.map { .text(generator.roomyFlights[$0]) }
+        return PlannedCommand(
+            id: id(name), kind: .request, command: .request(SentRequest(id: id(name), fields: fields)))
     }
 
-    private func change(_ name: String) -> Order {
-        Order(
+    private func change(_ name: String) -> PlannedCommand {
+        PlannedCommand(
             id: id(name) + ".change", kind: .change, command: .correct(id(name), name: "Bea", revision: 1),
             after: id(name))
     }
 
-    private func cancel(_ name: String) -> Order {
-        Order(id: id(name) + ".cancel", kind: .cancel, command: .cancel(id(name)), after: id(name))
+    private func cancel(_ name: String) -> PlannedCommand {
+        PlannedCommand(id: id(name) + ".cancel", kind: .cancel, command: .cancel(id(name)), after: id(name))
     }
 
-    private func send(_ orders: [Order]) async {
+    private func send(_ commands: [PlannedCommand]) async {
         await withDiscardingTaskGroup { group in
-            for order in orders { group.addTask { await session.load.perform(order) } }
+            for planned in commands { group.addTask { await session.load.perform(planned) } }
         }
     }
 
     /// Sends commands and waits for their events.
     /// - Returns: the commands whose events have not arrived within the timeout.
-    private func complete(_ orders: [Order]) async throws -> [Order] {
-        await send(orders)
+    private func complete(_ commands: [PlannedCommand]) async throws -> [PlannedCommand] {
+        await send(commands)
         let deadline = ContinuousClock.now + timeout
-        while !orders.allSatisfy(hasEvent), .now < deadline { try await Task.sleep(for: .milliseconds(100)) }
-        return orders.filter { !hasEvent($0) }
+        while !commands.allSatisfy(hasEvent), .now < deadline { try await Task.sleep(for: .milliseconds(100)) }
+        return commands.filter { !hasEvent($0) }
     }
 
-    private func hasEvent(_ order: Order) -> Bool {
-        let id = order.command.requestIDs[0]
-        return switch order.kind {
+    private func hasEvent(_ planned: PlannedCommand) -> Bool {
+        let id = planned.command.requestIDs[0]
+        return switch planned.kind {
         case .change: session.probe.seen.changes[id] != nil
         case .cancel: session.probe.seen.outcomes[id]?.cancelled != nil
-        default: session.probe.isSettled(id)
+        default: session.probe.isDecided(id)
         }
     }
 }

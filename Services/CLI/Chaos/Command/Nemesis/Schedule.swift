@@ -54,13 +54,15 @@ struct Schedule: Sendable {
     ) {
         lanes = Fault.Lane.allCases.map { lane in
             // Each lane has its own random numbers, so that it doesn't depend on the others.
-            let numbers = SeededGenerator(seed: seed &+ lane.rawValue &* 0x1_0000_0001)
-            var draw = Draw(
-                numbers: numbers, seconds: seconds, replicas: replicas, hasCluster: hasCluster, areRare: areRare)
+            let random = SeededGenerator(seed: seed &+ lane.rawValue &* 0x1_0000_0001)
+            var planner = LanePlanner(
+                random: random, seconds: seconds, replicas: replicas, hasCluster: hasCluster, areRare: areRare)
             let chosen = Fault.allCases.filter { $0.lane == lane && faults.contains($0) }
             // A round has a refusing listener on each exchange.
-            let round = chosen.flatMap { repeatElement($0, count: $0 == .listenerRefuses ? Draw.exchanges.count : 1) }
-            return draw.steps(of: round, lane)
+            let round = chosen.flatMap {
+                repeatElement($0, count: $0 == .listenerRefuses ? LanePlanner.exchanges.count : 1)
+            }
+            return planner.steps(of: round, lane)
         }
     }
 
@@ -80,8 +82,8 @@ struct Schedule: Sendable {
     private func tenths(_ seconds: Double) -> String { "\((seconds * 10).rounded() / 10)" }
 }
 
-private struct Draw {
-    var numbers: SeededGenerator
+private struct LanePlanner {
+    var random: SeededGenerator
     let seconds: Double
     let replicas: Int
     let hasCluster: Bool
@@ -89,7 +91,7 @@ private struct Draw {
     /// The cuts that are left of this round.
     var cuts: [Schedule.Target] = []
     /// How many targets were chosen for each fault that takes its targets in turn.
-    var turns: [Fault: Int] = [:]
+    var cursors: [Fault: Int] = [:]
 
     /// The exchanges that listeners bind to. Customers come first, because most register early in a run.
     static let exchanges = [
@@ -104,12 +106,12 @@ private struct Draw {
         var next = 2.0
         while true {
             let count = steps.count
-            for fault in faults.shuffled(using: &numbers) where fault.length.lowerBound <= seconds / 4 {
-                let length = Double.random(in: fault.length(inRunOf: seconds), using: &numbers)
+            for fault in faults.shuffled(using: &random) where fault.length.lowerBound <= seconds / 4 {
+                let length = Double.random(in: fault.length(inRunOf: seconds), using: &random)
                 let target = target(of: fault)
                 guard next + length + fault.overhead < seconds else { continue }
                 steps.append(.init(fault: fault, target: target, begins: next, length: length))
-                next += length + fault.overhead + Double.random(in: pauses, using: &numbers)
+                next += length + fault.overhead + Double.random(in: pauses, using: &random)
             }
             if steps.count == count { return steps }
         }
@@ -117,12 +119,12 @@ private struct Draw {
 
     private mutating func target(of fault: Fault) -> Schedule.Target {
         switch fault {
-        case .powerCut where hasCluster, .rabbitmqKilled where hasCluster: .node(numbers.number(1...3))
+        case .powerCut where hasCluster, .rabbitmqKilled where hasCluster: .node(random.number(1...3))
         case .rabbitmqStopped where hasCluster: .node(next(of: [1, 2, 3], for: fault))
         case .listenerRefuses: .exchange(next(of: Self.exchanges, for: fault))
         case .kill, .killAgain, .freeze: .replicas([replica(of: service())])
         case .killAll: .replicas(all(of: service()))
-        case .killSeveral: .replicas(services(numbers.number(2...4)).map { replica(of: $0) })
+        case .killSeveral: .replicas(services(random.number(2...4)).map { replica(of: $0) })
         case .gaps: .service("all")
         case .rollingRestart: .service(service())
         case .clock: .clock(replica(of: service()), one(of: [-86_400, -3_600, -90, 90, 3_600, 86_400 * 40]))
@@ -144,15 +146,15 @@ private struct Draw {
     }
 
     private mutating func next<Element>(of elements: [Element], for fault: Fault) -> Element {
-        defer { turns[fault, default: 0] += 1 }
-        return elements[turns[fault, default: 0] % elements.count]
+        defer { cursors[fault, default: 0] += 1 }
+        return elements[cursors[fault, default: 0] % elements.count]
     }
 
     /// A round of four cuts has both services in both ways. The first is of booking-intake, for which bookings wait.
     private mutating func nextCut() -> Schedule.Target {
         if cuts.isEmpty {
-            let ways = [Proxy.Network.cut, .silent].shuffled(using: &numbers)
-            cuts = zip(Route.toStores + Route.toStores, ways + ways.reversed()).map { .busiest($0, $1) }
+            let networks = [Proxy.Network.cut, .silent].shuffled(using: &random)
+            cuts = zip(Route.toStores + Route.toStores, networks + networks.reversed()).map { .busiest($0, $1) }
         }
         return cuts.removeFirst()
     }
@@ -175,7 +177,7 @@ private struct Draw {
     private mutating func service() -> String { one(of: TestSystem.services) }
 
     private mutating func services(_ count: Int) -> ArraySlice<String> {
-        TestSystem.services.shuffled(using: &numbers).prefix(count)
+        TestSystem.services.shuffled(using: &random).prefix(count)
     }
 
     private func all(of service: String) -> [Supervisor.Replica] {
@@ -188,6 +190,6 @@ private struct Draw {
 
     /// - Precondition: the array isn't empty.
     private mutating func one<Element>(of elements: [Element]) -> Element {
-        elements[numbers.number(0...(elements.count - 1))]
+        elements[random.number(0...(elements.count - 1))]
     }
 }

@@ -35,7 +35,7 @@ actor Supervisor {
     private(set) var selfKills = 0
     /// The processes that ended for no known reason, with the end of their logs. One that is stuck ends itself to be
     /// restarted.
-    private(set) var uncausedEnds: [String] = []
+    private(set) var unexpectedExits: [String] = []
     /// Those of them that crashed.
     private(set) var crashes: [String] = []
 
@@ -71,12 +71,12 @@ actor Supervisor {
                 let status = await process.ended()
                 states[replica]?.ended = .now
                 if !isStopping, !isExplained(status, by: states[replica]?.signal) {
-                    uncausedEnds.append("\(replica) exited unexpectedly with \(status): \(process.lastLines)")
+                    unexpectedExits.append("\(replica) exited unexpectedly with \(status): \(process.lastLines)")
                     if status < 0 { crashes.append("\(replica) was ended by signal \(-status): \(process.lastLines)") }
                     delay = .seconds(2)
                 }
             } catch {
-                uncausedEnds.append("\(replica) could not be started: \(error)")
+                unexpectedExits.append("\(replica) could not be started: \(error)")
                 delay = .seconds(2)
             }
             try? await Task.sleep(for: delay)
@@ -117,7 +117,7 @@ actor Supervisor {
         signal(number, to: replica)
         let isReplaced = await isTrue(within: .seconds(20)) { states[replica]?.process !== old }
         if !isReplaced, !isStopping {
-            uncausedEnds.append("\(replica) was killed 20 s after SIGTERM: \(old?.lastLines ?? "")")
+            unexpectedExits.append("\(replica) was killed 20 s after SIGTERM: \(old?.lastLines ?? "")")
             signal(SIGKILL, to: replica)
         }
         let isStarted = await isTrue(within: limit) {
@@ -181,8 +181,8 @@ actor Supervisor {
 
     private func reason(_ replica: Replica) async -> String {
         guard let process = states[replica]?.process else { return "it was never started" }
-        let answer = (try? await process.get("readyz").body) ?? ""
-        return "\(answer) \(process.isRunning ? "" : "(ended)") \(process.lastLines)"
+        let body = (try? await process.get("readyz").body) ?? ""
+        return "\(body) \(process.isRunning ? "" : "(ended)") \(process.lastLines)"
     }
 
     /// Kills all replicas and restarts none.

@@ -16,7 +16,7 @@ struct Route: Hashable, Sendable, CustomStringConvertible {
 
 /// How the replicas reach their servers: directly, or each through proxies of its own.
 struct Wiring: Sendable {
-    private struct Wire {
+    private struct RouteProxy {
         let route: Route
         let replica: Supervisor.Replica
         let proxy: Proxy
@@ -26,7 +26,7 @@ struct Wiring: Sendable {
     let environments: [Supervisor.Replica: [String: String]]
     /// The database without a proxy.
     let databaseURL: String
-    private let wires: [Wire]
+    private let routeProxies: [RouteProxy]
 
     /// - Parameters:
     ///   - standbyPort: PostgreSQL's second port. `DATABASE_URL` then names both.
@@ -38,7 +38,7 @@ struct Wiring: Sendable {
             "rabbitmq": [Int(servers.amqpPort)], "postgres": [Int(servers.postgresPort), standbyPort],
             "redis": [Int(servers.redisPort)],
         ].mapValues { $0.compactMap(\.self) }
-        var wires: [Wire] = []
+        var routeProxies: [RouteProxy] = []
         var environments: [Supervisor.Replica: [String: String]] = [:]
         for service in TestSystem.services {
             for index in 0..<replicas {
@@ -47,14 +47,14 @@ struct Wiring: Sendable {
                 for (server, direct) in ports {
                     let route = Route(service: service, server: server)
                     let proxies = routes.contains(route) ? try direct.map { try Proxy(to: $0) } : []
-                    wires += proxies.map { Wire(route: route, replica: replica, proxy: $0) }
+                    routeProxies += proxies.map { RouteProxy(route: route, replica: replica, proxy: $0) }
                     let used = proxies.isEmpty ? direct : proxies.map(\.port)
                     environment = environment.mapValues { Self.replacing(direct[0], with: used, in: $0) }
                 }
                 environments[replica] = environment
             }
         }
-        self.wires = wires
+        self.routeProxies = routeProxies
         self.environments = environments
         let postgres = ports["postgres", default: []]
         databaseURL = Self.replacing(postgres[0], with: postgres, in: system.databaseURL)
@@ -67,12 +67,13 @@ struct Wiring: Sendable {
 
     /// Changes the network of all replicas on a route, or of one.
     func set(_ route: Route, _ network: Proxy.Network, onlyOf replica: Supervisor.Replica? = nil) {
-        for wire in wires where wire.route == route && (replica == nil || wire.replica == replica) {
-            wire.proxy.set(network)
+        for routeProxy in routeProxies
+        where routeProxy.route == route && (replica == nil || routeProxy.replica == replica) {
+            routeProxy.proxy.set(network)
         }
     }
 
     func stop() {
-        for wire in wires { wire.proxy.stop() }
+        for routeProxy in routeProxies { routeProxy.proxy.stop() }
     }
 }

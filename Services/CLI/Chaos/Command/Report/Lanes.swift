@@ -44,12 +44,12 @@ struct Lanes {
     private func bar(_ fault: Timeline.Span, in lane: Int) -> HTML {
         let from = plot.x(fault.begins)
         let length = fault.ends - fault.begins
-        let lasting = length >= 0.05 ? ", for \(Words.seconds(length))" : ""
+        let lasting = length >= 0.05 ? ", for \(TimeFormat.seconds(length))" : ""
         let waits = fault.waits.map { "; \($0.sentence)" } ?? ""
         return SVG.rectangle(
             class: "fault", x: from, y: y(lane) + 4, width: max(2.5, plot.x(fault.ends) - from),
             height: Self.height - 8,
-            tooltip: "\(fault.fault): \(fault.target) at \(Words.clock(fault.begins))\(lasting)\(waits)")
+            tooltip: "\(fault.fault): \(fault.target) at \(TimeFormat.clock(fault.begins))\(lasting)\(waits)")
     }
 
     /// Explains the colours.

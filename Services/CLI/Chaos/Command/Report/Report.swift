@@ -9,7 +9,7 @@ enum Report {
             tag("h1", ["class": verdict.isValid ? "good" : "bad"]) {
                 "\(verdict.isValid ? "✔" : "✘") \(verdict.sentence)"
             }
-            tag("p") { verdict.course }
+            tag("p") { verdict.summary }
             if verdict.waits.bookings > 0 { tag("p") { "\(verdict.waits.sentence)." } }
             for part in verdict.unchecked { tag("p") { "\(part.sentence)." } }
         } main: {
@@ -18,7 +18,7 @@ enum Report {
             counts(verdict.counts)
             verdict.tableOfWaits.html
             handovers(verdict.handovers).html
-            Holdings.table(verdict.holdings).html
+            ResourceUsage.table(verdict.holdings).html
             gaps(verdict.gaps)
             setup(verdict.setup)
         }

@@ -34,5 +34,5 @@ struct TripCounts: Codable, Sendable {
     }
 
     /// Such as `60 trips, 0 half applied`.
-    var sentence: String { "\(Words.count(trips, "trip")), \(NumberFormat.count(partial)) half applied" }
+    var sentence: String { "\(NumberFormat.count(trips, "trip")), \(NumberFormat.count(partial)) half applied" }
 }

@@ -4,7 +4,7 @@ import CarameloModel
 /// Books and services trips beside the main load.
 struct TripLoad: Sendable {
     /// A trip begins after this many other commands.
-    static let ordersPerTrip = 100
+    static let commandsPerTrip = 100
 
     let sender: TripSender
     let generator: Generator
@@ -22,7 +22,7 @@ struct TripLoad: Sendable {
                 let trip = maker.next(email: generator.address(made % generator.addresses + 1))
                 group.addTask { try await sender.perform(trip) }
                 made += 1
-                due += .seconds(Self.ordersPerTrip) / setup.rate
+                due += .seconds(Self.commandsPerTrip) / setup.rate
                 while .now < due, !load.isComplete, !Task.isCancelled { try? await Task.sleep(for: .milliseconds(50)) }
                 try Task.checkCancellation()
             }

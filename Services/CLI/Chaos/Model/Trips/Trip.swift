@@ -47,7 +47,7 @@ package struct Trip: Sendable, Hashable {
 
     /// Marks as pending the bookings that may be between their confirmation and a remembered cancellation, which are
     /// two transactions. These are the bookings that the last round both requests and cancels.
-    package func markingUnsettled(in view: TripView) -> TripView {
+    package func markingPending(in view: TripView) -> TripView {
         var before = self
         before.rounds = rounds.dropLast()
         let earlier = before.finalState.view.members

@@ -26,11 +26,11 @@ package struct TripState: Sendable {
 
     /// The price of a request on its flight.
     package func amounts(of request: SentRequest) -> Amounts {
-        request.amounts(at: continued(request).flight.flatMap { flights[$0] }?.fare(fare) ?? fare)
+        request.amounts(at: withFlight(request).flight.flatMap { flights[$0] }?.fare(fare) ?? fare)
     }
 
     /// A replacement without a flight has the flight of the booking that it replaces.
-    private func continued(_ request: SentRequest) -> SentRequest {
+    private func withFlight(_ request: SentRequest) -> SentRequest {
         var request = request
         if request.flight == nil { request.fields["flight_id"] = formerFlight(of: request).map(Value.text) }
         return request
@@ -47,7 +47,8 @@ package struct TripState: Sendable {
         switch link.command {
         case .schedule(let change):
             flights[change.flight] = ScheduledFlight(
-                destination: change.destination, departs: Clock.milliseconds(change.departs) ?? 0, seats: change.seats,
+                destination: change.destination, departs: TimeParser.milliseconds(change.departs) ?? 0,
+                seats: change.seats,
                 revision: change.revision, baseFare: change.baseFare)
         case .request(let request): sell([request])
         case .group(let group):
@@ -59,7 +60,7 @@ package struct TripState: Sendable {
             guard codes.isEmpty else { return Set(codes.map(Reply.refused)) }
             for id in ids { view.members[id]?.status = .cancelled }
         case .trip(.exchange(let sent)) where !sales.contains(where: { $0.map(\.id) == sent.map(\.id) }):
-            let requests = sent.map(continued)
+            let requests = sent.map(withFlight)
             var codes = refusals(of: requests.compactMap(\.replaces), needsConfirmed: true, needsFutureFlight: true)
             for request in requests where request.keptFare != nil {
                 if request.flight != formerFlight(of: request) || request.fields["hold_id"] != nil {
@@ -133,9 +134,9 @@ package struct TripState: Sendable {
 
     private func refusals(ofMoving ids: [String], to flight: String) -> [String] {
         guard let new = flights[flight]?.fare(fare) else { return ["unknown_flight"] }
-        let isDearer = ids.compactMap { paid[$0] }.contains { new.base + new.tax > $0.base + $0.tax }
+        let costsMore = ids.compactMap { paid[$0] }.contains { new.base + new.tax > $0.base + $0.tax }
         let isFull = ids.count > freeSeats(on: flight, without: ids)
-        return (isFull ? ["flight_full"] : []) + (isNamed && isDearer ? ["price_changed"] : [])
+        return (isFull ? ["flight_full"] : []) + (isNamed && costsMore ? ["price_changed"] : [])
     }
 
     private func freeSeats(on flight: String?, without ids: [String]) -> Int {

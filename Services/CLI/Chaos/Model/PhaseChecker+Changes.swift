@@ -1,6 +1,6 @@
-extension Judgement {
+extension PhaseChecker {
     /// Checks all changes of one destination.
-    mutating func judge(_ all: [(DestinationChange, Issued)], of destination: String) {
+    mutating func checkDestinationChanges(_ all: [(DestinationChange, IssuedCommand)], of destination: String) {
         for (change, issued) in all where !change.isValid { refuse(issued, destination, change.body) }
         let changes = all.filter { $0.0.isValid }
         let stored = before.destinations[destination]
@@ -10,7 +10,7 @@ extension Judgement {
         for (change, issued) in changes {
             let isLater = isNewer(change.revision, than: stored?.revision)
             let mayBeSuperseded = !isLater || change.revision != latest || (issued.isRepeated && change.revision != nil)
-            check(
+            checkReply(
                 issued, destination,
                 allowed: Set((isLater ? [.done] : []) + (mayBeSuperseded ? [.superseded] : [])))
         }
@@ -20,13 +20,13 @@ extension Judgement {
     }
 
     /// Checks all changes of one flight. Some results depend on the taken seats, which aren't known yet. Those answers
-    /// are accepted here if they are possible at all, and ``judgeSeats(_:_:)`` checks them again.
-    mutating func judge(_ all: [(FlightChange, Issued)], of flight: String) {
+    /// are accepted here if they are possible at all, and ``checkSeats(_:_:)`` checks them again.
+    mutating func checkFlightChanges(_ all: [(FlightChange, IssuedCommand)], of flight: String) {
         for (change, issued) in all where !change.isValid { refuse(issued, flight, change.body) }
         let changes = all.filter { $0.0.isValid }
         let stored = before.flights[flight]
         checkRevisions(flight, changes.map(\.0.revision))
-        let places = Set(changes.map(\.0.destination) + (stored.map { [$0.destination] } ?? []))
+        let destinations = Set(changes.map(\.0.destination) + (stored.map { [$0.destination] } ?? []))
         var states: [ScheduledFlight] = []
         for (change, issued) in changes {
             let isLater = isNewer(change.revision, than: stored?.revision)
@@ -35,12 +35,12 @@ extension Judgement {
             if !isLater || !others.isEmpty || (issued.isRepeated && change.revision != nil) {
                 allowed.insert(.superseded)
             }
-            let known = faresInForce(change.destination)
-            if isLater, known != [nil] {
+            let possibleFares = faresInForce(change.destination)
+            if isLater, possibleFares != [nil] {
                 allowed.formUnion([.done, .refused("seats_below_taken")])
-                if places.count > 1 { allowed.insert(.refused("seats_taken")) }
+                if destinations.count > 1 { allowed.insert(.refused("seats_taken")) }
             }
-            let departs = Clock.milliseconds(change.departs) ?? 0
+            let departs = TimeParser.milliseconds(change.departs) ?? 0
             if isLater, !change.force, let stored, (stored.departs <= phase.begins) != (departs <= phase.begins),
                 abs(departs - stored.departs) > 86_400_000, before.seatsTaken(on: flight) > 0
             {
@@ -48,9 +48,9 @@ extension Judgement {
                 allowed.insert(.refused("flight_departed"))
             }
             // If several reasons apply, the contract doesn't say which one is given.
-            if known.contains(nil) { allowed.insert(.refused("unknown_destination")) }
-            check(issued, flight, allowed: allowed)
-            guard isLater, known != [nil], issued.reply.map({ $0 == .done || $0 == .superseded }) ?? true else {
+            if possibleFares.contains(nil) { allowed.insert(.refused("unknown_destination")) }
+            checkReply(issued, flight, allowed: allowed)
+            guard isLater, possibleFares != [nil], issued.reply.map({ $0 == .done || $0 == .superseded }) ?? true else {
                 continue
             }
             if issued.reply == .superseded, !issued.isRepeated { continue }
@@ -71,18 +71,18 @@ extension Judgement {
     }
 
     /// Checks that no flight is overbooked, and that none turned passengers away while it had free seats.
-    mutating func judgeSeats(_ changes: Groups<String, FlightChange>, _ requests: some Collection<String>) {
+    mutating func checkSeats(_ changes: CommandsBySubject<String, FlightChange>, _ requests: some Collection<String>) {
         var booked: [String: Int] = [:]
         // The most seats that a rejected request or group wanted.
         var full: [String: Int] = [:]
         for id in requests where before.bookings[id] == nil {
             guard let booking = after.bookings[id], let flight = booking.contents.flight else { continue }
-            if booking.settled.status == .confirmed { booked[flight, default: 0] += 1 }
-            if booking.settled.reason == "flight_full" {
+            if booking.decided.status == .confirmed { booked[flight, default: 0] += 1 }
+            if booking.decided.reason == "flight_full" {
                 full[flight] = max(full[flight, default: 0], 1 + companionsOnFlight[id, default: 0])
             }
         }
-        // Held seats also fill a flight. `judgeCheckouts` checks those rejections.
+        // Held seats also fill a flight. `checkCheckouts` checks those rejections.
         for flight in phase.checkouts.compactMap(\.hold).flatMap(\.seats.keys) { full[flight] = nil }
         let flights = Set(booked.keys).union(full.keys).union(changes.all.keys)
         let takenBefore = before.seatsTaken(on: flights)
@@ -116,11 +116,11 @@ extension Judgement {
                 }
             }
         }
-        judgePassengers(of: Set(changes.all.keys))
+        checkPassengers(of: Set(changes.all.keys))
     }
 
     /// Checks that every passenger's flight still goes to the booked destination.
-    private mutating func judgePassengers(of flights: Set<String>) {
+    private mutating func checkPassengers(of flights: Set<String>) {
         if flights.isEmpty { return }
         for (id, booking) in after.bookings where booking.isLive {
             guard let flight = booking.contents.flight, flights.contains(flight),

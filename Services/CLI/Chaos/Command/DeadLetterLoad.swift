@@ -6,10 +6,10 @@ import Foundation
 
 /// Works on dead letters during a run, as people do: discards one after the other, and takes that back. What a list has
 /// shown, and what was answered, must still be there at the end.
-actor LetterWork {
+actor DeadLetterLoad {
     private let client: BookingClient
     /// The letters that a list has shown.
-    private(set) var shown: Set<String> = []
+    private(set) var listed: Set<String> = []
     /// How often each was discarded with an answer.
     private(set) var discards: [String: Int] = [:]
     /// A letter that may still be discarded.
@@ -26,7 +26,7 @@ actor LetterWork {
     }
 
     private func step() async throws {
-        if discarded != nil { return try await takeBack() }
+        if discarded != nil { return try await undoDiscard() }
         guard let letter = try await page(after: nil).letters.randomElement() else { return }
         discarded = letter.id
         var query = LetterQuestion()
@@ -37,46 +37,46 @@ actor LetterWork {
     }
 
     /// Opens the letter again. If it is not discarded, or is gone, the answer says so.
-    private func takeBack() async throws {
+    private func undoDiscard() async throws {
         var query = LetterQuestion()
         query.id = discarded
         query.by = "chaos"
-        let answer = try await ask("undo", query)
-        let isSettled = ["wrong_state", "not_found"].contains(answer["code"] as? String)
-        if answer["action"] != nil || isSettled { discarded = nil }
+        let reply = try await ask("undo", query)
+        let isNotDiscarded = ["wrong_state", "not_found"].contains(reply["code"] as? String)
+        if reply["action"] != nil || isNotDiscarded { discarded = nil }
     }
 
-    private func page(after place: Int?) async throws -> LetterPage {
+    private func page(after cursor: Int?) async throws -> LetterPage {
         var query = LetterQuestion()
         query.limit = 1_000
-        query.after = place
+        query.after = cursor
         guard
             case .answered(let page) = try await client.ask(
                 "dead-letter.list", query, as: LetterPage.self, timeout: .seconds(10))
         else { throw TestFailure("the dead letters could not be listed") }
-        shown.formUnion(page.letters.map(\.id))
+        listed.formUnion(page.letters.map(\.id))
         return page
     }
 
     private func ask(_ operation: String, _ query: LetterQuestion) async throws -> [String: Any] {
-        let answer = try await client.ask("dead-letter." + operation, JSON.encode(query), timeout: .seconds(10))
-        return try JSONSerialization.jsonObject(with: Data(answer)) as? [String: Any] ?? [:]
+        let reply = try await client.ask("dead-letter." + operation, JSON.encode(query), timeout: .seconds(10))
+        return try JSONSerialization.jsonObject(with: Data(reply)) as? [String: Any] ?? [:]
     }
 
     /// Takes the last discard back, and says what of all this is gone. Everything must have been repaired.
-    func judge() async throws -> [Difference] {
+    func check() async throws -> [Difference] {
         let end = ContinuousClock.now + .seconds(120)
         while discarded != nil {
             guard .now < end else { throw TestFailure("a discarded letter can't be opened again") }
-            try? await takeBack()
+            try? await undoDiscard()
             if discarded != nil { try await Task.sleep(for: .seconds(1)) }
         }
-        let before = shown
-        shown = []
-        var place: Int?
-        repeat { place = try await page(after: place).next } while place != nil
-        var differences = before.subtracting(shown).map { Difference($0, "was listed, but has disappeared", .lost) }
-        for (letter, count) in discards where shown.contains(letter) {
+        let before = listed
+        listed = []
+        var cursor: Int?
+        repeat { cursor = try await page(after: cursor).next } while cursor != nil
+        var differences = before.subtracting(listed).map { Difference($0, "was listed, but has disappeared", .lost) }
+        for (letter, count) in discards where listed.contains(letter) {
             var query = LetterQuestion()
             query.id = letter
             let history = try await ask("show", query)["history"] as? [[String: Any]] ?? []
@@ -86,7 +86,7 @@ actor LetterWork {
                     Difference(letter, "was discarded \(count) times, but its history has \(kept)", .lost))
             }
         }
-        shown = before
+        listed = before
         return differences
     }
 }

@@ -3,8 +3,8 @@ import CarameloHarness
 import Foundation
 
 /// The system under test: private servers, the services' replicas, and the proxies between them.
-final class Stage: Sendable {
-    let own: PrivateServers
+final class Testbed: Sendable {
+    let privateServers: PrivateServers
     /// Takes the place of the single broker.
     let cluster: Cluster?
     let system: TestSystem
@@ -30,37 +30,39 @@ final class Stage: Sendable {
         hasPowerCuts: Bool = false, hasCluster: Bool = false, hasStandby: Bool = false,
         usesOrdinaryLogin: Bool = false, requiresFlight: Bool = false
     ) async throws {
-        let own = try await PrivateServers(name, hasPowerCuts: hasPowerCuts && !hasCluster)
-        self.own = own
+        let privateServers = try await PrivateServers(name, hasPowerCuts: hasPowerCuts && !hasCluster)
+        self.privateServers = privateServers
         var nodes: Cluster?
         do {
-            if hasCluster { nodes = try await Cluster(beside: own.servers, hasPowerCuts: hasPowerCuts) }
+            if hasCluster { nodes = try await Cluster(beside: privateServers.servers, hasPowerCuts: hasPowerCuts) }
             cluster = nodes
             try FileManager.default.createDirectory(
-                atPath: Self.crashPoints(own), withIntermediateDirectories: true)
+                atPath: Self.crashPoints(privateServers), withIntermediateDirectories: true)
             let settings = ["LOG_LEVEL": "info", "REQUIRE_FLIGHT": requiresFlight ? "1" : "0"]
-            system = try await TestSystem(servers: nodes?.servers ?? own.servers, environment: settings)
-            let standbyPort = hasStandby ? try await own.startStandby() : nil
-            wiring = try Wiring(system, on: own.servers, standbyPort: standbyPort, replicas: replicas, proxied: routes)
-            let crashPoints = ["CARAMELO_CRASH_POINTS": Self.crashPoints(own)]
+            system = try await TestSystem(servers: nodes?.servers ?? privateServers.servers, environment: settings)
+            let standbyPort = hasStandby ? try await privateServers.startStandby() : nil
+            wiring = try Wiring(
+                system, on: privateServers.servers, standbyPort: standbyPort, replicas: replicas, proxied: routes)
+            let crashPoints = ["CARAMELO_CRASH_POINTS": Self.crashPoints(privateServers)]
             var environments = wiring.environments.mapValues { $0.merging(crashPoints) { $1 } }
             if usesOrdinaryLogin {
-                try await own.servers.administer("CREATE ROLE \(Self.ordinaryLogin) LOGIN IN ROLE postgres")
+                try await privateServers.servers.administer("CREATE ROLE \(Self.ordinaryLogin) LOGIN IN ROLE postgres")
                 environments = environments.mapValues { settings in
                     settings.mapValues { $0.replacing("//postgres@", with: "//\(Self.ordinaryLogin)@") }
                 }
             }
-            supervisor = Supervisor(in: own.folder + "/services", binaries: binaries, environments: environments)
+            supervisor = Supervisor(
+                in: privateServers.folder + "/services", binaries: binaries, environments: environments)
         } catch {
             await nodes?.stop()
-            await own.stop()
+            await privateServers.stop()
             throw error
         }
         await supervisor.start()
         do {
             try await supervisor.ready(within: .hang)
             // What was declared now is on the disk before the first power cut.
-            if hasPowerCuts { try await own.start() }
+            if hasPowerCuts { try await privateServers.start() }
         } catch {
             await stop()
             throw error
@@ -95,7 +97,7 @@ final class Stage: Sendable {
             unlink(crashPoints + "/" + file)
         }
         await supervisor.resume()
-        try await own.start()
+        try await privateServers.start()
         for node in 1...3 { try await cluster?.act("start", node) }
         for alarm in faults.intersection([.rabbitmqMemory, .rabbitmqDisk]) { try await setAlarm(alarm, false) }
         try await endOperations(faults)
@@ -105,19 +107,22 @@ final class Stage: Sendable {
     }
 
     /// The folder for crash points. A file `GAP:QUEUE:KEY` there kills the next service that reaches that gap.
-    var crashPoints: String { Self.crashPoints(own) }
-    private static func crashPoints(_ own: PrivateServers) -> String { own.folder + "/services/crash-points" }
+    var crashPoints: String { Self.crashPoints(privateServers) }
+    private static func crashPoints(_ privateServers: PrivateServers) -> String {
+        privateServers.folder + "/services/crash-points"
+    }
 
     /// The folder of the logs after ``stop()``.
-    var logs: String { own.folder + "-logs" }
+    var logs: String { privateServers.folder + "-logs" }
 
     private func keepLogs() {
         let files = FileManager.default
         try? files.removeItem(atPath: logs)
         try? files.createDirectory(atPath: logs, withIntermediateDirectories: true)
-        let paths = files.enumerator(atPath: own.folder)?.compactMap { $0 as? String } ?? []
+        let paths = files.enumerator(atPath: privateServers.folder)?.compactMap { $0 as? String } ?? []
         for path in paths where path.hasSuffix(".log") {
-            try? files.copyItem(atPath: "\(own.folder)/\(path)", toPath: "\(logs)/\(path.replacing("/", with: "-"))")
+            try? files.copyItem(
+                atPath: "\(privateServers.folder)/\(path)", toPath: "\(logs)/\(path.replacing("/", with: "-"))")
         }
     }
 
@@ -128,7 +133,7 @@ final class Stage: Sendable {
         await system.client.close()
         keepLogs()
         await cluster?.stop()
-        await own.stop()
-        try? FileManager.default.removeItem(atPath: own.folder)
+        await privateServers.stop()
+        try? FileManager.default.removeItem(atPath: privateServers.folder)
     }
 }

@@ -1,20 +1,20 @@
-extension Judgement {
+extension PhaseChecker {
     /// Checks a change or a comment outside a chain. It has one right result if it is alone in its phase. Of several in
     /// flight, the caller compares what is stored at the end.
-    mutating func judge(_ issued: Issued, about id: String) {
+    mutating func checkCorrection(_ issued: IssuedCommand, about id: String) {
         guard phase.issued.count == 1 else {
             if let details = phase.traces[id]?.details { after.bookings[id]?.correct(to: details) }
             return
         }
-        var right = Reply.refused("not_found")
+        var expected = Reply.refused("not_found")
         if let booking = before.bookings[id] {
             var state = BookingState(booking)
-            right = state.apply(issued.command, moveRule(to: booking.contents.destination))
+            expected = state.apply(issued.command, moveRule(to: booking.contents.destination))
             after.bookings[id]?.correct(to: state.details)
             after.bookings[id]?.revisions = state.revisions
         }
-        check(issued, id, allowed: right == .done && issued.isRepeated ? [right, .repeated] : [right])
-        if case .refused = right, !issued.wantsReply { expectDeadLetter(issued.command.body, issued) }
+        checkReply(issued, id, allowed: expected == .done && issued.isRepeated ? [expected, .repeated] : [expected])
+        if case .refused = expected, !issued.wantsReply { expectDeadLetter(issued.command.body, issued) }
     }
 
     /// The rule for moves of a booking to a destination, between flights that this phase doesn't change or fill.

@@ -1,5 +1,5 @@
 /// Reads times as they are written in messages.
-package enum Clock {
+package enum TimeParser {
     /// Converts an RFC 3339 time to milliseconds since 1970; nil for anything else.
     package static func milliseconds(_ text: String) -> Int? {
         let form =

@@ -1,6 +1,6 @@
-extension Judgement {
+extension PhaseChecker {
     /// Checks the replies and views of a trip, and the bookings that are stored at the end.
-    mutating func judge(_ trip: Trip) {
+    mutating func checkTrip(_ trip: Trip) {
         var state = TripState(of: trip)
         // The views before the first command and after each command.
         var views = [state.view]
@@ -8,12 +8,12 @@ extension Judgement {
         for round in trip.rounds {
             let first = views.count - 1
             for (index, link) in round.links.enumerated() {
-                let right = state.apply(link)
+                let expected = state.apply(link)
                 views.append(state.view)
                 for (id, flight) in state.flights { schedules[id, default: []].insert(flight) }
-                guard let reply = round.replies[index], !round.allows(reply, insteadOf: right) else { continue }
+                guard let reply = round.replies[index], !round.allows(reply, insteadOf: expected) else { continue }
                 let body = String(decoding: link.command.body, as: UTF8.self)
-                errors.append(Difference(trip.id, "answered \(reply) instead of \(right) to \(body)"))
+                errors.append(Difference(trip.id, "answered \(reply) instead of \(expected) to \(body)"))
             }
             let wrongViews = [(round.during, first), (round.after, views.count - 1)].compactMap { view, earliest in
                 view.flatMap { compare($0, "query.trip", of: trip, with: views, from: earliest) }
@@ -28,7 +28,7 @@ extension Judgement {
             errors += [compare(stored, "the database", of: trip, with: views, from: views.count - 1)].compactMap(\.self)
         }
         for error in errors { report(error.subject, error.problem, error.kind) }
-        if errors.isEmpty { judgeAnnouncedChanges(final) }
+        if errors.isEmpty { checkPublishedChanges(final) }
         adopt(final, of: trip)
     }
 
@@ -46,7 +46,7 @@ extension Judgement {
     private func storedView(like expected: TripView, rejected: [String]) -> TripView {
         var view = expected
         for id in expected.members.keys + rejected {
-            guard let outcomes = phase.outcomes[id], outcomes.settled?.status == .confirmed else {
+            guard let outcomes = phase.outcomes[id], outcomes.decided?.status == .confirmed else {
                 view.members[id] = nil
                 continue
             }
@@ -58,16 +58,16 @@ extension Judgement {
     }
 
     /// A new departure is also announced as a change, with the same details as before.
-    private mutating func judgeAnnouncedChanges(_ state: TripState) {
+    private mutating func checkPublishedChanges(_ state: TripState) {
         for (id, versions) in state.versions {
             guard let changes = phase.traces[id]?.changes else { continue }
-            let announced = zip(versions.prefix(1) + changes, changes).filter { $0 != $1 }.map(\.1)
+            let published = zip(versions.prefix(1) + changes, changes).filter { $0 != $1 }.map(\.1)
             let expected = Array(versions.dropFirst())
-            if announced == expected { continue }
+            if published == expected { continue }
             let kind =
-                announced.count == expected.count
-                ? .misordered : Difference.Kind.of(announced.count, insteadOf: expected.count)
-            report(id, "was announced as \(announced), instead of \(expected)", kind)
+                published.count == expected.count
+                ? .misordered : Difference.Kind.of(published.count, insteadOf: expected.count)
+            report(id, "was announced as \(published), instead of \(expected)", kind)
         }
     }
 
@@ -78,7 +78,7 @@ extension Judgement {
         for (id, flight) in state.flights { schedules[id, default: []].insert(flight) }
         for requests in state.sales {
             let group = SentGroup(id: trip.id, requests)
-            judge([(group, Issued(.group(group)))], of: trip.id)
+            checkGroup([(group, IssuedCommand(.group(group)))], of: trip.id)
             for id in requests.map(\.id) where after.bookings[id]?.isLive == true {
                 if let details = phase.traces[id]?.details { after.bookings[id]?.correct(to: details) }
                 after.bookings[id]?.isCancelled = phase.outcomes[id]?.cancelled != nil
@@ -90,16 +90,16 @@ extension Judgement {
 
 extension Trip.Round {
     /// The reply to a duplicate can differ from the first reply, but must agree on whether the command took effect.
-    fileprivate func allows(_ reply: Reply, insteadOf right: Set<Reply>) -> Bool {
-        if right.contains(reply) { return true }
+    fileprivate func allows(_ reply: Reply, insteadOf expected: Set<Reply>) -> Bool {
+        if expected.contains(reply) { return true }
         switch reply {
         // The outcome of a single request is compared separately.
-        case .outcome, .pending: return right == [.done]
+        case .outcome, .pending: return expected == [.done]
         case .done: return false
-        case .repeated: return isDisturbed && right == [.done]
+        case .repeated: return isDisturbed && expected == [.done]
         case .superseded: return isDisturbed
         case .refused(let code):
-            return isDisturbed && code != "not_found" && right.isDisjoint(with: [.done, .repeated])
+            return isDisturbed && code != "not_found" && expected.isDisjoint(with: [.done, .repeated])
         }
     }
 }

@@ -1,5 +1,5 @@
 /// Checks one phase. Commands in flight together can arrive in any order, so it collects every state that was possible.
-struct Judgement {
+struct PhaseChecker {
     let phase: Phase
     let before: Oracle
     var after: Oracle
@@ -12,7 +12,7 @@ struct Judgement {
     /// How many others of its group want a seat on the same flight, by request id.
     var companionsOnFlight: [String: Int] = [:]
     /// Where the passengers of each cancelled flight go, as far as there are seats.
-    var ended: [String: [String]] = [:]
+    var flightAlternatives: [String: [String]] = [:]
 
     init(_ phase: Phase, of oracle: Oracle) {
         self.phase = phase
@@ -22,14 +22,14 @@ struct Judgement {
 
     /// Checks destinations and flights first, because bookings depend on them, and seats last, because they depend on
     /// bookings.
-    mutating func judge() {
-        var destinations = Groups<String, DestinationChange>()
-        var flights = Groups<String, FlightChange>()
-        var requests = Groups<String, SentRequest>()
-        var records = Groups<String, SentRecord>()
-        var groups = Groups<String, SentGroup>()
-        var cancellations = Groups<String, String>()
-        var corrections: [(String, Issued)] = []
+    mutating func checkAll() {
+        var destinations = CommandsBySubject<String, DestinationChange>()
+        var flights = CommandsBySubject<String, FlightChange>()
+        var requests = CommandsBySubject<String, SentRequest>()
+        var records = CommandsBySubject<String, SentRecord>()
+        var groups = CommandsBySubject<String, SentGroup>()
+        var cancellations = CommandsBySubject<String, String>()
+        var corrections: [(String, IssuedCommand)] = []
         for issued in phase.issued + phase.chains.compactMap(\.issuedRequest) {
             switch issued.command {
             case .set(let change): destinations.add(change, issued, to: change.destination)
@@ -42,25 +42,26 @@ struct Judgement {
             case .cancel(let id): cancellations.add(id, issued, to: id)
             case .change(let change): corrections.append((change.id, issued))
             case .comment(let id, _): corrections.append((id, issued))
-            case .end(let flight, let others, let force): judge(issued, ending: flight, moveTo: others, isForced: force)
+            case .end(let flight, let others, let force):
+                checkFlightCancellation(issued, of: flight, moveTo: others, isForced: force)
             case .unreadable(let body): expectDeadLetter(body, issued)
             case .trip(let command): report("\(command)", "can't be checked outside a trip")
             }
         }
-        for (destination, changes) in destinations.all { judge(changes, of: destination) }
-        for (flight, changes) in flights.all { judge(changes, of: flight) }
-        for (id, copies) in requests.all { judge(copies, of: id) }
-        for (id, copies) in records.all { judge(copies, of: id) }
-        for (id, copies) in groups.all { judge(copies, of: id) }
-        for (id, issued) in corrections { judge(issued, about: id) }
-        for chain in phase.chains { judge(chain) }
-        for trip in phase.trips { judge(trip) }
-        for (id, copies) in cancellations.all { judge(copies, of: id, requests.all[id] ?? []) }
+        for (destination, changes) in destinations.all { checkDestinationChanges(changes, of: destination) }
+        for (flight, changes) in flights.all { checkFlightChanges(changes, of: flight) }
+        for (id, copies) in requests.all { checkRequests(copies, of: id) }
+        for (id, copies) in records.all { checkRecords(copies, of: id) }
+        for (id, copies) in groups.all { checkGroup(copies, of: id) }
+        for (id, issued) in corrections { checkCorrection(issued, about: id) }
+        for chain in phase.chains { checkChain(chain) }
+        for trip in phase.trips { checkTrip(trip) }
+        for (id, copies) in cancellations.all { checkCancellations(copies, of: id, requests.all[id] ?? []) }
         let members = groups.all.values.flatMap { $0.first?.0.requests.map(\.id) ?? [] }
-        judgeFirstBookings(Array(requests.all.keys) + records.all.keys + members + phase.trips.flatMap(\.requestIDs))
-        judgeSeats(flights, Array(requests.all.keys) + members)
-        judgeEndedFlights()
-        judgeCheckouts()
+        checkFirstBookings(Array(requests.all.keys) + records.all.keys + members + phase.trips.flatMap(\.requestIDs))
+        checkSeats(flights, Array(requests.all.keys) + members)
+        checkCancelledFlights()
+        checkCheckouts()
     }
 
     mutating func report(_ subject: String, _ problem: String, _ kind: Difference.Kind = .unexpected) {
@@ -68,20 +69,20 @@ struct Judgement {
     }
 
     /// Expects a dead letter. An unconfirmed command may also have been lost before it could become one.
-    mutating func expectDeadLetter(_ body: [UInt8], _ issued: Issued) {
-        if issued.isCertain { after.deadLetters.append(body) } else { after.possibleDeadLetters.insert(body) }
+    mutating func expectDeadLetter(_ body: [UInt8], _ issued: IssuedCommand) {
+        if issued.isAcknowledged { after.deadLetters.append(body) } else { after.possibleDeadLetters.insert(body) }
     }
 
     /// Checks an answer. None is required, because answers are best effort.
-    mutating func check(_ issued: Issued, _ subject: String, allowed: Set<Reply>) {
+    mutating func checkReply(_ issued: IssuedCommand, _ subject: String, allowed: Set<Reply>) {
         if let reply = issued.reply, !allowed.contains(reply) {
             report(subject, "answered \(reply) to \(issued.command); allowed: \(allowed)")
         }
     }
 
     /// Expects that an invalid command is refused, or becomes a dead letter if it can't be answered.
-    mutating func refuse(_ issued: Issued, _ subject: String, _ body: [UInt8]) {
-        check(issued, subject, allowed: [.refused("invalid_request")])
+    mutating func refuse(_ issued: IssuedCommand, _ subject: String, _ body: [UInt8]) {
+        checkReply(issued, subject, allowed: [.refused("invalid_request")])
         if !issued.wantsReply { expectDeadLetter(body, issued) }
     }
 
@@ -98,19 +99,19 @@ struct Judgement {
 
 extension SentChain {
     /// Its request, which is judged like any other.
-    fileprivate var issuedRequest: Issued? {
+    fileprivate var issuedRequest: IssuedCommand? {
         guard let request = chain.request else { return nil }
-        var issued = Issued(.request(request))
-        issued.isCertain = confirmed > 0
+        var issued = IssuedCommand(.request(request))
+        issued.isAcknowledged = confirmed > 0
         return issued
     }
 }
 
 /// The commands of a phase, grouped by destination, flight or request.
-struct Groups<Key: Hashable, Element> {
-    private(set) var all: [Key: [(Element, Issued)]] = [:]
+struct CommandsBySubject<Key: Hashable, Element> {
+    private(set) var all: [Key: [(Element, IssuedCommand)]] = [:]
 
-    mutating func add(_ element: Element, _ issued: Issued, to key: Key) {
+    mutating func add(_ element: Element, _ issued: IssuedCommand, to key: Key) {
         all[key, default: []].append((element, issued))
     }
 }

@@ -21,7 +21,7 @@ extension Report {
         }
         return tag("section") {
             tag("h2") { "Counts" }
-            table("\(Words.count(sent, "command")) and their results", class: "stacked", head: head, rows: rows)
+            table("\(NumberFormat.count(sent, "command")) and their results", class: "stacked", head: head, rows: rows)
             tag("div", ["class": "pair"]) {
                 tally("Commands by kind", counts.commands)
                 tally("Outcomes by status or reason", counts.outcomes)
@@ -64,7 +64,7 @@ extension Report {
         let rest = findings.count - rows.count
         return tag("section") {
             tag("h2") { "Findings" }
-            table(Words.count(findings.count, "finding"), class: "stacked", head: head, rows: rows)
+            table(NumberFormat.count(findings.count, "finding"), class: "stacked", head: head, rows: rows)
             if rest > 0 {
                 tag("p") {
                     "And \(NumberFormat.count(rest)) more, all in "
@@ -91,7 +91,7 @@ extension Report {
             let starts = handovers.compactMap(\.starting).sorted()
             return [service, NumberFormat.count(handovers.count)]
                 + [(0.5, endings), (1, endings), (0.5, starts), (1, starts)].map { share, sorted in
-                    sorted.isEmpty ? "never" : Words.brief(sorted.percentile(share))
+                    sorted.isEmpty ? "never" : TimeFormat.brief(sorted.percentile(share))
                 }
         }
         return ResultTable(

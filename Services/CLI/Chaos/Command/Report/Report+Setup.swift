@@ -1,4 +1,5 @@
 import CarameloHTML
+import CarameloLanguages
 
 extension Report {
     /// Shows the options of the run, and the command that repeats it.
@@ -11,9 +12,10 @@ extension Report {
             rows.append(row("Ran against", deployment))
         } else {
             rows.append(
-                row("Ran against", "private servers, \(Words.count(setup.replicas, "replica")) of every service"))
+                row("Ran against", "private servers, \(NumberFormat.count(setup.replicas, "replica")) of every service")
+            )
             if let rollout = setup.rollout {
-                let signal = "by \(rollout.signal.uppercased()), \(Words.count(rollout.rounds, "round"))"
+                let signal = "by \(rollout.signal.uppercased()), \(NumberFormat.count(rollout.rounds, "round"))"
                 rows.append(row("Replaced", signal + (rollout.from.map { ", from the executables in \($0)" } ?? "")))
             } else {
                 rows.append(row("Faults", setup.faults.isEmpty ? "none" : setup.faults.joined(separator: ", ")))

@@ -1,26 +1,26 @@
-extension Judgement {
+extension PhaseChecker {
     /// Checks that the links of a chain took effect in their order. Its request must have been judged.
-    mutating func judge(_ sent: SentChain) {
+    mutating func checkChain(_ sent: SentChain) {
         let trace = phase.traces[sent.chain.subject] ?? Trace()
         switch sent.chain.links.first?.command {
-        case .request?: judgeBooking(sent, trace)
-        case .set?: judgeFare(sent, trace)
-        default: judgeSchedule(sent, trace)
+        case .request?: checkBookingChain(sent, trace)
+        case .set?: checkFareChain(sent, trace)
+        default: checkScheduleChain(sent, trace)
         }
     }
 
     /// A booking, and how many of its changes have been announced.
     private struct Progress: Hashable {
         var booking: BookingState
-        var announced = 0
+        var published = 0
     }
 
-    private mutating func judgeBooking(_ sent: SentChain, _ trace: Trace) {
+    private mutating func checkBookingChain(_ sent: SentChain, _ trace: Trace) {
         let id = sent.chain.subject
         // A request that is lost has been reported.
         guard let booking = after.bookings[id] else { return allowDeadLetters(sent.chain.links[...]) }
         let isCancelled = phase.outcomes[id]?.cancelled != nil
-        let isConfirmed = booking.settled.status == .confirmed
+        let isConfirmed = booking.decided.status == .confirmed
         // Without an id nobody can tell a redelivered change from a new one, so it may be announced again.
         let mayRepeat = !sent.isUndisturbed && sent.chain.links.contains { $0.messageID == nil }
         let changes = mayRepeat ? nil : trace.changes
@@ -29,15 +29,15 @@ extension Judgement {
             let former = progress.booking.details
             let reply = progress.booking.apply(link.command, messageID: link.messageID, refusal)
             guard let changes, progress.booking.details != former else { return reply }
-            progress.announced += 1
-            return changes.dropFirst(progress.announced - 1).first == progress.booking.details ? reply : nil
+            progress.published += 1
+            return changes.dropFirst(progress.published - 1).first == progress.booking.details ? reply : nil
         } isFinal: { progress in
             let state = progress.booking
             return (state.details == trace.details || !isConfirmed) && state.comment == trace.comment
-                && (state.status == .cancelled) == isCancelled && progress.announced == changes?.count ?? 0
+                && (state.status == .cancelled) == isCancelled && progress.published == changes?.count ?? 0
         }
         let seen = "\(trace.details), \(isCancelled ? "" : "not ")cancelled, comment \(trace.comment ?? "none")"
-        conclude(search, seen: "\(seen), announced \(trace.changes ?? [])")
+        checkExplanations(search, seen: "\(seen), announced \(trace.changes ?? [])")
         if mayRepeat, let last = trace.changes?.last, last != trace.details {
             report(id, "is \(trace.details), but its last change was announced as \(last)", .lost)
         }
@@ -47,7 +47,7 @@ extension Judgement {
         after.bookings[id]?.isCancelled = isCancelled
     }
 
-    private mutating func judgeFare(_ sent: SentChain, _ trace: Trace) {
+    private mutating func checkFareChain(_ sent: SentChain, _ trace: Trace) {
         let search = OrderSearch<KnownDestination?>(sent: sent, start: nil) { known, link in
             guard case .set(let change) = link.command else { return nil }
             guard isNewer(change.revision, than: known?.revision) else {
@@ -58,15 +58,16 @@ extension Judgement {
         } isFinal: { known in
             known?.fare == trace.fare
         }
-        conclude(search, seen: trace.fare.map { "\($0)" } ?? "unknown")
+        checkExplanations(search, seen: trace.fare.map { "\($0)" } ?? "unknown")
         after.destinations[sent.chain.subject] = trace.fare.map { KnownDestination(fare: $0) }
     }
 
-    private mutating func judgeSchedule(_ sent: SentChain, _ trace: Trace) {
+    private mutating func checkScheduleChain(_ sent: SentChain, _ trace: Trace) {
         let search = OrderSearch<ScheduledFlight?>(sent: sent, start: nil) { flight, link in
             guard case .schedule(let change) = link.command else { return nil }
             let new = ScheduledFlight(
-                destination: change.destination, departs: Clock.milliseconds(change.departs) ?? 0, seats: change.seats,
+                destination: change.destination, departs: TimeParser.milliseconds(change.departs) ?? 0,
+                seats: change.seats,
                 revision: change.revision ?? flight?.revision)
             guard isNewer(change.revision, than: flight?.revision) else {
                 return link.outdated(isConflict: change.revision == flight?.revision && new != flight)
@@ -78,16 +79,16 @@ extension Judgement {
             flight?.revision = nil
             return flight == trace.flight
         }
-        conclude(search, seen: trace.flight.map { "\($0)" } ?? "unknown")
+        checkExplanations(search, seen: trace.flight.map { "\($0)" } ?? "unknown")
         after.flights[sent.chain.subject] = trace.flight
     }
 
     /// Reports a chain that no allowed order explains, and expects the refused links without a `reply_to` as dead
     /// letters.
-    private mutating func conclude<State>(_ search: OrderSearch<State>, seen: String) {
+    private mutating func checkExplanations<State>(_ search: OrderSearch<State>, seen: String) {
         let sent = search.sent
         let links = sent.chain.links
-        let explanations = search.explanations(.orderAndAnswers)
+        let explanations = search.explanations(.orderAndReplies)
         if explanations.isEmpty {
             let problem = "is \(seen); after \(sent.description)"
             if !search.explanations(.order).isEmpty {
@@ -97,9 +98,9 @@ extension Judgement {
             }
             return allowDeadLetters(links[...])
         }
-        let certain = min(sent.confirmed, sent.resentFrom ?? .max)
-        allowDeadLetters(links[certain...])
-        for (index, link) in links.enumerated().prefix(certain) where !link.wantsReply {
+        let confirmedCount = min(sent.confirmed, sent.resentFrom ?? .max)
+        allowDeadLetters(links[confirmedCount...])
+        for (index, link) in links.enumerated().prefix(confirmedCount) where !link.wantsReply {
             // The cancellation of a rejected booking has nothing left to do.
             if case .cancel = link.command { continue }
             let refusals = explanations.count { $0.contains(index) }

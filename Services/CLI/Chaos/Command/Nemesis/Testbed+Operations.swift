@@ -3,7 +3,7 @@ import CarameloHarness
 import CarameloPostgres
 
 /// Routine operations. Each lasts until `meanwhile` returns.
-extension Stage {
+extension Testbed {
     private static let refusingQueue = Session.queues + "-refusing"
     private static let dropPublication = "SET client_min_messages = error; DROP PUBLICATION IF EXISTS chaos"
 
@@ -85,7 +85,8 @@ extension Stage {
             // Without a timeout, pg_dump could queue behind an exclusive lock that waits for this transaction.
             let options = ["--snapshot", snapshot, "--lock-wait-timeout=10000", "--no-sync", "--file=/dev/null"]
             let done = try await run(
-                TestEnvironment.serversScript, ["postgres", own.folder, "pg_dump"] + options + [databaseURL],
+                TestEnvironment.serversScript,
+                ["postgres", privateServers.folder, "pg_dump"] + options + [databaseURL],
                 environment: ["PGTARGETSESSIONATTRS": "read-write"])
             guard done.status == 0 else { throw TestFailure(done.errors) }
             try await meanwhile()

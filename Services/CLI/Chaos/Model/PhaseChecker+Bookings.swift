@@ -1,44 +1,45 @@
-extension Judgement {
+extension PhaseChecker {
     /// Checks all messages with one request id: the first to arrive is the request, the others are duplicates of it.
-    mutating func judge(_ copies: [(SentRequest, Issued)], of id: String) {
+    mutating func checkRequests(_ copies: [(SentRequest, IssuedCommand)], of id: String) {
         if let stored = before.bookings[id] {
             for (request, issued) in copies {
                 let isDuplicate = Contents(request, before.rules).duplicates(stored.contents)
-                check(issued, id, allowed: isDuplicate ? answers(stored, id) : [.refused("request_id_reused")])
+                checkReply(
+                    issued, id, allowed: isDuplicate ? allowedReplies(stored, id) : [.refused("request_id_reused")])
                 if !isDuplicate, !issued.wantsReply { expectDeadLetter(request.body, issued) }
             }
             return
         }
-        guard let settled = phase.outcomes[id]?.settled else {
-            if copies.contains(where: \.1.isCertain) { report(id, "has no outcome", .lost) }
+        guard let decided = phase.outcomes[id]?.decided else {
+            if copies.contains(where: \.1.isAcknowledged) { report(id, "has no outcome", .lost) }
             return
         }
         // If contents differ, any of them may have been first.
         let candidates = Set(copies.map { Contents($0.0, before.rules) })
         let winners = candidates.filter { contents in
-            contents.isEchoed(by: settled) && decisions(contents).contains { $0.allows(settled, before.rules) }
+            contents.isEchoed(by: decided) && decisions(contents).contains { $0.allows(decided, before.rules) }
         }
         // Outcomes don't have every field. If several contents fit, the answers tell which was first.
         func isRefused(_ contents: Contents) -> Bool {
             copies.contains { Contents($0.0, before.rules) == contents && $0.1.reply == .refused("request_id_reused") }
         }
-        func isAnswered(_ contents: Contents) -> Bool {
+        func isAccepted(_ contents: Contents) -> Bool {
             copies.contains { Contents($0.0, before.rules) == contents && $0.1.reply != nil } && !isRefused(contents)
         }
-        let likely = winners.first(where: isAnswered) ?? winners.first { !isRefused($0) }
+        let likely = winners.first(where: isAccepted) ?? winners.first { !isRefused($0) }
         guard let winner = likely ?? winners.first else {
             let allowed = candidates.map { "\(decisions($0)) for \($0)" }.joined(separator: "; or ")
-            report(id, "became \(settled); allowed: \(allowed)")
+            report(id, "became \(decided); allowed: \(allowed)")
             // Accepted nevertheless, so that one error isn't reported again for every figure.
-            after.bookings[id] = candidates.first.map { known($0, settled) }
+            after.bookings[id] = candidates.first.map { makeBooking($0, decided) }
             return
         }
-        let booking = known(winner, settled)
+        let booking = makeBooking(winner, decided)
         after.bookings[id] = booking
-        let answers = answers(booking, id).union([.pending])
+        let replies = allowedReplies(booking, id).union([.pending])
         for (request, issued) in copies {
             let isDuplicate = Contents(request, before.rules).duplicates(winner)
-            check(issued, id, allowed: isDuplicate ? answers : [.refused("request_id_reused")])
+            checkReply(issued, id, allowed: isDuplicate ? replies : [.refused("request_id_reused")])
             if issued.wantsReply { continue }
             if winners.count > 1, winners.contains(Contents(request, before.rules)) {
                 // It isn't sure which of them was first.
@@ -49,18 +50,18 @@ extension Judgement {
         }
     }
 
-    func known(_ contents: Contents, _ settled: Outcome) -> Oracle.Booking {
+    func makeBooking(_ contents: Contents, _ decided: Outcome) -> Oracle.Booking {
         let fares = contents.destination.map(faresInForce) ?? [nil]
-        let isKnown = settled.reason != "unknown_destination" && fares != [nil]
+        let isKnown = decided.reason != "unknown_destination" && fares != [nil]
         return Oracle.Booking(
-            contents: contents, destination: isKnown ? contents.destination : nil, settled: settled)
+            contents: contents, destination: isKnown ? contents.destination : nil, decided: decided)
     }
 
     /// The possible answers about a booking: its outcome before this phase, or after it.
-    private func answers(_ booking: Oracle.Booking, _ id: String) -> Set<Reply> {
-        var answers: Set<Reply> = [.outcome(booking.outcome)]
-        if let cancelled = phase.outcomes[id]?.cancelled { answers.insert(.outcome(cancelled)) }
-        return answers
+    private func allowedReplies(_ booking: Oracle.Booking, _ id: String) -> Set<Reply> {
+        var replies: Set<Reply> = [.outcome(booking.outcome)]
+        if let cancelled = phase.outcomes[id]?.cancelled { replies.insert(.outcome(cancelled)) }
+        return replies
     }
 
     /// The possible results of a request, over all fares and schedules that were in force during the phase.
@@ -75,36 +76,38 @@ extension Judgement {
                 }
             }
         }
-        if contents.isValid, let flight = contents.flight, ended[flight] != nil {
+        if contents.isValid, let flight = contents.flight, flightAlternatives[flight] != nil {
             decisions.insert(.rejected("flight_cancelled"))
         }
         return decisions
     }
 
     /// Checks all records with one request id: it is stored as it was, once.
-    mutating func judge(_ copies: [(SentRecord, Issued)], of id: String) {
-        for (_, issued) in copies { check(issued, id, allowed: [.done]) }
+    mutating func checkRecords(_ copies: [(SentRecord, IssuedCommand)], of id: String) {
+        for (_, issued) in copies { checkReply(issued, id, allowed: [.done]) }
         guard before.bookings[id] == nil, let record = copies.first?.0 else { return }
-        guard let settled = phase.outcomes[id]?.settled else {
-            if copies.contains(where: \.1.isCertain) { report(id, "has no outcome", .lost) }
+        guard let decided = phase.outcomes[id]?.decided else {
+            if copies.contains(where: \.1.isAcknowledged) { report(id, "has no outcome", .lost) }
             return
         }
         let contents = Contents(record.request)
-        let isRight =
-            settled.status == .confirmed && settled.amounts == record.amounts && settled.points == 0
-            && settled.isFirst != nil && contents.isEchoed(by: settled)
-        if !isRight { report(id, "became \(settled), but was \(record)") }
+        let isCorrect =
+            decided.status == .confirmed && decided.amounts == record.amounts && decided.points == 0
+            && decided.isFirst != nil && contents.isEchoed(by: decided)
+        if !isCorrect { report(id, "became \(decided), but was \(record)") }
         after.bookings[id] = Oracle.Booking(
-            contents: contents, destination: contents.destination, settled: settled, isRecord: true)
+            contents: contents, destination: contents.destination, decided: decided, isRecord: true)
     }
 
     /// Checks all cancellations of one request, which may be in flight together with the request itself.
-    mutating func judge(_ copies: [(String, Issued)], of id: String, _ requests: [(SentRequest, Issued)]) {
+    mutating func checkCancellations(
+        _ copies: [(String, IssuedCommand)], of id: String, _ requests: [(SentRequest, IssuedCommand)]
+    ) {
         let cancelled = phase.outcomes[id]?.cancelled
         guard let booking = after.bookings[id] else {
             if cancelled != nil { report(id, "was cancelled, but never confirmed") }
             for (_, issued) in copies where requests.isEmpty {
-                check(issued, id, allowed: [.refused("not_found")])
+                checkReply(issued, id, allowed: [.refused("not_found")])
                 if !issued.wantsReply { expectDeadLetter(Command.cancel(id).body, issued) }
             }
             // The request may never have arrived.
@@ -112,47 +115,47 @@ extension Judgement {
             return
         }
         let isNew = before.bookings[id] == nil
-        let right: Reply = booking.settled.status == .rejected ? .refused("not_confirmed") : .done
+        let expected: Reply = booking.decided.status == .rejected ? .refused("not_confirmed") : .done
         let mayBeEarly = copies.filter { isNew && $0.1.mayPrecedeRequest }.map(\.1)
-        let letter = Command.cancel(id).body
+        let body = Command.cancel(id).body
         for (_, issued) in copies {
             let isInTime = !isNew || !issued.mayPrecedeRequest
             if isInTime, issued.reply == .refused("not_found") {
                 report(id, "its cancellation was answered not_found, though it followed the request", .misordered)
             } else {
-                check(issued, id, allowed: [right, .refused("not_found")])
+                checkReply(issued, id, allowed: [expected, .refused("not_found")])
             }
         }
-        if mayBeEarly.contains(where: { !$0.wantsReply }) { after.possibleDeadLetters.insert(letter) }
-        if booking.settled.status == .rejected || booking.isCancelled {
+        if mayBeEarly.contains(where: { !$0.wantsReply }) { after.possibleDeadLetters.insert(body) }
+        if booking.decided.status == .rejected || booking.isCancelled {
             if cancelled != nil, !booking.isCancelled { report(id, "was cancelled, but never confirmed") }
             return
         }
         if let cancelled {
             if cancelled != booking.cancelled {
-                report(id, "was cancelled as \(cancelled), but had been \(booking.settled)")
+                report(id, "was cancelled as \(cancelled), but had been \(booking.decided)")
             }
             after.bookings[id]?.isCancelled = true
         } else if copies.contains(where: {
-            (!isNew || !$0.1.mayPrecedeRequest) && $0.1.isCertain || $0.1.reply == .done
+            (!isNew || !$0.1.mayPrecedeRequest) && $0.1.isAcknowledged || $0.1.reply == .done
         }) {
             report(id, "was not cancelled", .lost)
         } else {
             // One that came before its request and has no `reply_to` becomes a dead letter.
-            for (_, issued) in copies where !issued.wantsReply { expectDeadLetter(letter, issued) }
+            for (_, issued) in copies where !issued.wantsReply { expectDeadLetter(body, issued) }
         }
         let isRefused = !copies.contains { $0.1.reply != .refused("not_found") || $0.1.isRepeated }
         if cancelled != nil, isRefused { report(id, "was cancelled, though that was refused") }
     }
 
     /// Checks that exactly one confirmed booking of each customer is marked as the first.
-    mutating func judgeFirstBookings(_ requests: some Collection<String>) {
+    mutating func checkFirstBookings(_ requests: some Collection<String>) {
         var byAddress: [String: [(id: String, isFirst: Bool)]] = [:]
         for id in requests where before.bookings[id] == nil {
-            guard let booking = after.bookings[id], booking.settled.status == .confirmed,
+            guard let booking = after.bookings[id], booking.decided.status == .confirmed,
                 let email = booking.contents.email
             else { continue }
-            byAddress[email, default: []].append((id, booking.settled.isFirst == true))
+            byAddress[email, default: []].append((id, booking.decided.isFirst == true))
         }
         for (email, bookings) in byAddress {
             let firsts = bookings.filter(\.isFirst).map(\.id)

@@ -15,7 +15,7 @@ struct Step: Sendable {
 
 /// Steps that belong together. In a dialogue each waits for the answer to the one before, otherwise each waits for its
 /// own delay.
-struct Move: Sendable {
+struct Scenario: Sendable {
     var steps: [Step]
     /// A dialogue has flights, destinations and customers of its own, so each of its steps has one correct result.
     var isDialogue = false
@@ -26,9 +26,9 @@ struct Move: Sendable {
 
     var commandCount: Int { steps.reduce(chain?.links.count ?? trip?.commands.count ?? 0) { $0 + $1.commands.count } }
 
-    static func send(_ commands: [Command]) -> Move { Move(steps: [Step(commands: commands)]) }
-    static func ask(_ command: Command) -> Move { Move(steps: [Step(commands: [command], wantsReply: true)]) }
-    static func dialogue(_ commands: [Command]) -> Move {
-        Move(steps: commands.map { Step(commands: [$0], wantsReply: true) }, isDialogue: true)
+    static func send(_ commands: [Command]) -> Scenario { Scenario(steps: [Step(commands: commands)]) }
+    static func ask(_ command: Command) -> Scenario { Scenario(steps: [Step(commands: [command], wantsReply: true)]) }
+    static func dialogue(_ commands: [Command]) -> Scenario {
+        Scenario(steps: commands.map { Step(commands: [$0], wantsReply: true) }, isDialogue: true)
     }
 }

@@ -2,18 +2,18 @@ import CarameloChecking
 import CarameloModel
 
 /// Checks the corrections of names and the comments that are sent in no order. The highest revision counts.
-enum Corrections {
+enum CorrectionChecker {
     static func differences(_ history: History, _ seen: SeenEvents, _ observed: Observations) -> [Difference] {
-        var sent: [String: [(revision: Int, name: String, isCertain: Bool)]] = [:]
+        var sent: [String: [(revision: Int, name: String, isAcknowledged: Bool)]] = [:]
         for entry in history.load {
-            guard case .change(let change) = entry.order.command else { continue }
-            sent[change.id, default: []].append((change.revision ?? 0, change.details.name ?? "", entry.isCertain))
+            guard case .change(let change) = entry.planned.command else { continue }
+            sent[change.id, default: []].append((change.revision ?? 0, change.details.name ?? "", entry.isAcknowledged))
         }
         var differences = comments(history, observed)
         for (id, changes) in sent {
             let name = observed.bookings[id]?.details.name ?? ""
             // A later one that was not confirmed may have arrived all the same.
-            let last = changes.filter(\.isCertain).map(\.revision).max()
+            let last = changes.filter(\.isAcknowledged).map(\.revision).max()
             if let last, !changes.contains(where: { $0.revision >= last && $0.name == name }) {
                 differences.append(Difference(id, "has the name \(name), not that of revision \(last)", .lost))
             }
@@ -27,15 +27,15 @@ enum Corrections {
 
     /// One of the comments on a booking is kept: the last that was handled.
     private static func comments(_ history: History, _ observed: Observations) -> [Difference] {
-        var sent: [String: (texts: Set<String>, isCertain: Bool)] = [:]
+        var sent: [String: (texts: Set<String>, isAcknowledged: Bool)] = [:]
         for entry in history.load {
-            guard case .comment(let id, let text) = entry.order.command else { continue }
+            guard case .comment(let id, let text) = entry.planned.command else { continue }
             sent[id, default: ([], false)].texts.insert(text)
-            if entry.isCertain { sent[id]?.isCertain = true }
+            if entry.isAcknowledged { sent[id]?.isAcknowledged = true }
         }
         return sent.compactMap { id, comments in
             let kept = observed.bookings[id]?.comment
-            if kept.map(comments.texts.contains) ?? !comments.isCertain { return nil }
+            if kept.map(comments.texts.contains) ?? !comments.isAcknowledged { return nil }
             return Difference(id, "has the comment \(kept ?? "nil"), which nobody wrote", .lost)
         }
     }

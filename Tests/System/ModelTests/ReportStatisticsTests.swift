@@ -2,7 +2,7 @@ import CarameloModel
 import Testing
 
 @Suite("Oracle: reports")
-struct FiguresTests {
+struct ReportStatisticsTests {
     private var whole: ReportStatistics {
         ReportStatistics(
             counts: [
@@ -26,23 +26,23 @@ struct FiguresTests {
             { $0.lines[0].bookings = 1 }, { $0.preferred = "A" }, { $0.rejections = ["expired": 1] },
         ]
         for change in changes {
-            var figures = whole
-            change(&figures)
-            #expect(figures.contradictions(Rules()) != [])
+            var statistics = whole
+            change(&statistics)
+            #expect(statistics.contradictions(Rules()) != [])
         }
     }
 
     @Test("of one destination whose fare never changed the sums follow from the counts")
     func oneDestination() {
         let fare = Fare(base: 100, tax: 7, petTax: 30)
-        var figures = ReportStatistics(
+        var statistics = ReportStatistics(
             counts: [
                 "bookings_confirmed": 3, "pets": 1, "promotions": 2, "discounts": 20, "tax_collected": 51,
                 "total_collected": 331,
             ], lines: [ReportStatistics.Line("A", bookings: 3, collected: 331, tax: 51)])
-        #expect(figures.contradictions(Rules(), fare: fare) == [])
-        figures["discounts"] = 10
-        #expect(figures.contradictions(Rules(), fare: fare).count == 2)
+        #expect(statistics.contradictions(Rules(), fare: fare) == [])
+        statistics["discounts"] = 10
+        #expect(statistics.contradictions(Rules(), fare: fare).count == 2)
     }
 
     @Test("figures that can only grow must not shrink")
@@ -64,7 +64,7 @@ struct FiguresTests {
         ] {
             var request = Sample.request(id, ["destination": .text(destination)])
             if reason == "expired" { request.fields["expires_at"] = .text("2020-01-01T00:00:00Z") }
-            #expect(oracle.judge([(.request(request), nil)], [id: Sample.rejected(request, reason)]).isEmpty)
+            #expect(oracle.check([(.request(request), nil)], [id: Sample.rejected(request, reason)]).isEmpty)
         }
         #expect(oracle.statistics()["bookings_rejected"] == 3)
         #expect(oracle.statistics().rejections == ["expired": 2, "unknown_destination": 1])
@@ -82,7 +82,7 @@ struct FiguresTests {
             var outcome = Sample.confirmed(request)
             outcome.amounts = Amounts(base: 1, discount: 0, tax: 0, petTax: 0, total: 1)
             outcome.points = 500
-            #expect(oracle.judge([(.request(request), nil)], [id: outcome]).isEmpty)
+            #expect(oracle.check([(.request(request), nil)], [id: outcome]).isEmpty)
         }
         #expect(oracle.statistics().lines.map(\.destination) == ["A", "B"])
         #expect(oracle.statistics().preferred == "A")

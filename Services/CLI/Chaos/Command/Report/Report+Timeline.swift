@@ -16,13 +16,15 @@ extension Report {
         let lanes = Lanes(plot, timeline.faults, top: backlog.bottom + 20)
         let viewBox = "0 0 \(SVG.number(Plot.width)) \(SVG.number(lanes.bottom + 28))"
         let drawing = tag("svg", ["viewBox": viewBox, "role": "img", "aria-labelledby": "plot-title plot-text"]) {
-            tag("title", ["id": "plot-title"]) { "Load, backlog and faults over \(Words.clock(plot.length)) minutes" }
+            tag("title", ["id": "plot-title"]) {
+                "Load, backlog and faults over \(TimeFormat.clock(plot.length)) minutes"
+            }
             tag("desc", ["id": "plot-text"]) { description(timeline) }
             lanes.background
             backlog.columns(bridged(seconds.map(\.backlog)), "backlog")
             for second in plot.ticks {
                 SVG.verticalLine(class: "grid", x: plot.x(second), from: rates.top, to: lanes.bottom + 5)
-                SVG.text(Words.clock(second), class: "middle", x: plot.x(second), y: lanes.bottom + 20)
+                SVG.text(TimeFormat.clock(second), class: "middle", x: plot.x(second), y: lanes.bottom + 20)
             }
             rates.frame
             backlog.frame
@@ -70,8 +72,8 @@ extension Report {
         return """
             Up to \(NumberFormat.count(seconds.map(\.confirmed).max() ?? 0)) commands confirmed and \
             \(NumberFormat.count(seconds.map(\.outcomes).max() ?? 0)) outcomes seen per second, a backlog of up to \
-            \(Words.count(seconds.compactMap(\.backlog).max() ?? 0, "message")), \
-            \(Words.count(timeline.faults.count, "fault"))
+            \(NumberFormat.count(seconds.compactMap(\.backlog).max() ?? 0, "message")), \
+            \(NumberFormat.count(timeline.faults.count, "fault"))
             """
     }
 }

@@ -3,32 +3,32 @@ import CarameloHarness
 import CarameloRuntime
 import Foundation
 
-extension Stage {
+extension Testbed {
     /// Injects a fault, and repairs it after its duration, or earlier at `end`.
     /// - Throws: if the fault can't be injected or repaired. ``repair(_:)`` then repairs it.
     func inject(_ step: Schedule.Step, until end: ContinuousClock.Instant) async throws {
-        let over = min(end, .now + .seconds(step.length))
+        let faultEnd = min(end, .now + .seconds(step.length))
         switch (step.fault, step.target) {
         case (.kill, .replicas(let replicas)), (.killAll, .replicas(let replicas)),
             (.killSeveral, .replicas(let replicas)):
             for replica in replicas { await supervisor.signal(SIGKILL, to: replica) }
         case (.killAgain, .replicas(let replicas)):
-            while ContinuousClock.now < over {
+            while ContinuousClock.now < faultEnd {
                 for replica in replicas { await supervisor.signal(SIGKILL, to: replica) }
-                try await pause(until: min(over, .now + .seconds(1)))
+                try await pause(until: min(faultEnd, .now + .seconds(1)))
             }
         case (.freeze, .replicas(let replicas)):
             for replica in replicas { await supervisor.signal(SIGSTOP, to: replica) }
-            try await pause(until: over)
+            try await pause(until: faultEnd)
             for replica in replicas { await supervisor.signal(SIGCONT, to: replica) }
         case (.rollingRestart, .service(let service)):
             for replica in await supervisor.replicas where replica.service == service {
                 await supervisor.restart(replica)
             }
-        case (.clock, .clock(let replica, let seconds)): try await moveClock(of: replica, by: seconds, until: over)
+        case (.clock, .clock(let replica, let seconds)): try await moveClock(of: replica, by: seconds, until: faultEnd)
         case (_, .network(let route, let network)):
             wiring.set(route, network)
-            try await pause(until: over)
+            try await pause(until: faultEnd)
             wiring.set(route, .fine)
         case (.cutOff, .busiest(let route, let network)):
             let replica = try await supervisor.busiest(of: route.service)
@@ -40,9 +40,9 @@ extension Stage {
         case (.powerCut, .node(let node)), (.rabbitmqKilled, .node(let node)), (.rabbitmqStopped, .node(let node)):
             try await cluster?.act(
                 step.fault == .powerCut ? "fail" : step.fault == .rabbitmqKilled ? "kill" : "shutdown", node)
-            try await pause(until: over)
+            try await pause(until: faultEnd)
             try await cluster?.act("start", node)
-        case (_, .server(let server)): try await injectServerFault(step.fault, server, until: over)
+        case (_, .server(let server)): try await injectServerFault(step.fault, server, until: faultEnd)
         default: throw TestFailure("\(step.fault) can't affect \(step.target)")
         }
     }
@@ -52,13 +52,13 @@ extension Stage {
 
     /// Restarts a replica with a clock of its own, moves that clock, and restarts the replica with the real one at the
     /// end.
-    private func moveClock(of replica: Supervisor.Replica, by seconds: Int, until over: ContinuousClock.Instant)
+    private func moveClock(of replica: Supervisor.Replica, by seconds: Int, until faultEnd: ContinuousClock.Instant)
         async throws
     {
         guard FileManager.default.fileExists(atPath: "/usr/bin/faketime") else {
             throw TestFailure("faketime is not installed")
         }
-        let file = own.folder + "/services/\(replica.service)-\(replica.index).clock"
+        let file = privateServers.folder + "/services/\(replica.service)-\(replica.index).clock"
         try "+0s".write(toFile: file, atomically: true, encoding: .utf8)
         await supervisor.restart(
             replica,
@@ -67,7 +67,7 @@ extension Stage {
                 "FAKETIME_CACHE_DURATION": "1", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
             ])
         try "\(seconds > 0 ? "+" : "")\(seconds)s".write(toFile: file, atomically: true, encoding: .utf8)
-        try await pause(until: over)
+        try await pause(until: faultEnd)
         try "+0s".write(toFile: file, atomically: true, encoding: .utf8)
         await supervisor.restart(replica, environment: [:])
     }

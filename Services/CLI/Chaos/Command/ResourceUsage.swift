@@ -3,12 +3,12 @@ import CarameloLanguages
 import Foundation
 
 /// What services and servers hold at one moment. Over hours it shows what piles up.
-struct Holdings: Codable, Sendable {
+struct ResourceUsage: Codable, Sendable {
     /// By part and unit, such as `pricing: sockets`. The processes of a part count together.
     var amounts: [String: Double] = [:]
 
     /// A row for each part and unit, with its median in each fifth of a run.
-    static func table(_ all: [Holdings]) -> ResultTable {
+    static func table(_ all: [ResourceUsage]) -> ResultTable {
         let fifths = (0..<5).map { all[(all.count * $0 / 5)..<(all.count * ($0 + 1) / 5)] }
         let rows = Set(all.flatMap(\.amounts.keys)).sorted().map { name in
             [name]
@@ -23,18 +23,18 @@ struct Holdings: Codable, Sendable {
     }
 }
 
-extension Stage {
+extension Testbed {
     /// Looks every ten seconds, until the task is cancelled.
-    func recordHoldings() async -> [Holdings] {
-        var all: [Holdings] = []
-        while (try? await Task.sleep(for: .seconds(10))) != nil { all.append(await holdings()) }
+    func recordResourceUsage() async -> [ResourceUsage] {
+        var all: [ResourceUsage] = []
+        while (try? await Task.sleep(for: .seconds(10))) != nil { all.append(await resourceUsage()) }
         return all
     }
 
-    private func holdings() async -> Holdings {
+    private func resourceUsage() async -> ResourceUsage {
         var amounts: [String: Double] = [:]
         let table = ProcessTable()
-        for (name, processes) in await supervisor.processes + ProcessTable.servers(in: own.folder) {
+        for (name, processes) in await supervisor.processes + ProcessTable.servers(in: privateServers.folder) {
             let usage = table.usage(of: processes)
             let open = usage.processes.flatMap(Self.openFiles)
             let sockets = open.count { $0.hasPrefix("socket:") }
@@ -46,7 +46,7 @@ extension Stage {
             amounts["RabbitMQ: queues"] = Double(queues.count)
             amounts["RabbitMQ: waiting messages"] = Double(Session.backlog(queues).values.reduce(0, +))
         }
-        return Holdings(amounts: amounts)
+        return ResourceUsage(amounts: amounts)
     }
 
     private static func openFiles(of process: Int32) -> [String] {

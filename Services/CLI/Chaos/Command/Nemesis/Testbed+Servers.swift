@@ -2,37 +2,37 @@ import CarameloHarness
 import CarameloPostgres
 import Foundation
 
-extension Stage {
-    /// Injects a fault of a server, and repairs it at `over`.
-    func injectServerFault(_ fault: Fault, _ server: String, until over: ContinuousClock.Instant) async throws {
+extension Testbed {
+    /// Injects a fault of a server, and repairs it at `faultEnd`.
+    func injectServerFault(_ fault: Fault, _ server: String, until faultEnd: ContinuousClock.Instant) async throws {
         switch fault {
         case .rabbitmqStopped, .postgresRestarted, .redisRestarted:
-            try await own.act("stop", server)
-            try await pause(until: over)
-            try await own.act("start", server)
+            try await privateServers.act("stop", server)
+            try await pause(until: faultEnd)
+            try await privateServers.act("start", server)
         case .rabbitmqKilled, .postgresKilled, .redisKilled:
-            try await own.act("kill", server)
-            try await pause(until: over)
-            try await own.act("start", server)
+            try await privateServers.act("kill", server)
+            try await pause(until: faultEnd)
+            try await privateServers.act("start", server)
         case .powerCut:
-            try await own.cutPower()
-            try await pause(until: over)
-            try await own.start()
+            try await privateServers.cutPower()
+            try await pause(until: faultEnd)
+            try await privateServers.start()
             // A start syncs everything. On a slow machine the next cut is due by now, and would find nothing to lose.
             try? await supervisor.ready(within: .seconds(20))
             try await pause(until: .now + .seconds(4))
         case .postgresFrozen:
-            try await own.act("pause", server)
-            try await pause(until: over)
-            try await own.act("resume", server)
+            try await privateServers.act("pause", server)
+            try await pause(until: faultEnd)
+            try await privateServers.act("resume", server)
         case .rabbitmqMemory, .rabbitmqDisk:
             try await setAlarm(fault, true)
-            try await pause(until: over)
+            try await pause(until: faultEnd)
             try await setAlarm(fault, false)
         case .connectionsClosed: try await closeConnections()
-        case .postgresFull: try await takeConnections(until: over)
-        case .postgresLocked: try await lockBookings(until: over)
-        case .redisWiped: try await run("/usr/bin/redis-cli", ["-p", own.servers.redisPort, "FLUSHALL"])
+        case .postgresFull: try await takeConnections(until: faultEnd)
+        case .postgresLocked: try await lockBookings(until: faultEnd)
+        case .redisWiped: try await run("/usr/bin/redis-cli", ["-p", privateServers.servers.redisPort, "FLUSHALL"])
         default: throw TestFailure("\(fault) is not a server's fault")
         }
     }
@@ -43,16 +43,16 @@ extension Stage {
     ///   - end: the end of the run, after which no new standby is needed.
     func failOver(after delay: Duration, until end: ContinuousClock.Instant) async throws {
         // After another fault the standby may be behind, and a manager would not promote it.
-        try await own.startStandby()
-        try await own.act("kill", "postgres")
+        try await privateServers.startStandby()
+        try await privateServers.act("kill", "postgres")
         try await pause(until: .now + delay)
-        try await own.act("promote", "standby")
-        if ContinuousClock.now < end { try await own.startStandby() }
+        try await privateServers.act("promote", "standby")
+        if ContinuousClock.now < end { try await privateServers.startStandby() }
     }
 
     /// Raises or clears an alarm of the broker.
     func setAlarm(_ fault: Fault, _ isOn: Bool) async throws {
-        try await own.rabbitmqctl(
+        try await privateServers.rabbitmqctl(
             fault == .rabbitmqMemory
                 ? ["set_vm_memory_high_watermark", isOn ? "0" : "0.4"]
                 : ["set_disk_free_limit", isOn ? "900000000000000" : "50000000"])
@@ -67,16 +67,16 @@ extension Stage {
         }
     }
 
-    private func lockBookings(until over: ContinuousClock.Instant) async throws {
+    private func lockBookings(until faultEnd: ContinuousClock.Instant) async throws {
         let database = PostgresConnection(url: databaseURL, applicationName: "nemesis")
-        let seconds = max(0, (over - .now) / .seconds(1))
+        let seconds = max(0, (faultEnd - .now) / .seconds(1))
         _ = try await database.query(
             "DO $$ BEGIN LOCK TABLE bookings IN ACCESS EXCLUSIVE MODE; PERFORM pg_sleep(\(seconds)); END $$")
         await database.close()
     }
 
     /// Takes all of PostgreSQL's connections, including those of the services.
-    private func takeConnections(until over: ContinuousClock.Instant) async throws {
+    private func takeConnections(until faultEnd: ContinuousClock.Instant) async throws {
         let database = PostgresConnection(url: databaseURL, applicationName: "nemesis")
         // Another one after a failover.
         let port = try await database.query("SELECT inet_server_port()")[0].int(0)
@@ -87,7 +87,7 @@ extension Stage {
             WHERE datname = current_database() AND pid <> pg_backend_pid()
             """)
         taken += (0..<50).compactMap { _ in Socket.login(port) }
-        try await pause(until: over)
+        try await pause(until: faultEnd)
         for socket in taken { close(socket) }
         await database.close()
     }

@@ -1,6 +1,6 @@
-extension Judgement {
+extension PhaseChecker {
     /// Checks the rules for holds and firm prices. The requests of the checkouts have been judged like all others.
-    mutating func judgeCheckouts() {
+    mutating func checkCheckouts() {
         var byFlight: [String: [Checkout]] = [:]
         for checkout in phase.checkouts {
             let booked = checkout.purchase?.requests.compactMap(\.flight) ?? []
@@ -17,14 +17,14 @@ extension Judgement {
             }
         }
         for checkout in phase.checkouts {
-            if let hold = checkout.hold { judge(hold, of: checkout.id, flights) }
+            if let hold = checkout.hold { checkHold(hold, of: checkout.id, flights) }
             guard let purchase = checkout.purchase else { continue }
-            judge(purchase, flights)
-            if checkout.isGuaranteed, let fares = checkout.hold?.reply.fares { judge(purchase, atHeld: fares) }
+            checkPurchase(purchase, flights)
+            if checkout.isGuaranteed, let fares = checkout.hold?.reply.fares { checkPurchase(purchase, atHeld: fares) }
         }
     }
 
-    private mutating func judge(_ hold: Checkout.Hold, of id: String, _ flights: [String: Occupancy]) {
+    private mutating func checkHold(_ hold: Checkout.Hold, of id: String, _ flights: [String: Occupancy]) {
         for reply in hold.repliesToDuplicates where reply != hold.reply {
             report(id, "the hold was answered \(hold.reply), but its duplicate \(reply)", .duplicated)
         }
@@ -50,9 +50,9 @@ extension Judgement {
         }
     }
 
-    private mutating func judge(_ purchase: Checkout.Purchase, _ flights: [String: Occupancy]) {
+    private mutating func checkPurchase(_ purchase: Checkout.Purchase, _ flights: [String: Occupancy]) {
         for request in purchase.requests {
-            guard let outcome = after.bookings[request.id]?.settled, let flight = request.flight else { continue }
+            guard let outcome = after.bookings[request.id]?.decided, let flight = request.flight else { continue }
             if let total = outcome.amounts?.total, let expected = request.expectedTotal, total != expected {
                 report(request.id, "was confirmed at \(total), but expected \(expected)", .mispriced)
             }
@@ -66,11 +66,11 @@ extension Judgement {
     }
 
     /// With a valid hold, the only reason for a rejection is that a request expects another price than the held price.
-    private mutating func judge(_ purchase: Checkout.Purchase, atHeld fares: [String: Fare]) {
+    private mutating func checkPurchase(_ purchase: Checkout.Purchase, atHeld fares: [String: Fare]) {
         let held = purchase.requests.map { request in request.flight.flatMap { fares[$0] }.map(request.amounts) }
         let mistaken = zip(purchase.requests, held).filter { ![nil, $1?.total].contains($0.expectedTotal) }.map(\.0)
         for (request, amounts) in zip(purchase.requests, held) {
-            guard let outcome = after.bookings[request.id]?.settled, let amounts else { continue }
+            guard let outcome = after.bookings[request.id]?.decided, let amounts else { continue }
             let isHonoured =
                 if mistaken.isEmpty {
                     outcome.amounts == amounts
