@@ -64,7 +64,8 @@ package struct EventComparison {
             "candy.accounted": candies != nil, "loyalty.awarded": points > 0, "customer.registered": isFirst,
         ]
         for (name, isExpected) in expected where events.contains(name) {
-            guard (seen.event(name, of: id) != nil) != isExpected else { continue }
+            let wasSeen = seen.event(name, of: id) != nil
+            guard wasSeen != isExpected else { continue }
             if isExpected, mayBeMissing.contains(name) { continue }
             let problem = "\(isExpected ? "no" : "a") \(name), but the booking is \(booking.outcome)"
             differences.append(Difference(id, problem, isExpected ? .lost : .unexpected))

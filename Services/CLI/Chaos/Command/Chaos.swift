@@ -82,29 +82,31 @@ struct Chaos: LongRun {
         guard 1...86_400 ~= seconds else { throw ValidationError("--seconds must be from 1 to 86400.") }
         guard 1...10 ~= replicas else { throw ValidationError("--replicas must be from 1 to 10.") }
         guard 1...10_000 ~= rate else { throw ValidationError("--rate must be from 1 to 10000.") }
-        guard rollout.way == nil || faults?.isEmpty != false && amqpURL == nil else {
+        let isInstallation = amqpURL != nil
+        let hasChosenFaults = faults?.isEmpty == false
+        if rollout.isEnabled, hasChosenFaults || isInstallation {
             throw ValidationError(
                 "--rollout can't be combined with --faults or --amqp-url.")
         }
-        guard amqpURL == nil || faults?.isEmpty != false else {
+        if isInstallation, hasChosenFaults {
             throw ValidationError("--amqp-url injects no faults, and can't be combined with --faults.")
         }
-        guard !reduce || amqpURL == nil && rollout.way == nil else {
+        if reduce, isInstallation || rollout.isEnabled {
             throw ValidationError("--reduce can't be combined with --amqp-url or --rollout.")
         }
-        guard !cluster || amqpURL == nil && Fault.ofCluster.isSuperset(of: faults ?? []) else {
+        if cluster, isInstallation || !Fault.ofCluster.isSuperset(of: faults ?? []) {
             throw ValidationError(
                 "--cluster starts its own servers, and supports only \(Fault.option(Fault.ofCluster)).")
         }
-        guard !soak || amqpURL == nil && rollout.way == nil && !cluster else {
+        if soak, isInstallation || rollout.isEnabled || cluster {
             throw ValidationError("--soak can't be combined with --amqp-url, --rollout or --cluster.")
         }
-        guard amqpURL != nil || !yes else { throw ValidationError("--yes requires --amqp-url.") }
-        guard amqpURL != nil || checkouts else {
+        if yes, !isInstallation { throw ValidationError("--yes requires --amqp-url.") }
+        if !checkouts, !isInstallation {
             throw ValidationError("--no-checkouts requires --amqp-url. Other runs include checkouts.")
         }
-        guard amqpURL != nil || trips else { throw ValidationError("--no-trips requires --amqp-url.") }
-        guard amqpURL == nil || !requireFlight else {
+        if !trips, !isInstallation { throw ValidationError("--no-trips requires --amqp-url.") }
+        if requireFlight, isInstallation {
             throw ValidationError("--amqp-url detects REQUIRE_FLIGHT: omit --require-flight.")
         }
     }
@@ -122,8 +124,9 @@ struct Chaos: LongRun {
     func run() async throws {
         let amqpURL = amqpURL.map(BrokerAddresses.url(ofOption:))
         let seed = seed ?? .random(in: 0..<1_000_000)
-        let usual = cluster ? Fault.ofCluster : soak ? Fault.ofSoak : Fault.possible
-        let chosen = amqpURL == nil && rollout.way == nil ? faults ?? usual : []
+        let defaultFaults = cluster ? Fault.ofCluster : soak ? Fault.ofSoak : Fault.possible
+        let injectsFaults = amqpURL == nil && !rollout.isEnabled
+        let chosen = injectsFaults ? (faults ?? defaultFaults) : []
         if dryRun {
             Output.standard.line("--seed \(seed)")
             let schedule = Schedule(

@@ -35,7 +35,8 @@ enum CorrectionChecker {
         }
         return sent.compactMap { id, comments in
             let kept = observed.bookings[id]?.comment
-            if kept.map(comments.texts.contains) ?? !comments.isAcknowledged { return nil }
+            let isCorrect = kept.map(comments.texts.contains) ?? !comments.isAcknowledged
+            if isCorrect { return nil }
             return Difference(id, "has the comment \(kept ?? "nil"), which nobody wrote", .lost)
         }
     }

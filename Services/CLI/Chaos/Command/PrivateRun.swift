@@ -51,7 +51,7 @@ struct PrivateRun {
 
     private func run(on testbed: Testbed) async throws -> Verdict {
         let zone = testbed.environment["REPORT_TIME_ZONE"] ?? "America/Bogota"
-        let scope: ChainMaker.Scope = rollout.way == nil ? .everything : .repliesOnly
+        let scope: ChainMaker.Scope = rollout.isEnabled ? .repliesOnly : .everything
         let session = try await Session(
             setup, amqpURL: testbed.amqpURL, prefix: "c\(setup.seed)", zone: zone, timeout: timeout, scope: scope)
         let stored = StoredBookings(testbed.databaseURL, session.translator)
@@ -63,7 +63,7 @@ struct PrivateRun {
         defer { holdings.cancel() }
         let health = Task {
             // A replica that is being replaced may leave a health query unanswered.
-            guard rollout.way == nil else { return HealthSamples() }
+            if rollout.isEnabled { return HealthSamples() }
             return try await HealthSamples.record(testbed, session, hasFaults: !faults.isEmpty)
         }
         defer { health.cancel() }
@@ -108,7 +108,7 @@ struct PrivateRun {
         verdict.gaps = done.gaps
         verdict.handovers = done.handovers
         // Without faults a service has no reason to end.
-        let exits = rollout.way == nil ? done.crashes : done.unexpectedExits
+        let exits = rollout.isEnabled ? done.unexpectedExits : done.crashes
         verdict.findings += exits.map { .init(kind: "unexpected", subject: "a service", problem: $0) }
         verdict.counts.unexpected += exits.count
         // Causes come before their effects, because only the first findings are printed.
@@ -173,7 +173,8 @@ struct PrivateRun {
                 let hasRebuiltMore = report.rebuilding == true && statistics != last
                 if remaining < minRemaining || hasRebuiltMore { end = .now + Self.stallTimeout }
                 minRemaining = min(minRemaining, remaining)
-                idleChecks = remaining == 0 && report.rebuilding != true && statistics == last ? idleChecks + 1 : 0
+                let isIdle = remaining == 0 && report.rebuilding != true && statistics == last
+                idleChecks = isIdle ? idleChecks + 1 : 0
                 last = statistics
             } catch {
                 idleChecks = 0

@@ -125,8 +125,9 @@ package struct Oracle: Sendable {
     /// The bookings that a report with these filters counts, by request id.
     package func bookings(to destination: String?, by publisher: String?) -> [String: Booking] {
         bookings.filter { id, booking in
-            [nil, booking.destination].contains(destination)
-                && [nil, Publishers.names[Publishers.index(of: id)]].contains(publisher)
+            let matchesDestination = destination == nil || destination == booking.destination
+            let matchesPublisher = publisher == nil || publisher == Publishers.names[Publishers.index(of: id)]
+            return matchesDestination && matchesPublisher
         }
     }
 

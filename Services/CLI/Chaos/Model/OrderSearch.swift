@@ -41,7 +41,8 @@ struct OrderSearch<State: Hashable> {
         if constraint != .effects, node.remaining.contains(where: { sent.chain.mustPrecede($0, index) }) { return [] }
         var next = node
         next.remaining.remove(index)
-        let mayBeLeftOut = index >= sent.confirmed || constraint == .effects && sent.replies[index] != .done
+        let mayBeMistimed = constraint == .effects && sent.replies[index] != .done
+        let mayBeLeftOut = index >= sent.confirmed || mayBeMistimed
         let leftOut = mayBeLeftOut ? [next] : []
         guard let expected = apply(&next.state, sent.chain.links[index]) else { return leftOut }
         if constraint == .orderAndReplies, !isAllowed(sent.replies[index], insteadOf: expected) { return leftOut }

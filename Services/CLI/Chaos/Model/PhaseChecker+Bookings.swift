@@ -118,9 +118,13 @@ extension PhaseChecker {
         let expected: Reply = booking.decided.status == .rejected ? .refused("not_confirmed") : .done
         let mayBeEarly = copies.filter { isNew && $0.1.mayPrecedeRequest }.map(\.1)
         let body = Command.cancel(id).body
+        func followsRequest(_ issued: IssuedCommand) -> Bool { !isNew || !issued.mayPrecedeRequest }
+        func mustTakeEffect(_ issued: IssuedCommand) -> Bool {
+            let hasArrivedInTime = followsRequest(issued) && issued.isAcknowledged
+            return hasArrivedInTime || issued.reply == .done
+        }
         for (_, issued) in copies {
-            let isInTime = !isNew || !issued.mayPrecedeRequest
-            if isInTime, issued.reply == .refused("not_found") {
+            if followsRequest(issued), issued.reply == .refused("not_found") {
                 report(id, "its cancellation was answered not_found, though it followed the request", .misordered)
             } else {
                 checkReply(issued, id, allowed: [expected, .refused("not_found")])
@@ -136,15 +140,13 @@ extension PhaseChecker {
                 report(id, "was cancelled as \(cancelled), but had been \(booking.decided)")
             }
             after.bookings[id]?.isCancelled = true
-        } else if copies.contains(where: {
-            (!isNew || !$0.1.mayPrecedeRequest) && $0.1.isAcknowledged || $0.1.reply == .done
-        }) {
+        } else if copies.contains(where: { mustTakeEffect($0.1) }) {
             report(id, "was not cancelled", .lost)
         } else {
             // One that came before its request and has no `reply_to` becomes a dead letter.
             for (_, issued) in copies where !issued.wantsReply { expectDeadLetter(body, issued) }
         }
-        let isRefused = !copies.contains { $0.1.reply != .refused("not_found") || $0.1.isRepeated }
+        let isRefused = copies.allSatisfy { $0.1.reply == .refused("not_found") && !$0.1.isRepeated }
         if cancelled != nil, isRefused { report(id, "was cancelled, though that was refused") }
     }
 

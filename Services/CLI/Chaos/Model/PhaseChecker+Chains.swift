@@ -33,8 +33,10 @@ extension PhaseChecker {
             return changes.dropFirst(progress.published - 1).first == progress.booking.details ? reply : nil
         } isFinal: { progress in
             let state = progress.booking
-            return (state.details == trace.details || !isConfirmed) && state.comment == trace.comment
-                && (state.status == .cancelled) == isCancelled && progress.published == changes?.count ?? 0
+            let detailsMatch = state.details == trace.details || !isConfirmed
+            let statusMatches = (state.status == .cancelled) == isCancelled
+            let eventsMatch = progress.published == (changes?.count ?? 0)
+            return detailsMatch && state.comment == trace.comment && statusMatches && eventsMatch
         }
         let seen = "\(trace.details), \(isCancelled ? "" : "not ")cancelled, comment \(trace.comment ?? "none")"
         checkExplanations(search, seen: "\(seen), announced \(trace.changes ?? [])")

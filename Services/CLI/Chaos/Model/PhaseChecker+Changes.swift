@@ -9,7 +9,8 @@ extension PhaseChecker {
         let latest = newer.compactMap(\.0.revision).max()
         for (change, issued) in changes {
             let isLater = isNewer(change.revision, than: stored?.revision)
-            let mayBeSuperseded = !isLater || change.revision != latest || (issued.isRepeated && change.revision != nil)
+            let mayRepeatRevision = issued.isRepeated && change.revision != nil
+            let mayBeSuperseded = !isLater || change.revision != latest || mayRepeatRevision
             checkReply(
                 issued, destination,
                 allowed: Set((isLater ? [.done] : []) + (mayBeSuperseded ? [.superseded] : [])))
@@ -30,9 +31,10 @@ extension PhaseChecker {
         var states: [ScheduledFlight] = []
         for (change, issued) in changes {
             let isLater = isNewer(change.revision, than: stored?.revision)
-            let others = changes.compactMap(\.0.revision).filter { $0 > change.revision ?? .max }
+            let laterRevisions = changes.compactMap(\.0.revision).filter { $0 > change.revision ?? .max }
             var allowed: Set<Reply> = []
-            if !isLater || !others.isEmpty || (issued.isRepeated && change.revision != nil) {
+            let mayRepeatRevision = issued.isRepeated && change.revision != nil
+            if !isLater || !laterRevisions.isEmpty || mayRepeatRevision {
                 allowed.insert(.superseded)
             }
             let possibleFares = faresInForce(change.destination)
@@ -50,9 +52,8 @@ extension PhaseChecker {
             // If several reasons apply, the contract doesn't say which one is given.
             if possibleFares.contains(nil) { allowed.insert(.refused("unknown_destination")) }
             checkReply(issued, flight, allowed: allowed)
-            guard isLater, possibleFares != [nil], issued.reply.map({ $0 == .done || $0 == .superseded }) ?? true else {
-                continue
-            }
+            let mayBeAccepted = issued.reply.map { $0 == .done || $0 == .superseded } ?? true
+            guard isLater, possibleFares != [nil], mayBeAccepted else { continue }
             if issued.reply == .superseded, !issued.isRepeated { continue }
             states.append(
                 ScheduledFlight(

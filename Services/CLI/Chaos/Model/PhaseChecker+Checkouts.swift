@@ -68,13 +68,15 @@ extension PhaseChecker {
     /// With a valid hold, the only reason for a rejection is that a request expects another price than the held price.
     private mutating func checkPurchase(_ purchase: Checkout.Purchase, atHeld fares: [String: Fare]) {
         let held = purchase.requests.map { request in request.flight.flatMap { fares[$0] }.map(request.amounts) }
-        let mistaken = zip(purchase.requests, held).filter { ![nil, $1?.total].contains($0.expectedTotal) }.map(\.0)
+        let withWrongPrice = zip(purchase.requests, held).filter { request, amounts in
+            request.expectedTotal != nil && request.expectedTotal != amounts?.total
+        }.map(\.0)
         for (request, amounts) in zip(purchase.requests, held) {
             guard let outcome = after.bookings[request.id]?.decided, let amounts else { continue }
             let isHonoured =
-                if mistaken.isEmpty {
+                if withWrongPrice.isEmpty {
                     outcome.amounts == amounts
-                } else if mistaken.contains(request) {
+                } else if withWrongPrice.contains(request) {
                     outcome.currentTotal == amounts.total
                 } else {
                     outcome.reason == "group"

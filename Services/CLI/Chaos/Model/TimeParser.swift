@@ -33,9 +33,11 @@ package enum TimeParser {
         return (1..<month).reduce(year < 1970 ? -ofYears : ofYears) { $0 + length(of: $1, in: year) }
     }
 
+    private static func isLeapYear(_ year: Int) -> Bool { year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) }
+
     private static func length(of month: Int, in year: Int) -> Int {
         switch month {
-        case 2: year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) ? 29 : 28
+        case 2: isLeapYear(year) ? 29 : 28
         case 4, 6, 9, 11: 30
         default: 31
         }

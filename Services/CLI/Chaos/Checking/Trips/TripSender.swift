@@ -67,13 +67,14 @@ package final class TripSender: Sendable {
         var attempts: [Int] = []
         var resendDelay = Self.resendDelays.lowerBound
         var due = ContinuousClock.now
+        func isConfirmed(_ attempt: Int) -> Bool { chains[attempt].confirmed == chain.links.count }
         while round.replies.count < chain.links.count {
             guard !timer.hasExpired(since: start) else {
                 throw TestFailure(
                     "a command of \(chain.subject) had no reply, and no trip made progress for \(timer.limit)")
             }
             // ChainSender itself repeats what the broker has not confirmed.
-            if due <= .now, attempts.last.map({ chains[$0].confirmed == chain.links.count }) ?? true {
+            if due <= .now, attempts.last.map(isConfirmed) ?? true {
                 attempts.append(chains.send(chain))
                 due = .now + resendDelay
                 resendDelay = min(resendDelay * 2, Self.resendDelays.upperBound)

@@ -155,7 +155,9 @@ struct Gaps: Sendable {
     /// Checks whether a service was killed in a gap, because it removes the file before.
     /// - Returns: nil while the gap still waits.
     private func checkHit(at gap: Gap, mustEnd: Bool) -> Bool? {
-        let isHit = access(path(of: gap), F_OK) != 0 || mustEnd && unlink(path(of: gap)) != 0
+        var isHit = access(path(of: gap), F_OK) != 0
+        // Disarms the gap. If that fails, a service has removed the file since the check.
+        if !isHit, mustEnd { isHit = unlink(path(of: gap)) != 0 }
         guard isHit else { return mustEnd ? false : nil }
         timeline.record(Fault.gaps.rawValue, of: "\(gap.queue) \(gap.key) \(gap.gap)", since: timeline.now)
         return true

@@ -102,7 +102,8 @@ struct ProxiedConnection {
     private mutating func discardInput() {
         var bytes = [UInt8](repeating: 0, count: Self.bufferSize)
         let count = recv(sockets[0], &bytes, bytes.count, 0)
-        if count == 0 || count < 0 && errno != EAGAIN && errno != EINTR { closeBoth() }
+        let hasFailed = count < 0 && errno != EAGAIN && errno != EINTR
+        if count == 0 || hasFailed { closeBoth() }
     }
 
     /// Closes only the server's side.

@@ -27,9 +27,11 @@ struct Rollout: ParsableArguments, Sendable {
                 + "and so on.", valueName: "folder"))
     var from: String?
 
+    var isEnabled: Bool { way != nil }
+
     func validate() throws {
         guard 1...100 ~= rounds else { throw ValidationError("--rounds must be from 1 to 100.") }
-        guard way != nil || from == nil else { throw ValidationError("--from requires --rollout.") }
+        guard isEnabled || from == nil else { throw ValidationError("--from requires --rollout.") }
         for path in binaries.values where !FileManager.default.isExecutableFile(atPath: path) {
             throw ValidationError("--from: there is no \(path).")
         }

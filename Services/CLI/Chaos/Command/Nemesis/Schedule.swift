@@ -100,8 +100,8 @@ private struct LanePlanner {
 
     /// Repeats all faults, in a new order each time, until the time is used up.
     mutating func steps(of faults: [Fault], _ lane: Fault.Lane) -> [Schedule.Step] {
-        let pauses: ClosedRange<Double> =
-            areRare ? 120...360 : lane == .kills ? 3...12 : 1...max(1, min(8, seconds / 120))
+        let usualPauses: ClosedRange<Double> = lane == .kills ? 3...12 : 1...max(1, min(8, seconds / 120))
+        let pauses: ClosedRange<Double> = areRare ? 120...360 : usualPauses
         var steps: [Schedule.Step] = []
         var next = 2.0
         while true {

@@ -85,9 +85,11 @@ actor Supervisor {
 
     private func isExplained(_ status: Int32, by signal: Int32?) -> Bool {
         if status == -SIGKILL, signal != SIGKILL { selfKills += 1 }
-        // SIGTERM kills a process that doesn't handle it yet.
-        // One may end on SIGTERM just as it is killed.
-        return status == -SIGKILL || signal != nil && (status == 0 || status == -SIGTERM)
+        // SIGTERM kills a process that has not installed its handler yet. A process may also exit on an earlier
+        // SIGTERM just before it is killed, so either signal explains a clean exit.
+        let hasTerminated = status == 0 || status == -SIGTERM
+        let hasEndedOnSignal = signal != nil && hasTerminated
+        return status == -SIGKILL || hasEndedOnSignal
     }
 
     /// Sends a signal to the replica's current process.

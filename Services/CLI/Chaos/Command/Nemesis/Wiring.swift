@@ -67,9 +67,8 @@ struct Wiring: Sendable {
 
     /// Changes the network of all replicas on a route, or of one.
     func set(_ route: Route, _ network: Proxy.Network, onlyOf replica: Supervisor.Replica? = nil) {
-        for routeProxy in routeProxies
-        where routeProxy.route == route && (replica == nil || routeProxy.replica == replica) {
-            routeProxy.proxy.set(network)
+        for routeProxy in routeProxies where routeProxy.route == route {
+            if replica == nil || routeProxy.replica == replica { routeProxy.proxy.set(network) }
         }
     }
 

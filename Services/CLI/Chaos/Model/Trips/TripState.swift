@@ -82,8 +82,8 @@ package struct TripState: Sendable {
         let replaced = requests.compactMap(\.replaces)
         let isBookable = requests.allSatisfy { request in
             let wanted = requests.count { $0.flight == request.flight }
-            return wanted <= freeSeats(on: request.flight, without: replaced)
-                && [nil, amounts(of: request).total].contains(request.expectedTotal)
+            guard wanted <= freeSeats(on: request.flight, without: replaced) else { return false }
+            return request.expectedTotal == nil || request.expectedTotal == amounts(of: request).total
         }
         guard isBookable else {
             rejected += requests.map(\.id)
@@ -104,7 +104,8 @@ package struct TripState: Sendable {
 
     private mutating func change(_ ids: [String], to new: Details, messageID: String?) -> Set<Reply> {
         if messageID != nil, applied.contains(messageID) { return [.repeated] }
-        let needsFutureFlight = isNamed && (new.flight != nil || new.name != nil)
+        let changesFlightOrName = new.flight != nil || new.name != nil
+        let needsFutureFlight = isNamed && changesFlightOrName
         var codes = refusals(of: ids, needsConfirmed: true, needsFutureFlight: needsFutureFlight)
         if new.name != nil, Set(ids.map { view.members[$0]?.details.name }).count > 1 {
             codes.append("invalid_request")
