@@ -50,7 +50,7 @@ struct DeadLetter: AsyncParsableCommand {
             let ingester = LetterIngester(log: log, service: service, deferralLimit: memory << 20)
             let runner = ReplayRunner(api)
             let days = try service.settings.integer("DEAD_LETTER_RETENTION", default: 90, in: 1...36_500)
-            let compactor = Compactor(api, days: days)
+            let compactor = Compactor(api, retentionDays: days)
             let maintenance = Maintenance(api)
             let erasures = ErasureSearch(api)
             let pages = try Pages(api)
@@ -64,7 +64,7 @@ struct DeadLetter: AsyncParsableCommand {
                 ],
                 prepare: {
                     try await log.start()
-                    try ingester.checkRoom()
+                    try ingester.checkCapacity()
                 },
                 jobs: { broker in [compactor.job, maintenance.job(broker), erasures.job(broker)] },
                 finish: { _ in await log.stop() }, pages: pages.all)

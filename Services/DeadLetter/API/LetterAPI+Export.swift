@@ -10,27 +10,27 @@ extension LetterAPI {
     func export(_ request: LetterQuestion) async throws -> LetterExport {
         let start = request.after ?? 0
         let scan = try log.withState { $0.scan(request.selection, from: start, limit: 40) }
-        var ids = try await confirmed(scan)
+        var ids = try await completeScan(scan)
         // A letter that is half written is finished, even if it no longer matches.
-        if request.skip != nil, let begun = try log.withState({ $0.letter(at: start) }), !ids.contains(begun) {
-            ids.insert(begun, at: 0)
+        if request.skip != nil, let partial = try log.withState({ $0.letter(at: start) }), !ids.contains(partial) {
+            ids.insert(partial, at: 0)
         }
         let entries = try log.withState { state in
-            state.numbers(of: ids).map { (state.letters[$0], state.line($0)) }
+            state.indices(of: ids).map { (state.letters[$0], state.line($0)) }
         }
         var text: [UInt8] = []
         for (entry, line) in entries {
             let messages = try await fetcher.messages(at: [entry.message, entry.bodyRecord])
             guard let message = entry.message(from: messages) else { continue }
-            let whole = JSON.encode(ExportedLetter(line, message)) + [UInt8(ascii: "\n")]
+            let encoded = JSON.encode(ExportedLetter(line, message)) + [UInt8(ascii: "\n")]
             // Counted from the end, since what may change of a letter is at its beginning.
-            text += entry.position == request.after ? whole.suffix(request.skip ?? whole.count) : whole[...]
+            text += entry.position == request.after ? encoded.suffix(request.skip ?? encoded.count) : encoded[...]
             guard text.count > Self.chunkSize else { continue }
             var rest = text.count - Self.chunkSize
             // Not within a character.
             while text[text.count - rest] & 0xc0 == 0x80 { rest += 1 }
-            let piece = String(decoding: text.dropLast(rest), as: UTF8.self)
-            return LetterExport(lines: piece, next: entry.position, skip: rest)
+            let chunk = String(decoding: text.dropLast(rest), as: UTF8.self)
+            return LetterExport(lines: chunk, next: entry.position, skip: rest)
         }
         return LetterExport(lines: String(decoding: text, as: UTF8.self), next: scan.next, skip: nil)
     }

@@ -17,9 +17,9 @@ extension LetterAPI {
             // Scan few at a time, because bodies that don't fit are fetched in vain.
             let wanted = min(limit - lines.count, 64)
             let scan = try log.withState { [next] in $0.scan(request.selection, back: next, limit: wanted) }
-            let ids = try await confirmed(scan)
-            let bodies = request.bodies == true ? try await bodies(of: ids, largest: Self.maxBodySize) : [:]
-            let found = try log.withState { state in state.numbers(of: ids).map { (state.letters[$0], state.line($0)) }
+            let ids = try await completeScan(scan)
+            let bodies = request.bodies == true ? try await bodies(of: ids, maxSize: Self.maxBodySize) : [:]
+            let found = try log.withState { state in state.indices(of: ids).map { (state.letters[$0], state.line($0)) }
             }
             next = scan.next
             for (entry, known) in found {
@@ -50,9 +50,9 @@ extension LetterAPI {
 
     /// Everything that is known of a letter.
     /// - Parameter largest: a body with more bytes is left out.
-    func show(_ request: LetterQuestion, largest: Int = LetterAPI.maxBodySize) async throws -> LetterDetail {
-        let (line, history, entry) = try withLetter(of: request) { state, number in
-            (state.line(number), state.history(number), state.letters[number])
+    func show(_ request: LetterQuestion, maxSize: Int = LetterAPI.maxBodySize) async throws -> LetterDetail {
+        let (line, history, entry) = try withLetter(of: request) { state, index in
+            (state.line(index), state.history(index), state.letters[index])
         }
         let messages = try await fetcher.messages(at: [entry.message, entry.bodyRecord, entry.original])
         guard let message = messages[entry.message], let body = messages[entry.bodyRecord]?.body else {
@@ -67,8 +67,8 @@ extension LetterAPI {
             letter: line, headers: headers, problems: problems, history: history,
             packaging: problems.isEmpty ? nil : BodyCheck.packaging(of: body, routingKey: line.routingKey))
         detail.booking = Self.requestID(in: body)
-        if body.count <= largest { detail.letter.bytes = body }
-        if Int(entry.originalSize) <= largest / 2, let first = messages[entry.original]?.body, first != body {
+        if body.count <= maxSize { detail.letter.bytes = body }
+        if Int(entry.originalSize) <= maxSize / 2, let first = messages[entry.original]?.body, first != body {
             detail.original = String(validating: first, as: UTF8.self)
         }
         return detail

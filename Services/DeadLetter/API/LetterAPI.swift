@@ -54,7 +54,7 @@ struct LetterAPI: Sendable {
         case .pause, .resume: return try await control(operation, request, id)
         case .edit where request.change.isEmpty: return try await edit(request, id)
         case .edit:
-            var changes = try await change(request, id)
+            var changes = try await bulkEdit(request, id)
             while !changes.examples.isEmpty, JSON.encode(changes).count > Self.maxReplyBytes {
                 changes.examples.removeLast()
             }
@@ -67,7 +67,7 @@ struct LetterAPI: Sendable {
 
     // MARK: What operations share
 
-    static let tooWide = CommandReply.invalid([
+    static let emptySelection = CommandReply.invalid([
         Problem(field: "body", problem: "must select letters; status open selects all open letters", code: .missing)
     ])
 
@@ -80,29 +80,29 @@ struct LetterAPI: Sendable {
     func catchUp() async throws { _ = try await log.append(LogRecord(.marker)) }
 
     func letters(_ selection: LetterSelection) async throws -> [LetterID] {
-        try await confirmed(try log.withState { $0.scan(selection) })
+        try await completeScan(try log.withState { $0.scan(selection) })
     }
 
     /// Completes a scan: fetches the bodies that are not in memory, and drops the letters whose body does not match.
-    func confirmed(_ scan: StoreState.Scan) async throws -> [LetterID] {
-        var rest = scan.unsure.sorted { $0.value < $1.value }.map(\.key)[...]
-        var others: Set<LetterID> = []
+    func completeScan(_ scan: StoreState.Scan) async throws -> [LetterID] {
+        var rest = scan.bodiesToCheck.sorted { $0.value < $1.value }.map(\.key)[...]
+        var mismatches: Set<LetterID> = []
         while !rest.isEmpty {
             let chunk = try log.withState { [rest] in $0.chunk(of: rest) }
-            let messages = try await fetcher.messages(at: chunk.compactMap { scan.unsure[$0] })
+            let messages = try await fetcher.messages(at: chunk.compactMap { scan.bodiesToCheck[$0] })
             for id in chunk {
-                let message = scan.unsure[id].flatMap { messages[$0] }
-                if message.map({ scan.matcher.occurs(in: $0.body) }) != true { others.insert(id) }
+                let message = scan.bodiesToCheck[id].flatMap { messages[$0] }
+                if message.map({ scan.matcher.occurs(in: $0.body) }) != true { mismatches.insert(id) }
             }
             rest = rest.dropFirst(chunk.count)
         }
-        return scan.found.filter { !others.contains($0) }
+        return scan.found.filter { !mismatches.contains($0) }
     }
 
     /// The letters' current bodies, from memory or from the log. Omits bodies over `largest` bytes.
-    func bodies(of ids: [LetterID], largest: Int) async throws -> [LetterID: [UInt8]] {
+    func bodies(of ids: [LetterID], maxSize: Int) async throws -> [LetterID: [UInt8]] {
         let letters = try log.withState { state in
-            state.numbers(of: ids).map { state.letters[$0] }.filter { $0.bodySize <= largest }.map { entry in
+            state.indices(of: ids).map { state.letters[$0] }.filter { $0.bodySize <= maxSize }.map { entry in
                 (id: entry.id, record: entry.bodyRecord, body: entry.body.map { Array(state.bodies[$0]) })
             }
         }
@@ -114,7 +114,7 @@ struct LetterAPI: Sendable {
     /// Reads the letter that a request names.
     func withLetter<T: Sendable>(of request: LetterQuestion, _ body: (borrowing StoreState, Int) -> T) throws -> T {
         guard let text = request.id, let id = LetterID(text) else { throw Self.missing("id") }
-        let found = try log.withState { state in state.index[id].map { body(state, $0) } }
+        let found = try log.withState { state in state.letterIndex[id].map { body(state, $0) } }
         guard let found else { throw CommandReply.failed(.notFound, "there is no dead letter \(text)") }
         return found
     }

@@ -10,23 +10,23 @@ protocol BulkLetterAPI: Sendable {
     /// A letter with its body, however large that is.
     func wholeLetter(_ id: String) async throws -> LetterDetail
     func edit(_ request: LetterQuestion, _ id: String) async throws -> LetterAction
-    func change(_ request: LetterQuestion, _ id: String) async throws -> LetterChanges
+    func bulkEdit(_ request: LetterQuestion, _ id: String) async throws -> BulkEditResult
 }
 
 extension LetterAPI: BulkLetterAPI {
     func list(_ request: LetterQuestion) async throws -> LetterPage { try await list(request, maxBytes: .max) }
     func wholeLetter(_ id: String) async throws -> LetterDetail {
-        try await show(LetterQuestion(id: id), largest: .max)
+        try await show(LetterQuestion(id: id), maxSize: .max)
     }
 }
 
 extension BulkLetterAPI {
     /// Runs or previews a bulk edit for all open letters of a selection.
-    func changeAll(_ request: LetterQuestion, _ id: String) async throws -> LetterChanges {
+    func bulkEditAll(_ request: LetterQuestion, _ id: String) async throws -> BulkEditResult {
         var request = request
-        var changes = LetterChanges(action: id)
+        var changes = BulkEditResult(action: id)
         repeat {
-            changes.add(try await change(request, id))
+            changes.add(try await bulkEdit(request, id))
             request.after = changes.next
         } while changes.next != nil
         return changes
@@ -41,16 +41,16 @@ struct LetterImport: Sendable {
     private let publish: @Sendable ([ClientMessage]) async throws -> Void
 
     /// How many letters were not known.
-    private(set) var new = 0
+    private(set) var newCount = 0
     /// How many letters are known and unchanged.
-    private(set) var same = 0
+    private(set) var unchangedCount = 0
     /// The known letters with another body in the file, edited or skipped. Undoing its action reverts all edits.
-    private(set) var changes: LetterChanges
+    private(set) var changes: BulkEditResult
 
     /// The most letters and body bytes in one chunk.
-    private static let chunk = (letters: 200, bytes: 4 << 20)
-    private var waiting: [ImportedLetter] = []
-    private var size = 0
+    private static let chunkLimit = (letters: 200, bytes: 4 << 20)
+    private var buffer: [ImportedLetter] = []
+    private var bufferedBytes = 0
 
     init(
         _ api: any BulkLetterAPI, _ request: LetterQuestion, action: String,
@@ -59,48 +59,48 @@ struct LetterImport: Sendable {
         self.api = api
         self.request = request
         self.publish = publish
-        changes = LetterChanges(action: action)
+        changes = BulkEditResult(action: action)
     }
 
     /// How many letters have been processed.
-    var total: Int { new + same + changes.letters + changes.left.reduce(0) { $0 + $1.letters } }
+    var total: Int { newCount + unchangedCount + changes.letters + changes.skipped.reduce(0) { $0 + $1.letters } }
 
     /// The counts, for display.
     var summary: String {
-        let counts = [(new, "new"), (changes.letters, "edited"), (same, "known and unchanged")]
-        return counts.filter { $0.0 > 0 || $0.1 == "edited" }.map { "\(NumberFormat.count($0)) \($1)" }
-            .joined(separator: ", ")
+        let counts = [(newCount, "new"), (changes.letters, "edited"), (unchangedCount, "known and unchanged")]
+        let shown = counts.filter { count, label in count > 0 || label == "edited" }
+        return shown.map { count, label in "\(NumberFormat.count(count)) \(label)" }.joined(separator: ", ")
     }
 
     /// Buffers a letter, and imports the chunk when it is full. ``finish()`` imports the rest.
-    mutating func take(_ letter: ImportedLetter) async throws {
-        waiting.append(letter)
-        size += letter.message.body.count
-        if waiting.count == Self.chunk.letters || size > Self.chunk.bytes { try await finish() }
+    mutating func add(_ letter: ImportedLetter) async throws {
+        buffer.append(letter)
+        bufferedBytes += letter.message.body.count
+        if buffer.count == Self.chunkLimit.letters || bufferedBytes > Self.chunkLimit.bytes { try await finish() }
     }
 
     mutating func finish() async throws {
-        let letters = waiting
-        waiting = []
-        size = 0
-        let known = try await known(letters.compactMap(\.id))
+        let letters = buffer
+        buffer = []
+        bufferedBytes = 0
+        let known = try await storedLetters(withIDs: letters.compactMap(\.id))
         let unknown = letters.filter { letter in letter.id.flatMap { known[$0] } == nil }
         if !unknown.isEmpty { try await publish(unknown.map(\.message)) }
-        new += unknown.count
+        newCount += unknown.count
         for letter in letters {
             guard let line = letter.id.flatMap({ known[$0] }) else { continue }
-            if try await isBody(letter, of: line) {
-                same += 1
+            if try await hasSameBody(letter, as: line) {
+                unchangedCount += 1
             } else if line.status == .open {
                 try await edit(line.id, letter.message.body)
             } else {
-                changes.leave("\(line.status.rawValue), so its body can't be changed", example: line.id)
+                changes.recordSkipped("\(line.status.rawValue), so its body can't be changed", example: line.id)
             }
         }
     }
 
     /// Those of the letters that are known, by their ids.
-    private func known(_ ids: [String]) async throws -> [String: LetterLine] {
+    private func storedLetters(withIDs ids: [String]) async throws -> [String: LetterLine] {
         var request = LetterQuestion()
         request.selection.ids = ids.filter { LetterID($0) != nil }
         request.bodies = true
@@ -114,7 +114,7 @@ struct LetterImport: Sendable {
         return lines
     }
 
-    private func isBody(_ letter: ImportedLetter, of line: LetterLine) async throws -> Bool {
+    private func hasSameBody(_ letter: ImportedLetter, as line: LetterLine) async throws -> Bool {
         if line.size != letter.size { return false }
         if let bytes = line.bytes { return bytes == letter.message.body }
         // It was too large for the list.
@@ -130,8 +130,8 @@ struct LetterImport: Sendable {
             changes.letters += 1
         } catch let refusal as CommandReply {
             let isInvalid = refusal.code == .invalidRequest
-            let why = (isInvalid ? "still not valid: " : "") + (refusal.detail ?? "the edit was refused")
-            changes.leave(ErrorSignature.of(why), example: id)
+            let reason = (isInvalid ? "still not valid: " : "") + (refusal.detail ?? "the edit was refused")
+            changes.recordSkipped(ErrorSignature.of(reason), example: id)
         }
     }
 }

@@ -13,18 +13,18 @@ struct ReadableBody {
     private static let maxLines = 500
     private(set) var lines: [Line]
     /// Whether there are more lines.
-    let isCut: Bool
+    let isTruncated: Bool
     /// The problems that belong to none of the fields.
-    let rest: [Problem]
+    let otherProblems: [Problem]
 
     init(_ body: [UInt8], problems: [Problem]) {
-        var rest = problems
+        var otherProblems = problems
         let all: [Line]
         if let json = JSON.readable(body) {
             all = json.split(separator: "\n").map { line in
                 // Members of the outermost object are indented once.
-                let field = rest.first { line.hasPrefix("  \"\($0.field)\":") }
-                rest.removeAll { $0.field == field?.field }
+                let field = otherProblems.first { line.hasPrefix("  \"\($0.field)\":") }
+                otherProblems.removeAll { $0.field == field?.field }
                 return Line(text: String(line), problem: field?.problem)
             }
         } else if let text = String(validating: body, as: UTF8.self) {
@@ -34,15 +34,15 @@ struct ReadableBody {
                 Line(text: Self.hexadecimal(body[start..<min(start + 16, body.count)]))
             }
         }
-        isCut = all.count > Self.maxLines
+        isTruncated = all.count > Self.maxLines
         lines = Array(all.prefix(Self.maxLines))
-        self.rest = rest
+        self.otherProblems = otherProblems
     }
 
     private static func hexadecimal(_ bytes: ArraySlice<UInt8>) -> String {
-        let place = Hex.text([16, 8, 0].map { UInt8(truncatingIfNeeded: bytes.startIndex >> $0) })
+        let offset = Hex.text([16, 8, 0].map { UInt8(truncatingIfNeeded: bytes.startIndex >> $0) })
         let digits = bytes.map { Hex.text([$0]) }.joined(separator: " ")
         let text = bytes.map { (0x20...0x7e).contains($0) ? Character(UnicodeScalar($0)) : "." }
-        return "\(place)  \(digits.padded(to: 47))  \(String(text))"
+        return "\(offset)  \(digits.padded(to: 47))  \(String(text))"
     }
 }

@@ -8,14 +8,21 @@ import CarameloRuntime
 struct LetterEvent: Codable, Sendable {
     /// `discarded`, `edited`, `restored` (by undo), `sent`, `replayed`, `failed` (in a replay), `lost` (no result
     /// came), or `returned` (it failed again after it was resolved).
-    let what: String
+    let kind: String
     let at: Timestamp
     let by: String?
     /// Why it was done, or the error.
-    let why: String?
+    let reason: String?
     /// The id that `undo` takes; of `sent`, `replayed` and `failed` the replay.
     let action: String?
     let undone: Bool?
+
+    private enum CodingKeys: String, CodingKey {
+        case kind = "what"
+        case at, by
+        case reason = "why"
+        case action, undone
+    }
 }
 
 /// One letter with everything that is known of it.
@@ -57,13 +64,18 @@ struct LetterAction: Codable, Sendable {
 }
 
 /// The result or preview of a bulk edit.
-struct LetterChanges: Codable, Sendable {
+struct BulkEditResult: Codable, Sendable {
     /// Letters that were skipped for the same reason.
-    struct Left: Codable, Sendable, Equatable {
-        let why: String
+    struct Skipped: Codable, Sendable, Equatable {
+        let reason: String
         var letters: Int
         /// The id of one of them.
         let example: String
+
+        private enum CodingKeys: String, CodingKey {
+            case reason = "why"
+            case letters, example
+        }
     }
 
     var ok = true
@@ -75,32 +87,38 @@ struct LetterChanges: Codable, Sendable {
     var valid = 0
     /// How many letters the edit does not affect.
     var unchanged = 0
-    var left: [Left] = []
+    var skipped: [Skipped] = []
     /// In a dry run: the differences of some letters.
     var examples: [LetterDifference] = []
     /// `after` for the next request. `nil` after the last letters.
     var next: Int?
 
+    private enum CodingKeys: String, CodingKey {
+        case ok, action, letters, valid, unchanged
+        case skipped = "left"
+        case examples, next
+    }
+
     /// How many reasons are told apart.
     private static let maxReasons = 20
 
     /// Counts skipped letters.
-    mutating func leave(_ why: String, _ letters: Int = 1, example: String) {
-        let isNew = !left.contains { $0.why == why }
-        let why = isNew && left.count >= Self.maxReasons ? "for other reasons" : why
-        if let known = left.firstIndex(where: { $0.why == why }) {
-            left[known].letters += letters
+    mutating func recordSkipped(_ reason: String, _ letters: Int = 1, example: String) {
+        let isNew = !skipped.contains { $0.reason == reason }
+        let reason = isNew && skipped.count >= Self.maxReasons ? "for other reasons" : reason
+        if let known = skipped.firstIndex(where: { $0.reason == reason }) {
+            skipped[known].letters += letters
         } else {
-            left.append(Left(why: why, letters: letters, example: example))
+            skipped.append(Skipped(reason: reason, letters: letters, example: example))
         }
     }
 
     /// Adds the result of the next chunk.
-    mutating func add(_ more: LetterChanges) {
+    mutating func add(_ more: BulkEditResult) {
         letters += more.letters
         valid += more.valid
         unchanged += more.unchanged
-        for reason in more.left { leave(reason.why, reason.letters, example: reason.example) }
+        for entry in more.skipped { recordSkipped(entry.reason, entry.letters, example: entry.example) }
         examples += more.examples
         next = more.next
     }
@@ -173,10 +191,11 @@ struct ReplayPlan: Codable, Sendable {
         case tooLarge = "too_large"
     }
 
-    static let whyTooLarge = "larger than \(OutgoingMessage.safeSize >> 20) MiB, which a broker may refuse"
+    static let tooLargeReason = "larger than \(OutgoingMessage.safeSize >> 20) MiB, which a broker may refuse"
 
     /// The letters that can't be sent, and why.
-    var unsendable: [(share: Share, why: String)] {
-        refused.map { ($0, "the queue does not belong to Caramelo") } + (tooLarge ?? []).map { ($0, Self.whyTooLarge) }
+    var unsendable: [(share: Share, reason: String)] {
+        refused.map { ($0, "the queue does not belong to Caramelo") }
+            + (tooLarge ?? []).map { ($0, Self.tooLargeReason) }
     }
 }

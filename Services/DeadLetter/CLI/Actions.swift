@@ -52,9 +52,9 @@ struct Discard: AsyncParsableCommand {
         request.purge = true
         let action = try await api.call(.discard, request, as: LetterAction.self)
         report(action.letters, "purged", action: nil)
-        let left = Set(letters.ids).count - action.letters
-        if left <= 0 { return .success }
-        Output.error.line("✘ \(count(left)) skipped: unknown, being replayed, or not selected.")
+        let skipped = Set(letters.ids).count - action.letters
+        if skipped <= 0 { return .success }
+        Output.error.line("✘ \(count(skipped)) skipped: unknown, being replayed, or not selected.")
         return ExitCode(1)
     }
 }

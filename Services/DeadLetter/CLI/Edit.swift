@@ -70,9 +70,9 @@ struct Edit: AsyncParsableCommand {
         if change.set == nil { throw ValidationError("--set takes field=value.") }
         if change.rename == nil { throw ValidationError("--rename takes field=name.") }
         try letters.requireSome()
-        var one = LetterSelection()
-        one.ids = letters.ids
-        if change.isEmpty, letters.ids.count != 1 || letters.selection != one {
+        var idsOnly = LetterSelection()
+        idsOnly.ids = letters.ids
+        if change.isEmpty, letters.ids.count != 1 || letters.selection != idsOnly {
             throw ValidationError("Specify a change, or name one letter to open it in an editor.")
         }
         if from != nil, !change.isEmpty { throw ValidationError("Give either --from or a change.") }
@@ -88,25 +88,25 @@ struct Edit: AsyncParsableCommand {
         request.change = change
         request.anyway = anyway
         request.dryRun = true
-        let plan = try await api.changeAll(request, MessageID.random())
+        let plan = try await api.bulkEditAll(request, MessageID.random())
         for example in plan.examples {
-            if plan.letters + plan.left.count > 1 { Output.standard.line(Output.standard.styled(example.id, .bold)) }
+            if plan.letters + plan.skipped.count > 1 { Output.standard.line(Output.standard.styled(example.id, .bold)) }
             write(example.lines)
         }
-        writeUnchanged(plan.left, anyway: anyway)
+        writeSkipped(plan.skipped, anyway: anyway)
         if plan.letters == 0 {
-            if plan.left.isEmpty { Output.standard.line("Nothing was changed.") }
-            return plan.left.isEmpty ? .success : ExitCode(1)
+            if plan.skipped.isEmpty { Output.standard.line("Nothing was changed.") }
+            return plan.skipped.isEmpty ? .success : ExitCode(1)
         }
         Output.standard.line(
             "\(count(plan.letters)) would be changed, \(NumberFormat.count(plan.valid)) of them valid afterwards")
-        if dryRun { return plan.left.isEmpty ? .success : ExitCode(1) }
+        if dryRun { return plan.skipped.isEmpty ? .success : ExitCode(1) }
         guard isConfirmed("Change them?", unless: yes) else { return ExitCode(1) }
         request.dryRun = nil
-        let changes = try await api.changeAll(request, MessageID.random())
+        let changes = try await api.bulkEditAll(request, MessageID.random())
         report(changes.letters, "edited", action: changes.action)
-        if changes.left != plan.left { writeUnchanged(changes.left, anyway: anyway) }
-        return changes.left.isEmpty ? .success : ExitCode(1)
+        if changes.skipped != plan.skipped { writeSkipped(changes.skipped, anyway: anyway) }
+        return changes.skipped.isEmpty ? .success : ExitCode(1)
     }
 
     /// Gives one letter another body, from a file or an editor.

@@ -12,7 +12,7 @@ enum Editor {
         let editor = variables.compactMap { $0.map { String(cString: $0) } }.first { !$0.isEmpty }
         var path = Array("/tmp/dead-letter-\(id)-XXXXXX".utf8CString)
         let file = mkstemp(&path)
-        guard file >= 0 else { return complain("can't write a temporary file") }
+        guard file >= 0 else { return printError("can't write a temporary file") }
         let name = String(decoding: path.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
         defer { unlink(name) }
         let shown = JSON.readable(old).map { Array(($0 + "\n").utf8) } ?? old
@@ -22,14 +22,14 @@ enum Editor {
         let result = try? await Subprocess.run(
             .path("/bin/sh"), arguments: ["-c", "\(editor ?? "vi") \"$0\"", name], input: .currentStandardInput,
             output: .currentStandardOutput, error: .currentStandardError)
-        guard result?.terminationStatus.isSuccess == true else { return complain("the editor ended with an error") }
+        guard result?.terminationStatus.isSuccess == true else { return printError("the editor ended with an error") }
         guard let new = read(name) else { return nil }
         return new == shown ? old : new
     }
 
     /// The contents of a file. If it can't be read, it prints that and returns `nil`.
     static func read(_ name: String) -> [UInt8]? {
-        guard let file = fopen(name, "r") else { return complain("can't read \(name)") }
+        guard let file = fopen(name, "r") else { return printError("can't read \(name)") }
         defer { fclose(file) }
         var bytes: [UInt8] = []
         var buffer = [UInt8](repeating: 0, count: 65_536)
@@ -37,8 +37,8 @@ enum Editor {
         return bytes
     }
 
-    private static func complain(_ what: String) -> [UInt8]? {
-        Output.error.line("✘ \(what.printable)")
+    private static func printError(_ message: String) -> [UInt8]? {
+        Output.error.line("✘ \(message.printable)")
         return nil
     }
 }

@@ -61,11 +61,11 @@ struct Import: AsyncParsableCommand {
                 if line.allSatisfy(\.isWhitespace) { continue }
                 let letter = ImportedLetter(Array(line.utf8))
                 isReadable = letter != nil
-                if let letter { try await letters.take(letter) }
+                if let letter { try await letters.add(letter) }
             }
             try await letters.finish()
             Output.standard.line("\(count(letters.total)) imported: \(letters.summary)")
-            writeUnchanged(letters.changes.left, anyway: anyway)
+            writeSkipped(letters.changes.skipped, anyway: anyway)
             if letters.changes.letters > 0 {
                 Output.standard.line("  to undo the edits: dead-letter undo \(letters.changes.action)")
             }
@@ -74,7 +74,7 @@ struct Import: AsyncParsableCommand {
                     "✘ line \(number) is not a letter; letters imported before that line: \(letters.total)")
                 return ExitCode(65)
             }
-            return letters.changes.left.isEmpty ? .success : ExitCode(1)
+            return letters.changes.skipped.isEmpty ? .success : ExitCode(1)
         }
     }
 }

@@ -134,8 +134,8 @@ struct AuthorOptions: ParsableArguments {
 }
 
 /// Asks on the terminal. Without a terminal, the answer is yes.
-func isConfirmed(_ prompt: String, unless isSure: Bool) -> Bool {
-    guard !isSure, isatty(STDIN_FILENO) == 1 else { return true }
+func isConfirmed(_ prompt: String, unless skipsPrompt: Bool) -> Bool {
+    guard !skipsPrompt, isatty(STDIN_FILENO) == 1 else { return true }
     Output.error.write(prompt + " [y/N] ")
     return (readLine() ?? "").lowercased().hasPrefix("y")
 }
@@ -149,12 +149,12 @@ func report(_ letters: Int, _ done: String, action: String?) {
 
 /// Prints which letters were skipped, and why.
 /// - Parameter anyway: whether bodies that are not valid are kept.
-func writeUnchanged(_ letters: [LetterChanges.Left], anyway: Bool) {
-    for left in letters {
-        let text = "✘ \(count(left.letters)) skipped, such as \(left.example): \(left.why)"
+func writeSkipped(_ letters: [BulkEditResult.Skipped], anyway: Bool) {
+    for skipped in letters {
+        let text = "✘ \(count(skipped.letters)) skipped, such as \(skipped.example): \(skipped.reason)"
         Output.error.line(Output.error.styled(text.printable, .red))
     }
-    if !anyway, letters.contains(where: { $0.why.hasPrefix("still not valid") }) {
+    if !anyway, letters.contains(where: { $0.reason.hasPrefix("still not valid") }) {
         Output.error.line("Invalid bodies are not saved; use --anyway to save them.")
     }
 }

@@ -25,7 +25,7 @@ struct RemoteLetterAPI: BulkLetterAPI {
         try await call(.edit, request, id)
     }
 
-    func change(_ request: LetterQuestion, _ id: String) async throws -> LetterChanges {
+    func bulkEdit(_ request: LetterQuestion, _ id: String) async throws -> BulkEditResult {
         try await call(.edit, request, id)
     }
 
@@ -43,11 +43,11 @@ struct RemoteLetterAPI: BulkLetterAPI {
     }
 
     /// Exports letters as JSON lines, chunk by chunk.
-    func export(_ selection: LetterSelection, _ take: (String) -> Void) async throws {
+    func export(_ selection: LetterSelection, _ handle: (String) -> Void) async throws {
         var request = LetterQuestion(selection)
         repeat {
             let piece = try await call(.export, request, as: LetterExport.self)
-            take(piece.lines)
+            handle(piece.lines)
             request.after = piece.next
             request.skip = piece.skip
         } while request.after != nil

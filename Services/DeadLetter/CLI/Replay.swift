@@ -90,8 +90,9 @@ struct Replay: AsyncParsableCommand {
         for share in plan.queues {
             Output.standard.line("\(NumberFormat.count(share.letters)) to \(share.queue.printable)")
         }
-        for (share, why) in plan.unsendable {
-            Output.error.line("\(NumberFormat.count(share.letters)) of \(share.queue.printable) can't be sent: \(why)")
+        for (share, reason) in plan.unsendable {
+            Output.error.line(
+                "\(NumberFormat.count(share.letters)) of \(share.queue.printable) can't be sent: \(reason)")
         }
         if plan.queues.isEmpty { Output.standard.line("There is no open letter that can be sent.") }
     }
@@ -105,7 +106,7 @@ struct Replay: AsyncParsableCommand {
         Interruption.watch()
         while report.state == .running {
             bar.show(report.position, note: results(report))
-            if Interruption.isThere {
+            if Interruption.wasRequested {
                 bar.finish()
                 _ = try await api.call(.pause, request, as: ReplayReport.self)
                 Output.error.line("Stopped. To resume: dead-letter replay --resume \(report.replay)")
@@ -119,7 +120,7 @@ struct Replay: AsyncParsableCommand {
         }
         bar.show(report.position, note: results(report))
         bar.finish()
-        return end(report)
+        return printResult(report)
     }
 
     private func results(_ report: ReplayReport) -> String {
@@ -128,19 +129,19 @@ struct Replay: AsyncParsableCommand {
             + (outstanding > 0 ? ", waiting for \(NumberFormat.count(outstanding))" : "")
     }
 
-    private func end(_ report: ReplayReport) -> ExitCode {
+    private func printResult(_ report: ReplayReport) -> ExitCode {
         let output = Output.standard
-        let isWell = report.state == .finished && report.failed == 0
+        let isSuccess = report.state == .finished && report.failed == 0
         let rest = report.letters - report.position
         output.line(
-            output.styled(isWell ? "✔ " : "✘ ", isWell ? .green : .red)
+            output.styled(isSuccess ? "✔ " : "✘ ", isSuccess ? .green : .red)
                 + "\(NumberFormat.count(report.sent)) sent, \(results(report))"
                 + (rest > 0 ? ", \(NumberFormat.count(rest)) not sent" : ""))
         if report.state == .stopped {
             output.line(
                 "  \((report.note ?? "stopped").printable); to resume: dead-letter replay --resume \(report.replay)")
         }
-        return isWell ? .success : ExitCode(1)
+        return isSuccess ? .success : ExitCode(1)
     }
 
     private func list(_ api: RemoteLetterAPI) async throws -> ExitCode {
@@ -171,12 +172,12 @@ extension LetterQuestion.Pace: ExpressibleByArgument {}
 
 private enum Interruption {
     private static let flag = Atomic(false)
-    static var isThere: Bool { flag.load(ordering: .relaxed) }
+    static var wasRequested: Bool { flag.load(ordering: .relaxed) }
 
     /// From now on Ctrl-C and SIGTERM only set the flag.
     static func watch() {
         // Initializes the lazy flag now, which a signal handler must not do.
-        _ = isThere
+        _ = wasRequested
         for number in [SIGINT, SIGTERM] { signal(number) { _ in Interruption.flag.store(true, ordering: .relaxed) } }
     }
 }

@@ -36,15 +36,15 @@ extension LetterDetail {
             ReadableBody(Array(original.utf8), problems: []).write(to: output)
         }
         output.line("\n" + output.styled("Headers and properties", .bold))
-        for (name, value) in sendersHeaders {
+        for (name, value) in senderHeaders {
             output.line("  \(output.styled(name.printable, .dim)) \(value.printable)")
         }
         guard !history.isEmpty else { return }
         output.line("\n" + output.styled("History", .bold))
         for event in history {
-            var line = "  \(event.at.description.prefix(19).replacing("T", with: " "))  \(event.what)"
+            var line = "  \(event.at.description.prefix(19).replacing("T", with: " "))  \(event.kind)"
             if let by = event.by { line += " by \(by.printable)" }
-            if let why = event.why { line += ": \(why.printable)" }
+            if let reason = event.reason { line += ": \(reason.printable)" }
             if let action = event.action { line += output.styled("  (\(action.printable))", .dim) }
             output.line(line + (event.undone == true ? " – undone" : ""))
         }
@@ -67,7 +67,7 @@ extension LetterDetail {
     }
 
     /// The headers and properties that the sender gave the message, sorted by name.
-    var sendersHeaders: [(String, String)] {
+    var senderHeaders: [(String, String)] {
         headers.filter { !$0.key.hasPrefix("caramelo-") || $0.key == Letter.copiesHeader }.sorted { $0.key < $1.key }
             .map { ($0.key, $0.value) }
     }
@@ -86,8 +86,8 @@ extension ReadableBody {
             let mark = line.problem.map { "   ✘ \($0)" } ?? ""
             output.line("  " + line.text.printable + output.styled(mark.printable, .red))
         }
-        if isCut { output.line(output.styled("  … use export to see the rest", .dim)) }
-        for problem in rest {
+        if isTruncated { output.line(output.styled("  … use export to see the rest", .dim)) }
+        for problem in otherProblems {
             output.line(output.styled("  ✘ \(problem.field) \(problem.problem)".printable, .red))
         }
     }

@@ -19,15 +19,15 @@ actor Compactor {
     /// How long the log may stay sealed before this replica takes over the compaction.
     private let takeoverTimeout: Duration
     /// The retention: a resolved letter expires after this many days.
-    private let days: Int
+    private let retentionDays: Int
     private var sealedSince: ContinuousClock.Instant?
     /// The generation whose predecessors have been deleted.
     private var cleared: LogGeneration?
 
-    init(_ api: LetterAPI, days: Int) {
+    init(_ api: LetterAPI, retentionDays: Int) {
         log = api.log
         service = api.service
-        self.days = days
+        self.retentionDays = retentionDays
         takeoverTimeout = .seconds(api.service.settings.fastRetry ? 3 : 30)
     }
 
@@ -49,19 +49,25 @@ actor Compactor {
         guard let isFull = try? log.isFull,
             let (generation, end) = try? log.withState({ ($0.generation, $0.end) })
         else { return }
-        let time = Timestamp.now.advanced(bySeconds: isFull ? -hour : -86_400 * days)
+        let time = Timestamp.now.advanced(bySeconds: isFull ? -hour : -86_400 * retentionDays)
         let isOld = generation.since < Timestamp.now.advanced(bySeconds: isFull ? -hour : -day)
         let isDue =
-            generation.isFormat1 || (try? log.withState { $0.hasPurged }) == true
-            || isOld && (try? log.withState { $0.letters.contains { $0.resolvedAt < time } }) == true
+            generation.isFormat1 || hasPurgedLetters || (isOld && hasLetters(resolvedBefore: time))
         sealedSince = end == nil ? nil : sealedSince ?? .now
-        if sealedSince.map({ .now - $0 > takeoverTimeout }) ?? isDue {
+        let shouldCompact = sealedSince.map { .now - $0 > takeoverTimeout } ?? isDue
+        if shouldCompact {
             try await compact(after: end == nil ? .seal(before: time) : LogRecord(.marker))
             sealedSince = nil
         } else if cleared != generation {
             try deleteObsolete()
             cleared = generation
         }
+    }
+
+    private var hasPurgedLetters: Bool { (try? log.withState { $0.hasPurged }) == true }
+
+    private func hasLetters(resolvedBefore time: Timestamp) -> Bool {
+        (try? log.withState { $0.letters.contains { $0.resolvedAt < time } }) == true
     }
 
     private func compact(after record: LogRecord) async throws {
@@ -100,7 +106,7 @@ actor Compactor {
             service.logger.notice(
                 "recovered letters from before the broker's upgrade", metadata: ["letters": "\(copy.copied)"])
         }
-        try delete(registry.leftOver)
+        try delete(registry.obsoleteStreams)
     }
 
     private nonisolated func delete(_ streams: [String]) throws {

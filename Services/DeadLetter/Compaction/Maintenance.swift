@@ -10,8 +10,8 @@ actor Maintenance {
     /// Milliseconds without a result until a replayed letter is reopened. By then it can't be in a retry delay.
     private let resultTimeout: Int
     /// Every label that was exported, so that its gauge returns to zero.
-    private var labels: Set<StoreState.Kind> = []
-    private var silences: [String: Silence] = [:]
+    private var labels: Set<StoreState.GaugeLabels> = []
+    private var lastProgress: [String: LastProgress] = [:]
 
     init(_ api: LetterAPI) {
         log = api.log
@@ -38,26 +38,29 @@ actor Maintenance {
             Gauge(label: "caramelo.dead_letters.replays", dimensions: [("result", result)])
                 .record(replays.reduce(0) { $0 + $1[keyPath: count] })
         }
-        silences = replays.filter { $0.outstanding > 0 }.reduce(into: [:]) { found, replay in
-            let known = silences[replay.id]
-            found[replay.id] = known?.heardAt == replay.lastHeardAt ? known : Silence(heardAt: replay.lastHeardAt)
+        lastProgress = replays.filter { $0.outstanding > 0 }.reduce(into: [:]) { found, replay in
+            let known = lastProgress[replay.id]
+            found[replay.id] =
+                known?.progressAt == replay.lastProgressAt ? known : LastProgress(progressAt: replay.lastProgressAt)
         }
         for replay in replays {
-            guard let silence = silences[replay.id], .now - silence.since > .milliseconds(resultTimeout) else {
+            guard let progress = lastProgress[replay.id], .now - progress.since > .milliseconds(resultTimeout) else {
                 continue
             }
             await reopen(replay)
         }
-        let lost = replays.filter(\.isWaiting).compactMap { $0.next?.message() }
-        try? await broker.publish(lost)
+        let stepMessages = replays.filter(\.isStalled).compactMap { $0.next?.message() }
+        try? await broker.publish(stepMessages)
     }
 
     /// Reopens a replay's outstanding letters, which may have been deleted with their queue. A late result still
     /// counts.
     private func reopen(_ replay: StoreState.Replay) async {
-        let why = "timed out after \(resultTimeout / 60_000) min; check that the queue exists and has a consumer"
+        let reason = "timed out after \(resultTimeout / 60_000) min; check that the queue exists and has a consumer"
         let step = ReplayStep(replay: replay.id, number: replay.step)
-        guard let outcome = try? await log.append(.lost(before: step, why: why)), outcome.affected > 0 else { return }
+        guard let outcome = try? await log.append(.lost(before: step, reason: reason)), outcome.affected > 0 else {
+            return
+        }
         logger.warning(
             "replayed letters timed out and are open again",
             metadata: ["replay": "\(replay.id)", "letters": "\(outcome.affected)"])
@@ -66,18 +69,18 @@ actor Maintenance {
 
 /// Since when this process has seen no progress of a replay. It uses a monotonic clock, because the wall clock may jump
 /// and the machine may sleep.
-private struct Silence {
-    let heardAt: Timestamp
+private struct LastProgress {
+    let progressAt: Timestamp
     let since = SuspendingClock.now
 }
 
 extension StoreState.Replay {
     /// Whether the replay could take a step but has taken none for 30 s.
-    fileprivate var isWaiting: Bool { next != nil && max(lastStepAt, at) < Timestamp.now.advanced(bySeconds: -30) }
+    fileprivate var isStalled: Bool { next != nil && max(lastStepAt, at) < Timestamp.now.advanced(bySeconds: -30) }
 }
 
 extension StoreState {
-    struct Kind: Hashable, Sendable {
+    struct GaugeLabels: Hashable, Sendable {
         let queue: String
         let reason: String
     }
@@ -86,19 +89,19 @@ extension StoreState {
     private static let maxPairs = 200
 
     /// The number of unresolved letters by queue and reason, and the age of the oldest in seconds.
-    func unresolved() -> (counts: [Kind: Int], oldest: Double) {
-        var numbers: [Int64: Int] = [:]
+    func unresolved() -> (counts: [GaugeLabels: Int], oldest: Double) {
+        var countsByKey: [Int64: Int] = [:]
         let now = Timestamp.now
         var oldest = now
-        for number in letters.indices where !letters[number].status.isResolved {
-            numbers[Int64(letters[number].queue) << 32 | Int64(letters[number].reason), default: 0] += 1
-            oldest = min(oldest, letters[number].at)
+        for index in letters.indices where !letters[index].status.isResolved {
+            countsByKey[Int64(letters[index].queue) << 32 | Int64(letters[index].reason), default: 0] += 1
+            oldest = min(oldest, letters[index].at)
         }
-        var counts: [Kind: Int] = [:]
-        for (key, count) in numbers.sorted(by: { $0.value > $1.value }) {
-            let kind = Kind(queue: names[Int32(key >> 32)], reason: names[Int32(truncatingIfNeeded: key)])
+        var counts: [GaugeLabels: Int] = [:]
+        for (key, count) in countsByKey.sorted(by: { $0.value > $1.value }) {
+            let labels = GaugeLabels(queue: names[Int32(key >> 32)], reason: names[Int32(truncatingIfNeeded: key)])
             let isFull = counts.count >= Self.maxPairs
-            counts[isFull ? Kind(queue: "other", reason: "other") : kind, default: 0] += count
+            counts[isFull ? GaugeLabels(queue: "other", reason: "other") : labels, default: 0] += count
         }
         return (counts, Double(now.milliseconds - oldest.milliseconds) / 1_000)
     }

@@ -22,26 +22,26 @@ struct Migration {
     /// Copies the letters of another broker, where dead-letter must have been stopped.
     /// - Returns: how many letters the old broker has, and how many were missing here.
     func run() throws -> (letters: Int, copied: Int) {
-        try expectQuiet()
+        try requireOldStoreIdle()
         guard let generation = try currentGeneration(at: old) else {
             throw Refused("dead-letter has never run at the old broker: it has no letters")
         }
         let result = try copy(generation, because: "the letters moved to another broker")
-        try expectQuiet()
+        try requireOldStoreIdle()
         return result
     }
 
     /// - Parameter why: the recorded reason for stopping the source's running replays.
-    func copy(_ generation: LogGeneration, because why: String) throws -> (letters: Int, copied: Int) {
+    func copy(_ generation: LogGeneration, because reason: String) throws -> (letters: Int, copied: Int) {
         var source = try readState(of: generation, at: old)
         var copied = 0
         // The results of outstanding replays will never reach the target, so reopen their letters.
         source.end = nil
         for replay in source.replays {
             let step = ReplayStep(replay: replay.id, number: replay.step)
-            let author = Author(id: MessageID.random(), by: "dead-letter migrate", why: why)
-            _ = source.apply(.lost(before: step, why: why), offset: 0)
-            if replay.state == .running { _ = source.apply(.action(.pause, author, step.headers), offset: 0) }
+            let author = Author(id: MessageID.random(), by: "dead-letter migrate", reason: reason)
+            _ = source.apply(.lost(before: step, reason: reason), position: 0)
+            if replay.state == .running { _ = source.apply(.action(.pause, author, step.headers), position: 0) }
         }
         // Retry, because a compaction may replace the target meanwhile.
         for _ in 0..<10 {
@@ -53,16 +53,16 @@ struct Migration {
                 throw Refused("an older version of dead-letter runs at the new broker: update it first")
             }
             do {
-                let here = try readState(of: target, at: new)
-                let missing = source.letters.indices.filter { here.index[source.letters[$0].id] == nil }
+                let targetState = try readState(of: target, at: new)
+                let missing = source.letters.indices.filter { targetState.letterIndex[source.letters[$0].id] == nil }
                 if missing.isEmpty { return (source.letters.count, copied) }
                 copied = max(copied, missing.count)
-                if here.end != nil {
+                if targetState.end != nil {
                     sleep(3)
                     continue
                 }
                 try StoreConnection.with(new) { connection in
-                    try source.copy(missing, from: old, to: target, on: connection, id: MessageID.random()) {
+                    try source.copy(missing, from: old, to: target, on: connection, snapshotID: MessageID.random()) {
                         progress($0, missing.count)
                     }
                 }
@@ -72,7 +72,7 @@ struct Migration {
     }
 
     /// Refuses to migrate while the old store may still get letters, which the copy would miss.
-    private func expectQuiet() throws {
+    private func requireOldStoreIdle() throws {
         guard let (messages, consumers) = try Self.status(of: QueueName.deadLetters, at: old) else { return }
         if messages > 0 {
             throw Refused(
@@ -91,8 +91,8 @@ struct Migration {
 
     private func readState(of generation: LogGeneration, at broker: [AMQPAddress]) throws -> StoreState {
         var state = StoreState(generation)
-        var reader = LogApplier()
-        try StoreConnection.with(broker) { try $0.read(generation.stream) { reader.take($0, at: $1, into: &state) } }
+        var applier = LogApplier()
+        try StoreConnection.with(broker) { try $0.read(generation.stream) { applier.apply($0, at: $1, into: &state) } }
         return state
     }
 

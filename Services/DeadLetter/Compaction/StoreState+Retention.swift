@@ -9,29 +9,29 @@ extension StoreState {
         let count = letters.count
         letters.removeAll { $0.resolvedAt < time }
         if letters.count == count { return 0 }
-        index = Dictionary(uniqueKeysWithValues: letters.enumerated().map { ($1.id, $0) })
-        let named = (activities: Set(letters.flatMap(\.history)), replays: Set(letters.map(\.replay)))
-        let newActivities = Self.remove(from: &activities) { number, _ in !named.activities.contains(number) }
-        let newReplays = Self.remove(from: &replays) { number, replay in
-            replay.state == .finished && replay.at < time && !named.replays.contains(number)
+        letterIndex = Dictionary(uniqueKeysWithValues: letters.enumerated().map { ($1.id, $0) })
+        let referenced = (activities: Set(letters.flatMap(\.history)), replays: Set(letters.map(\.replay)))
+        let newActivities = Self.remove(from: &activities) { index, _ in !referenced.activities.contains(index) }
+        let newReplays = Self.remove(from: &replays) { index, replay in
+            replay.state == .finished && replay.at < time && !referenced.replays.contains(index)
         }
         activityIndex = activityIndex.compactMapValues { newActivities[Int32($0)].map(Int.init) }
         replayIndex = replayIndex.compactMapValues { newReplays[Int32($0)].map(Int.init) }
-        for number in letters.indices {
-            letters[number].history = letters[number].history.compactMap { newActivities[$0] }
-            letters[number].replay = newReplays[letters[number].replay] ?? -1
+        for index in letters.indices {
+            letters[index].history = letters[index].history.compactMap { newActivities[$0] }
+            letters[index].replay = newReplays[letters[index].replay] ?? -1
         }
         return count - letters.count
     }
 
-    private static func remove<T>(from all: inout [T], where isUseless: (Int32, T) -> Bool) -> [Int32: Int32] {
-        var numbers: [Int32: Int32] = [:]
+    private static func remove<T>(from all: inout [T], where isUnused: (Int32, T) -> Bool) -> [Int32: Int32] {
+        var indices: [Int32: Int32] = [:]
         var kept: [T] = []
-        for (number, element) in all.enumerated() where !isUseless(Int32(number), element) {
-            numbers[Int32(number)] = Int32(kept.count)
+        for (index, element) in all.enumerated() where !isUnused(Int32(index), element) {
+            indices[Int32(index)] = Int32(kept.count)
             kept.append(element)
         }
         all = kept
-        return numbers
+        return indices
     }
 }

@@ -8,24 +8,24 @@ import CarameloRuntime
 /// the missing letters to an existing log.
 extension StoreState {
     /// The snapshots that are being read.
-    struct Copies: Sendable {
+    struct PendingSnapshots: Sendable {
         /// A message or a body that belongs to a letter further on in the log.
         struct Part: Sendable {
-            let copy: String
+            let snapshotID: String
             let position: Int
             /// `nil` if it is too large to be kept in memory.
             let body: [UInt8]?
             let login: String?
         }
         /// Maps the snapshot's indices of activities and replays to this state's.
-        struct Numbers: Sendable {
+        struct IndexMap: Sendable {
             var activities: [Int32] = []
             var replays: [Int32] = []
         }
 
         var parts: [Part] = []
         /// By snapshot id, so that a retry never mixes with an interrupted attempt.
-        var numbers: [String: Numbers] = [:]
+        var indexMaps: [String: IndexMap] = [:]
     }
 
     /// A letter's state in a snapshot, stored as JSON. Its parts precede it as separate records: the message with the
@@ -60,14 +60,14 @@ extension StoreState {
         }
 
         /// A copy with this state's indices of activities and replays. `nil` if one is missing.
-        fileprivate func numbered(_ numbers: Copies.Numbers) -> LetterSnapshot? {
-            guard (history + edits.map(\.activity)).allSatisfy({ numbers.activities.indices.contains(Int($0)) }),
-                replay < numbers.replays.count
+        fileprivate func remapped(_ indexMap: PendingSnapshots.IndexMap) -> LetterSnapshot? {
+            guard (history + edits.map(\.activity)).allSatisfy({ indexMap.activities.indices.contains(Int($0)) }),
+                replay < indexMap.replays.count
             else { return nil }
             var snapshot = self
-            snapshot.history = history.map { numbers.activities[Int($0)] }
-            snapshot.replay = replay < 0 ? -1 : numbers.replays[Int(replay)]
-            snapshot.edits = edits.map { Edit(activity: numbers.activities[Int($0.activity)], part: $0.part) }
+            snapshot.history = history.map { indexMap.activities[Int($0)] }
+            snapshot.replay = replay < 0 ? -1 : indexMap.replays[Int(replay)]
+            snapshot.edits = edits.map { Edit(activity: indexMap.activities[Int($0.activity)], part: $0.part) }
             return snapshot
         }
     }
@@ -75,7 +75,7 @@ extension StoreState {
     // MARK: Writing
 
     /// A letter to be copied, and the positions of its parts.
-    struct Copy: Sendable {
+    struct LetterCopy: Sendable {
         let snapshot: LetterSnapshot
         let message: Int
         /// The position of each part's body.
@@ -83,18 +83,18 @@ extension StoreState {
         let size: Int
 
         /// The letter's snapshot records, built from the fetched messages.
-        /// - Parameter copy: the snapshot's id, see ``Copies/numbers``.
-        func records(_ messages: [Int: AMQPMessage], copy: String) -> [LogRecord] {
+        /// - Parameter copy: the snapshot's id, see ``PendingSnapshots/numbers``.
+        func records(_ messages: [Int: AMQPMessage], snapshotID: String) -> [LogRecord] {
             guard var message = messages[message] else { return [] }
             message.body = messages[bodies[0]]?.body ?? []
             let others = bodies.dropFirst().map { AMQPMessage(body: messages[$0]?.body ?? []) }
-            let parts = ([message] + others).map { LogRecord(kind: .part, id: copy, message: $0) }
-            return parts + [.snapshot(.snapshotLetter, snapshot, copy: copy)]
+            let parts = ([message] + others).map { LogRecord(kind: .part, id: snapshotID, message: $0) }
+            return parts + [.snapshot(.snapshotLetter, snapshot, snapshotID: snapshotID)]
         }
     }
 
-    func copy(of number: Int) -> Copy {
-        let entry = letters[number]
+    func copy(of index: Int) -> LetterCopy {
+        let entry = letters[index]
         var bodies = [entry.bodyRecord]
         func part(_ position: Int) -> Int {
             if let known = bodies.firstIndex(of: position) { return known }
@@ -102,7 +102,7 @@ extension StoreState {
             return bodies.count - 1
         }
         var snapshot = LetterSnapshot(
-            line: line(number), position: entry.position, originalSize: entry.originalSize,
+            line: line(index), position: entry.position, originalSize: entry.originalSize,
             resolvedAt: entry.resolvedAt,
             replay: entry.replay, history: entry.history,
             opener: groups[Int(entry.group)].openedBy.description)
@@ -111,17 +111,19 @@ extension StoreState {
             .map {
                 LetterSnapshot.Edit(activity: $0, part: part(activities[Int($0)].record))
             }
-        return Copy(
+        return LetterCopy(
             snapshot: snapshot, message: entry.message, bodies: bodies,
             size: Int(entry.bodySize) + Int(entry.originalSize))
     }
 
     /// The snapshot records for activities. They and the replays precede the letters, which refer to them by index.
-    func copyOfActivities(_ range: Range<Int>, copy: String) -> [LogRecord] {
-        activities[range].map { .snapshot(.snapshotActivity, $0, copy: copy) }
+    func copyOfActivities(_ range: Range<Int>, snapshotID: String) -> [LogRecord] {
+        activities[range].map { .snapshot(.snapshotActivity, $0, snapshotID: snapshotID) }
     }
 
-    func copyOfReplays(copy: String) -> [LogRecord] { replays.map { .snapshot(.snapshotReplay, $0, copy: copy) } }
+    func copyOfReplays(snapshotID: String) -> [LogRecord] {
+        replays.map { .snapshot(.snapshotReplay, $0, snapshotID: snapshotID) }
+    }
 
     // MARK: Reading
 
@@ -134,53 +136,55 @@ extension StoreState {
 
     mutating func restoreActivity(_ record: LogRecord) -> Outcome {
         guard let activity = record.snapshot(Activity.self) else { return Outcome() }
-        let isOnce = [.discarded, .edited, .restored].contains(activity.kind)
-        let number = (isOnce ? activityIndex[activity.id] : nil) ?? activities.count
-        if number == activities.count { activities.append(activity) }
-        if isOnce { activityIndex[activity.id] = number }
-        copies.numbers[record.id, default: .init()].activities.append(Int32(number))
+        let isOperatorAction = [.discarded, .edited, .restored].contains(activity.kind)
+        let index = (isOperatorAction ? activityIndex[activity.id] : nil) ?? activities.count
+        if index == activities.count { activities.append(activity) }
+        if isOperatorAction { activityIndex[activity.id] = index }
+        pendingSnapshots.indexMaps[record.id, default: .init()].activities.append(Int32(index))
         return Outcome()
     }
 
     mutating func restoreReplay(_ record: LogRecord) -> Outcome {
         guard let replay = record.snapshot(Replay.self) else { return Outcome() }
-        let number = replayIndex[replay.id] ?? replays.count
-        if number == replays.count { replays.append(replay) }
-        replayIndex[replay.id] = number
-        copies.numbers[record.id, default: .init()].replays.append(Int32(number))
+        let index = replayIndex[replay.id] ?? replays.count
+        if index == replays.count { replays.append(replay) }
+        replayIndex[replay.id] = index
+        pendingSnapshots.indexMaps[record.id, default: .init()].replays.append(Int32(index))
         return Outcome()
     }
 
     mutating func restorePart(_ record: LogRecord, _ position: Int) -> Outcome {
         let body = record.message.body
-        let part = Copies.Part(
-            copy: record.id, position: position, body: body.count <= Slab.maxSize ? body : nil,
+        let part = PendingSnapshots.Part(
+            snapshotID: record.id, position: position, body: body.count <= Slab.maxSize ? body : nil,
             login: Letter.login(of: record.message))
-        copies.parts.append(part)
+        pendingSnapshots.parts.append(part)
         return Outcome()
     }
 
     mutating func restoreLetter(_ record: LogRecord, _ position: Int) -> Outcome {
-        let parts = copies.parts.filter { $0.copy == record.id }
-        copies.parts.removeAll { $0.copy == record.id }
-        guard let snapshot = record.snapshot(LetterSnapshot.self)?.numbered(copies.numbers[record.id] ?? .init()),
-            let id = LetterID(snapshot.line.id), index[id] == nil, let current = parts.first
+        let parts = pendingSnapshots.parts.filter { $0.snapshotID == record.id }
+        pendingSnapshots.parts.removeAll { $0.snapshotID == record.id }
+        guard
+            let snapshot = record.snapshot(LetterSnapshot.self)?.remapped(
+                pendingSnapshots.indexMaps[record.id] ?? .init()),
+            let id = LetterID(snapshot.line.id), letterIndex[id] == nil, let current = parts.first
         else { return Outcome() }
         // After a compaction letters keep their sort keys, which all precede the new generation's base.
         let isInOrder = snapshot.position > letters.last?.position ?? -1 && snapshot.position < generation.base
         let entry = Entry(
             id: id, position: isInOrder ? snapshot.position : position, original: parts[snapshot.original].position,
             message: current.position,
-            bodyRecord: current.position, body: current.body.flatMap { bodies.keep($0) },
+            bodyRecord: current.position, body: current.body.flatMap { bodies.store($0) },
             bodySize: Int32(clamping: snapshot.line.size),
             originalSize: snapshot.originalSize, replay: snapshot.replay, history: snapshot.history)
         var line = snapshot.line
         // Snapshots of 0.4 and earlier have the login only in the message.
         line.login = current.login
         _ = add(entry, line)
-        let number = letters.count - 1
-        groups[Int(letters[number].group)].openedBy = LetterID(snapshot.opener) ?? id
-        set(snapshot.line.status, of: number, at: snapshot.resolvedAt)
+        let index = letters.count - 1
+        groups[Int(letters[index].group)].openedBy = LetterID(snapshot.opener) ?? id
+        set(snapshot.line.status, of: index, at: snapshot.resolvedAt)
         for edit in snapshot.edits { activities[Int(edit.activity)].record = parts[edit.part].position }
         return Outcome()
     }

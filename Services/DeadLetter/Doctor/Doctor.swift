@@ -45,26 +45,26 @@ struct Doctor: AsyncParsableCommand {
     func run() async throws {
         let (api, vhost, topology, failoverTime) = try settings()
         do {
-            var checkup = try examine(api, vhost, topology, failoverTime)
+            var diagnosis = try diagnose(api, vhost, topology, failoverTime)
             // Only findings that persist count. Statistics lag by seconds, a message stays briefly in the queue that it
             // leaves, and a disconnected service soon consumes again.
-            for round in 1...10 where checkup?.findings.contains(where: { round <= 3 || $0.needsWatching }) == true {
+            for round in 1...10 where diagnosis?.findings.contains(where: { round <= 3 || $0.mayBeTransient }) == true {
                 try await Task.sleep(for: .seconds(2))
-                let earlier = checkup
-                checkup = try examine(api, vhost, topology, failoverTime)
-                if let earlier { checkup?.keep(foundBy: earlier) }
+                let earlier = diagnosis
+                diagnosis = try diagnose(api, vhost, topology, failoverTime)
+                if let earlier { diagnosis?.keepFindings(alsoIn: earlier) }
             }
-            try report(checkup)
+            try report(diagnosis)
         } catch let failure as BrokerAPI.Failure {
-            throw complain("\(failure)", 4)
+            throw printError("\(failure)", 4)
         }
     }
 
-    private func examine(_ api: BrokerAPI, _ vhost: String, _ topology: Topology, _ failoverTime: Duration) throws
-        -> Checkup?
+    private func diagnose(_ api: BrokerAPI, _ vhost: String, _ topology: Topology, _ failoverTime: Duration) throws
+        -> Diagnosis?
     {
         try BrokerState(api, vhost: vhost).map { state in
-            Checkup(state, topology, vhost: vhost, failoverTime: failoverTime) { binding in
+            Diagnosis(state, topology, vhost: vhost, failoverTime: failoverTime) { binding in
                 api.address([
                     "bindings", vhost, "e", binding.source, binding.isToExchange ? "e" : "q", binding.destination,
                     binding.text("properties_key"),
@@ -78,32 +78,32 @@ struct Doctor: AsyncParsableCommand {
             let settings = try Settings()
             let broker = settings.broker[0]
             let host = broker.host.contains(":") ? "[\(broker.host)]" : broker.host
-            let usual = "\(broker.isTLS ? "https" : "http")://\(host)"
-            let given = url.map(BrokerAddresses.url(ofOption:)) ?? settings.text("ADMIN_URL", default: usual)
+            let defaultURL = "\(broker.isTLS ? "https" : "http")://\(host)"
+            let given = url.map(BrokerAddresses.url(ofOption:)) ?? settings.text("ADMIN_URL", default: defaultURL)
             let api = try BrokerAPI(
                 ServerURL(given, schemes: ["http", "https"]), login: (broker.user, broker.password),
                 tag: "monitoring or administrator", files: settings.files)
             let topology = Topology(
                 retrySchedule: RetrySchedule(fast: settings.fastRetry), isOperators: settings.checksTopology)
             return (api, vhost ?? broker.vhost, topology, try settings.brokerFailoverTime())
-        } catch let wrong as ServerURL.Invalid {
-            throw complain("\(url == nil ? "ADMIN_URL" : "--url"): \(wrong)", 2)
+        } catch let invalid as ServerURL.Invalid {
+            throw printError("\(url == nil ? "ADMIN_URL" : "--url"): \(invalid)", 2)
         } catch {
-            throw complain("\(error)", 2)
+            throw printError("\(error)", 2)
         }
     }
 
-    private func complain(_ line: String, _ status: Int32) -> ExitCode {
+    private func printError(_ line: String, _ status: Int32) -> ExitCode {
         Output.error.line("doctor: \(line)")
         return ExitCode(status)
     }
 
-    private func report(_ checkup: Checkup?) throws {
+    private func report(_ diagnosis: Diagnosis?) throws {
         let findings =
-            checkup?.findings ?? [
+            diagnosis?.findings ?? [
                 Finding(
                     subject: "the vhost", problem: "does not exist",
-                    fix: Checkup.runSetup)
+                    fix: Diagnosis.runSetup)
             ]
         for finding in findings {
             if json {
@@ -114,14 +114,15 @@ struct Doctor: AsyncParsableCommand {
                 Output.standard.line("    fix: \(finding.fix.printable)")
             }
         }
-        if !json, let checkup {
-            let well = "No problems found: \(checkup.summary)."
-            Output.standard.line(findings.isEmpty ? well : "\(NumberFormat.count(findings.count, "problem")) found.")
-            for warning in checkup.warnings { Output.standard.line("Warning: \(warning.printable)") }
-            if checkup.state.consumed == nil {
+        if !json, let diagnosis {
+            let allClear = "No problems found: \(diagnosis.summary)."
+            Output.standard.line(
+                findings.isEmpty ? allClear : "\(NumberFormat.count(findings.count, "problem")) found.")
+            for warning in diagnosis.warnings { Output.standard.line("Warning: \(warning.printable)") }
+            if diagnosis.state.consumed == nil {
                 let unknown =
                     "Consumers are not checked, nor are stuck retry queues, because the broker's statistics are off; to see the consumers: "
-                Output.standard.line(unknown + checkup.control("list_consumers"))
+                Output.standard.line(unknown + diagnosis.rabbitmqctl("list_consumers"))
             }
         }
         if !findings.isEmpty { throw ExitCode(1) }

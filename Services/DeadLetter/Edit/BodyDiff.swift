@@ -23,14 +23,14 @@ struct BodyDiff {
             removed = Set(changes.removals.map(offset))
             added = Set(changes.insertions.map(offset))
         }
-        var left = 0
-        var right = 0
-        while left < before.count || right < after.count {
+        var oldIndex = 0
+        var newIndex = 0
+        while oldIndex < before.count || newIndex < after.count {
             let change: LetterDifference.Line.Change =
-                removed.contains(left) ? .removed : added.contains(right) ? .added : .kept
-            lines.append(.init(change: change, text: change == .added ? after[right] : before[left]))
-            left += change == .added ? 0 : 1
-            right += change == .removed ? 0 : 1
+                removed.contains(oldIndex) ? .removed : added.contains(newIndex) ? .added : .kept
+            lines.append(.init(change: change, text: change == .added ? after[newIndex] : before[oldIndex]))
+            oldIndex += change == .added ? 0 : 1
+            newIndex += change == .removed ? 0 : 1
         }
     }
 
@@ -43,13 +43,13 @@ struct BodyDiff {
 
     /// The changed lines and their neighbours: at most `limit` lines, each cut to `characters`.
     func excerpt(_ limit: Int, of characters: Int) -> [LetterDifference.Line] {
-        let near = lines.indices.filter { place in
-            lines[max(0, place - 1)...min(lines.count - 1, place + 1)].contains { $0.change != .kept }
+        let near = lines.indices.filter { index in
+            lines[max(0, index - 1)...min(lines.count - 1, index + 1)].contains { $0.change != .kept }
         }
-        var result = near.prefix(limit).map { place in
-            let text = lines[place].text
+        var result = near.prefix(limit).map { index in
+            let text = lines[index].text
             return LetterDifference.Line(
-                change: lines[place].change, text: text.count > characters ? text.prefix(characters) + "…" : text)
+                change: lines[index].change, text: text.count > characters ? text.prefix(characters) + "…" : text)
         }
         if near.count > limit {
             result.append(.init(change: .kept, text: "… and \(NumberFormat.count(near.count - limit, "more line"))"))

@@ -5,7 +5,7 @@ import CarameloRuntime
 extension LetterAPI {
     func author(of request: LetterQuestion, _ id: String) throws -> Author {
         guard let by = request.by else { throw Self.missing("by") }
-        return Author(id: id, by: by, why: request.why)
+        return Author(id: id, by: by, reason: request.why)
     }
 
     /// Appends a record, and throws the reason if it is refused.
@@ -19,7 +19,7 @@ extension LetterAPI {
         try await catchUp()
         let author = try author(of: request, id)
         guard request.why != nil else { throw Self.missing("why") }
-        guard request.selection.isNarrow else { throw Self.tooWide }
+        guard request.selection.isNarrow else { throw Self.emptySelection }
         // A duplicate command would find none of its letters open, so it gets the first reply again.
         if let count = try log.withState({ state in state.activityIndex[id].map { state.activities[$0].affected } }) {
             return LetterAction(action: id, letters: count)

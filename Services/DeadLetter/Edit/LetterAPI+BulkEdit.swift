@@ -12,28 +12,28 @@ extension LetterAPI {
     ///
     /// Each letter gets its own edit, with the id `ACTION/LETTER`. So the edit is in each letter's history, an
     /// interrupted bulk edit can be repeated, and `undo ACTION` reverts all of it.
-    func change(_ request: LetterQuestion, _ id: String) async throws -> LetterChanges {
+    func bulkEdit(_ request: LetterQuestion, _ id: String) async throws -> BulkEditResult {
         try await catchUp()
-        guard request.selection.isNarrow else { throw Self.tooWide }
+        guard request.selection.isNarrow else { throw Self.emptySelection }
         let author = request.dryRun == true ? nil : try author(of: request, id)
         var selection = request.selection
         selection.status = .open
         let scan = try log.withState { [selection] in
             $0.scan(selection, from: request.after ?? 0, limit: Self.maxEdits)
         }
-        let found = try await confirmed(scan)
+        let found = try await completeScan(scan)
         if found.isEmpty, scan.next == nil, request.after == nil {
             throw CommandReply.failed(.notFound, "no open letter matches")
         }
         // The rest follows with the next request.
         let (ids, next) = try log.withState { state in
             let ids = state.chunk(of: found)
-            return (ids, state.numbers(of: found.dropFirst(ids.count)).first.map { state.letters[$0].position })
+            return (ids, state.indices(of: found.dropFirst(ids.count)).first.map { state.letters[$0].position })
         }
-        var changes = LetterChanges(action: id)
+        var changes = BulkEditResult(action: id)
         changes.next = next ?? scan.next
         let letters = try log.withState { state in
-            state.numbers(of: ids).map {
+            state.indices(of: ids).map {
                 (id: state.letters[$0].id, key: state.names[state.letters[$0].routingKey])
             }
             .filter { state.activityIndex[StoreState.edit($0.id, of: id)] == nil }
@@ -41,7 +41,7 @@ extension LetterAPI {
         // Letters that are already edited mean a duplicate command, whose reply may have been lost.
         changes.letters = ids.count - letters.count
         changes.valid = changes.letters
-        let old = try await bodies(of: letters.map(\.id), largest: OutgoingMessage.safeSize)
+        let old = try await bodies(of: letters.map(\.id), maxSize: OutgoingMessage.safeSize)
         let results = try await request.change.run(on: letters.map { (old[$0.id], $0.key) })
         var edits: [LogRecord] = []
         for (letter, result) in zip(letters, results) {
@@ -64,16 +64,16 @@ extension LetterAPI {
                 changes.letters += 1
                 changes.valid += problems.isEmpty ? 1 : 0
                 guard let author else { continue }
-                let edit = Author(id: StoreState.edit(letter.id, of: id), by: author.by, why: author.why)
+                let edit = Author(id: StoreState.edit(letter.id, of: id), by: author.by, reason: author.reason)
                 edits.append(.action(.edit, edit, [FailureHeader.letter: .text(name)], body: new))
             } catch {
-                changes.leave(ErrorSignature.of("\(error)"), example: name)
+                changes.recordSkipped(ErrorSignature.of("\(error)"), example: name)
             }
         }
         for (edit, outcome) in zip(edits, try await log.append(edits)) where outcome.refusal != nil {
             // The letter was replayed or discarded meanwhile.
             changes.letters -= 1
-            changes.leave(outcome.refusal?.detail ?? "refused", example: edit.text(FailureHeader.letter) ?? "")
+            changes.recordSkipped(outcome.refusal?.detail ?? "refused", example: edit.text(FailureHeader.letter) ?? "")
         }
         return changes
     }

@@ -82,9 +82,9 @@ enum Decoding: CaseIterable {
 
     private static func isBase64(_ byte: UInt8) -> Bool {
         let letter = byte | 0x20
-        return letter >= UInt8(ascii: "a") && letter <= UInt8(ascii: "z")
-            || byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9")
-            || byte == UInt8(ascii: "+") || byte == UInt8(ascii: "/")
+        let isLetter = letter >= UInt8(ascii: "a") && letter <= UInt8(ascii: "z")
+        let isDigit = byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9")
+        return isLetter || isDigit || byte == UInt8(ascii: "+") || byte == UInt8(ascii: "/")
     }
 
     /// - Parameter digits: without padding, and perhaps truncated.
@@ -96,8 +96,8 @@ enum Decoding: CaseIterable {
 
     /// - Parameter highByte: its place in each pair of bytes.
     private static func fromUTF16(_ bytes: [UInt8], highByte: Int) -> [UInt8] {
-        let units = stride(from: 0, to: bytes.count - 1, by: 2).map { place in
-            UInt16(bytes[place + highByte]) << 8 | UInt16(bytes[place + 1 - highByte])
+        let units = stride(from: 0, to: bytes.count - 1, by: 2).map { index in
+            UInt16(bytes[index + highByte]) << 8 | UInt16(bytes[index + 1 - highByte])
         }
         return Array(String(decoding: units, as: UTF16.self).utf8)
     }

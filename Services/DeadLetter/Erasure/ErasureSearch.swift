@@ -87,10 +87,10 @@ final class ErasureSearch: Sendable {
                 return (chunk.letters, messages, chunk.next)
             }
             for letter in letters {
-                let hasIt =
+                let matches =
                     letter.texts.contains { person.occurs(in: Array($0.utf8)) }
                     || letter.records.compactMap { messages[$0] }.contains { person.occurs(in: $0) }
-                if hasIt { found.append(letter.id) }
+                if matches { found.append(letter.id) }
                 await Task.yield()
             }
             next = following

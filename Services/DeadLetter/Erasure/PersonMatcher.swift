@@ -44,7 +44,7 @@ struct PersonMatcher: Sendable {
     private func occurs(in bytes: [UInt8], depth: Int, _ budget: inout Int) -> Bool {
         guard bytes.count >= minLength, budget > 0 else { return false }
         budget -= bytes.count
-        if !address.isEmpty, bytes.contains(UInt8(ascii: "@")), isWritten(in: bytes) { return true }
+        if !address.isEmpty, bytes.contains(UInt8(ascii: "@")), hasLiteralAddress(in: bytes) { return true }
         if bookings.occur(inBody: bytes) { return true }
         guard depth < Self.maxDepth else { return false }
         for decoding in Decoding.allCases {
@@ -56,7 +56,7 @@ struct PersonMatcher: Sendable {
     }
 
     /// Whether the address is in a text in UTF-8, as it stands.
-    private func isWritten(in bytes: [UInt8]) -> Bool {
+    private func hasLiteralAddress(in bytes: [UInt8]) -> Bool {
         let text = Array(String(decoding: bytes, as: UTF8.self).lowercased().utf8)
         var start = 0
         while start + address.count <= text.count {
@@ -75,16 +75,16 @@ struct PersonMatcher: Sendable {
     /// - Parameters: the scalars on each side, the nearest first.
     private static func isWhole(between before: [Unicode.Scalar], and after: [Unicode.Scalar]) -> Bool {
         if continues(before, joinedBy: after.first == "'" ? "." : ".'") { return false }
-        if let sign = before.first, "_+-".unicodeScalars.contains(sign) { return false }
+        if let previous = before.first, "_+-".unicodeScalars.contains(previous) { return false }
         // What an escape stands for shows in the next layer.
         if after.starts(with: "\\u".unicodeScalars) { return false }
         return !continues(after, joinedBy: ".-_")
     }
 
     /// Whether a letter or digit comes next, at once or after one of these signs.
-    private static func continues(_ side: [Unicode.Scalar], joinedBy signs: String) -> Bool {
+    private static func continues(_ side: [Unicode.Scalar], joinedBy separators: String) -> Bool {
         guard let first = side.first else { return false }
-        let next = signs.unicodeScalars.contains(first) ? side.dropFirst().first : first
+        let next = separators.unicodeScalars.contains(first) ? side.dropFirst().first : first
         guard let next else { return false }
         // A byte that is not UTF-8 may be a letter. The layer that reads it as ISO 8859-1 decides.
         return next.properties.isAlphabetic || next.properties.numericType != nil || next == "\u{FFFD}"

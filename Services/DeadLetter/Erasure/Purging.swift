@@ -11,7 +11,7 @@ extension LetterAPI {
     func purge(_ request: LetterQuestion, _ id: String) async throws -> LetterAction {
         try await catchUp()
         let author = try author(of: request, id)
-        guard let why = request.why else { throw Self.missing("why") }
+        guard let reason = request.why else { throw Self.missing("why") }
         guard request.selection.ids != nil else { throw Self.missing("ids") }
         let ids = try await letters(request.selection)
         if ids.isEmpty { throw CommandReply.failed(.notFound, "there is no such letter") }
@@ -20,7 +20,7 @@ extension LetterAPI {
         if outcome.affected == 0 { throw CommandReply.failed(.wrongState, "all selected letters are being replayed") }
         // The history goes with the letters, so this is the only record.
         service.logger.notice(
-            "letters purged", metadata: ["letters": "\(outcome.affected)", "by": "\(author.by)", "why": "\(why)"])
+            "letters purged", metadata: ["letters": "\(outcome.affected)", "by": "\(author.by)", "why": "\(reason)"])
         return LetterAction(action: id, letters: outcome.affected, purged: true)
     }
 }

@@ -20,18 +20,18 @@ extension StoreState {
         let scan = scan(selection, from: position, limit: 500)
         var found: [Versions] = []
         var size = 0
-        for number in numbers(of: scan.found) {
-            let entry = letters[number]
+        for index in indices(of: scan.found) {
+            let entry = letters[index]
             if size > Self.maxVersionBytes { return (found, entry.position) }
             let history = entry.history.map { activities[Int($0)] }
             // A compaction leaves out the bodies of undone edits.
             let edits = history.filter { $0.kind == .edited && $0.record >= 0 }
-            let line = line(number)
+            let line = line(index)
             found.append(
                 Versions(
                     id: entry.id,
                     records: Set([entry.original, entry.message, entry.bodyRecord] + edits.map(\.record)),
-                    texts: [line.detail, line.firstError ?? ""] + history.compactMap(\.why)))
+                    texts: [line.detail, line.firstError ?? ""] + history.compactMap(\.reason)))
             size += Int(entry.originalSize) + Int(entry.bodySize) + edits.reduce(0) { $0 + Int($1.size) }
         }
         return (found, scan.next)

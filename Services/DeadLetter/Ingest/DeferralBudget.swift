@@ -47,7 +47,7 @@ final class DeferralBudget: Sendable {
     }
 
     /// Notes that the store has room. The budget is renewed only when all deferred letters have had time to return.
-    func noteRoom(at now: ContinuousClock.Instant = .now) {
+    func recordFreeSpace(at now: ContinuousClock.Instant = .now) {
         state.withLock { state in
             state.isExhausted = false
             if now - state.lastDeferral >= delay { state.spent = 0 }
@@ -57,7 +57,7 @@ final class DeferralBudget: Sendable {
 
 extension Delivery {
     /// Whether it is a letter that was deferred before. Publishers can't use the default exchange.
-    var isBackFromDeferral: Bool {
+    var wasDeferred: Bool {
         isFromOurselves && message.headers["x-death"] != nil && message.headers[FailureHeader.letter] != nil
     }
 }

@@ -16,42 +16,44 @@ enum ErrorSignature {
     private static func masked(_ error: String, keepsRules: Bool) -> String {
         let text = String(error.prefix(500).map { $0.isNewline ? " " : $0 })
         let words = text.split(separator: " ", omittingEmptySubsequences: false)
-        let result = words.indices.map { place in
-            keepsRules && isOfRule(words, place) ? String(words[place]) : masked(withoutAddress(words[place]))
+        let result = words.indices.map { index in
+            keepsRules && isRuleConstant(words, index) ? String(words[index]) : masked(withoutAddress(words[index]))
         }
         return String(result.joined(separator: " ").prefix(limit))
     }
 
     /// Whether a word is a rule's limit or example, by the words around it.
-    private static func isOfRule(_ words: [Substring], _ place: Int) -> Bool {
-        guard words[place].contains(where: \.isNumber) else { return false }
+    private static func isRuleConstant(_ words: [Substring], _ index: Int) -> Bool {
+        guard words[index].contains(where: \.isNumber) else { return false }
         func word(_ distance: Int) -> String {
-            let place = place + distance
-            return words.indices.contains(place) ? words[place].filter { $0.isLetter || $0.isNumber }.lowercased() : ""
+            let index = index + distance
+            return words.indices.contains(index) ? words[index].filter { $0.isLetter || $0.isNumber }.lowercased() : ""
         }
         func isNumber(_ distance: Int) -> Bool {
             let word = word(distance)
             return !word.isEmpty && word.allSatisfy(\.isNumber)
         }
         // "1 to 64 characters"
-        if isNumber(0), word(1) == "to" && isNumber(2) || word(-1) == "to" && isNumber(-2) { return true }
+        let startsRange = word(1) == "to" && isNumber(2)
+        let endsRange = word(-1) == "to" && isNumber(-2)
+        if isNumber(0), startsRange || endsRange { return true }
         // "at most 254", "larger than 65536", "up to 10", "a date like 2026-11-21", "65536 are allowed"
-        if ["most", "least", "than", "like", "rfc"].contains(word(-1)) || word(-1) == "to" && word(-2) == "up" {
-            return true
-        }
+        let followsUpTo = word(-1) == "to" && word(-2) == "up"
+        if ["most", "least", "than", "like", "rfc"].contains(word(-1)) || followsUpTo { return true }
         if word(2) == "allowed" { return true }
         // "0-9", "U+0000"
-        let parts = words[place].split(separator: "-")
-        return parts.count == 2 && parts.allSatisfy { $0.count == 1 } || words[place].hasPrefix("U+")
+        let parts = words[index].split(separator: "-")
+        let isCharacterRange = parts.count == 2 && parts.allSatisfy { $0.count == 1 }
+        return isCharacterRange || words[index].hasPrefix("U+")
     }
 
     /// The word with a mail address in it as `#`.
     private static func withoutAddress(_ word: Substring) -> String {
-        func isOutside(_ character: Character) -> Bool { "<>()[]\"',;:=".contains(character) }
-        guard let sign = word.firstIndex(of: "@") else { return String(word) }
-        let start = word[..<sign].lastIndex(where: isOutside).map(word.index(after:)) ?? word.startIndex
-        let end = word[sign...].firstIndex(where: isOutside) ?? word.endIndex
-        guard start < sign, word.index(after: sign) < end else { return String(word) }
+        func isDelimiter(_ character: Character) -> Bool { "<>()[]\"',;:=".contains(character) }
+        guard let atSign = word.firstIndex(of: "@") else { return String(word) }
+        let start = word[..<atSign].lastIndex(where: isDelimiter).map(word.index(after:)) ?? word.startIndex
+        let end = word[atSign...].firstIndex(where: isDelimiter) ?? word.endIndex
+        guard start < atSign, word.index(after: atSign) < end else { return String(word) }
         return word[..<start] + "#" + word[end...]
     }
 

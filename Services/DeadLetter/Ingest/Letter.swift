@@ -17,7 +17,7 @@ struct Letter: Sendable {
     static let copiesHeader = "caramelo-cc"
     /// The header with the full length of a truncated body.
     static let lengthHeader = "caramelo-length"
-    private static let beginning = 64 << 10
+    private static let truncatedSize = 64 << 10
 
     /// Reads a letter from the queue `dead-letters`, or from the store.
     ///
@@ -56,14 +56,14 @@ struct Letter: Sendable {
     }
 
     /// The same letter with a random id. Otherwise identical letters without `message_id` would be deduplicated.
-    var withOwnID: Letter {
+    var withRandomID: Letter {
         var message = message
         message.headers[FailureHeader.letter] = .text(LetterID(bits: .random(in: .min ... .max)).description)
         return Letter(message, exchange: line.exchange, routingKey: line.routingKey)
     }
 
     /// The letter with its body's packaging added to the error, unless the error already names it.
-    var explained: Letter {
+    var withPackagingHint: Letter {
         guard message.body.count <= OutgoingMessage.safeSize,
             !BodyCheck.problems(of: message.body, routingKey: line.routingKey).isEmpty,
             let packaging = BodyCheck.packaging(of: message.body, routingKey: line.routingKey),
@@ -89,10 +89,10 @@ struct Letter: Sendable {
     var truncated: Letter {
         guard message.body.count > OutgoingMessage.safeSize else { return self }
         var letter = self
-        letter.message.body = Array(message.body.prefix(Self.beginning))
+        letter.message.body = Array(message.body.prefix(Self.truncatedSize))
         letter.message.headers[Self.lengthHeader] = .int(Int64(line.size))
         letter.line.detail +=
-            "; the first \(NumberFormat.count(Self.beginning)) of its \(NumberFormat.count(line.size)) bytes are kept"
+            "; the first \(NumberFormat.count(Self.truncatedSize)) of its \(NumberFormat.count(line.size)) bytes are kept"
         return letter
     }
 

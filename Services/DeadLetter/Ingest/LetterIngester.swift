@@ -24,7 +24,7 @@ struct LetterIngester: Sendable {
     }
 
     /// Throws while letters must stay in their queue. Each redelivery would count against the delivery limit.
-    func checkRoom() throws {
+    func checkCapacity() throws {
         if budget.isExhausted, try log.isFull { throw DependencyUnavailable("the store", DeferralBudget.Exhausted()) }
     }
 
@@ -33,23 +33,23 @@ struct LetterIngester: Sendable {
     /// - Throws: `DependencyUnavailable` while the store can't be written, or letters must stay in the queue.
     func ingest(_ batch: [Delivery]) async throws -> [Disposition] {
         guard try log.isFull else {
-            budget.noteRoom()
-            return try await stored(batch)
+            budget.recordFreeSpace()
+            return try await store(batch)
         }
-        let waiting = try batch.map(deferral)
+        let deferrals = try batch.map(deferral)
         // A letter that returns from the delay was counted when it first went there.
-        let added = zip(batch, waiting).compactMap { $0.isBackFromDeferral ? nil : $1?.message.sizeWithHeaders }
-        if waiting.contains(where: { $0 != nil }), !budget.spend(added.reduce(0, +)) {
+        let added = zip(batch, deferrals).compactMap { $0.wasDeferred ? nil : $1?.message.sizeWithHeaders }
+        if deferrals.contains(where: { $0 != nil }), !budget.spend(added.reduce(0, +)) {
             throw DependencyUnavailable("the store", DeferralBudget.Exhausted())
         }
-        var dispositions = try await stored(zip(batch, waiting).compactMap { $1 == nil ? $0 : nil })[...]
-        let count = waiting.count { $0 != nil }
+        var dispositions = try await store(zip(batch, deferrals).compactMap { $1 == nil ? $0 : nil })[...]
+        let count = deferrals.count { $0 != nil }
         if count > 0 {
             logger.warning(
                 "letters are deferred: the store has reached DEAD_LETTER_MEMORY, or 1 GiB on disk",
                 metadata: ["count": "\(count)"])
         }
-        return waiting.map { message in message.map { Disposition.done([$0]) } ?? dispositions.removeFirst() }
+        return deferrals.map { message in message.map { Disposition.done([$0]) } ?? dispositions.removeFirst() }
     }
 
     /// The message that redelivers a letter after the longest retry delay. `nil` for a duplicate and for a replay
@@ -60,19 +60,19 @@ struct LetterIngester: Sendable {
         let letter = Letter(delivery.trusted, exchange: delivery.exchange, routingKey: delivery.routingKey)
         let isNeverDuplicate = Self.isNeverDuplicate(delivery)
         if try isKnown(letter), !isNeverDuplicate { return nil }
-        var message = (isNeverDuplicate ? letter.withOwnID : letter).truncated.stored
+        var message = (isNeverDuplicate ? letter.withRandomID : letter).truncated.stored
         message.headers["x-death"] = nil
         _ = message.shedHeaders { $0.hasPrefix("caramelo-") }
         return OutgoingMessage(to: delay, routingKey: QueueName.deadLetters, message: message)
     }
 
-    private func isKnown(_ letter: Letter) throws -> Bool { try log.withState { $0.index[letter.id] != nil } }
+    private func isKnown(_ letter: Letter) throws -> Bool { try log.withState { $0.letterIndex[letter.id] != nil } }
 
-    private func stored(_ batch: [Delivery]) async throws -> [Disposition] {
+    private func store(_ batch: [Delivery]) async throws -> [Disposition] {
         // Each body is in memory several times until its record is read back.
         if batch.count > 1, batch.reduce(0, { $0 + $1.body.count }) > Self.maxChunkBytes {
             let half = batch.count / 2
-            return try await stored(Array(batch[..<half])) + stored(Array(batch[half...]))
+            return try await store(Array(batch[..<half])) + store(Array(batch[half...]))
         }
         return zip(batch, try await append(batch)).map { delivery, outcome in
             guard let opened = outcome.opened else { return .done() }
@@ -90,7 +90,7 @@ struct LetterIngester: Sendable {
                 return LogRecord.replayed(
                     headers[FailureHeader.letter]?.text ?? "", in: headers[FailureHeader.replay]?.text ?? "")
             }
-            if try isMereDuplicate(letter, delivery) { return nil }
+            if try duplicatesOpenLetter(letter, delivery) { return nil }
             // A failure time tells a new failure from a redelivery. Without one, the broker's flag must do.
             let isTimed = delivery.trusted.headers[FailureHeader.failedAt] != nil
             return .letter(letter, isRedelivered: delivery.isRedelivered && !isTimed)
@@ -110,7 +110,7 @@ struct LetterIngester: Sendable {
 
     /// True for another copy of an open letter. It is not appended, or repeating one message would fill the disk. A
     /// repeated delivery is appended: its first record may not be durable yet.
-    private func isMereDuplicate(_ letter: Letter, _ delivery: Delivery) throws -> Bool {
+    private func duplicatesOpenLetter(_ letter: Letter, _ delivery: Delivery) throws -> Bool {
         if delivery.isRepeat || letter.replay != nil || Self.isNeverDuplicate(delivery) { return false }
         return try log.withState { $0.isOpen(letter.id) }
     }
@@ -127,10 +127,10 @@ struct LetterIngester: Sendable {
         if delivery.message.type == MessageType.replayed, delivery.isFromOurselves { return nil }
         var letter = Letter(delivery.trusted, exchange: delivery.exchange, routingKey: delivery.routingKey)
         if try Self.isNeverDuplicate(delivery) && (known.contains(letter.id) || isKnown(letter)) {
-            letter = letter.withOwnID
+            letter = letter.withRandomID
         }
         known.insert(letter.id)
-        return letter.explained.truncated
+        return letter.withPackagingHint.truncated
     }
 
     private func report(_ letter: LetterLine) {

@@ -48,15 +48,15 @@ struct RecordAssembler {
 
     /// Takes the next message.
     /// - Returns: the record that this message completes, and the offset of its first message.
-    mutating func take(_ message: AMQPMessage, at offset: Int) -> (record: LogRecord, start: Int)? {
+    mutating func add(_ message: AMQPMessage, at offset: Int) -> (record: LogRecord, start: Int)? {
         let body = message.body
         if let record = LogRecord(format1: message) { return (record, offset) }
         if body.starts(with: EncodedRecord.whole) { return LogRecord(format2: body[2...]).map { ($0, offset) } }
         guard body.starts(with: EncodedRecord.piece) else { return nil }
-        return try? takePiece(body[2...], offset)
+        return try? addPiece(body[2...], offset)
     }
 
-    private mutating func takePiece(
+    private mutating func addPiece(
         _ body: ArraySlice<UInt8>, _ offset: Int
     ) throws(ByteReader.Malformed) -> (record: LogRecord, start: Int)? {
         var reader = ByteReader(body)

@@ -21,11 +21,11 @@ struct GenerationRegistry {
     enum Kind: String { case begun, complete }
 
     /// The streams of old generations and of abandoned snapshots.
-    var leftOver: [String] {
+    var obsoleteStreams: [String] {
         begun.filter { $0.queue != current?.queue && $0.after != current?.queue }.map(\.stream)
     }
 
-    mutating func take(_ entry: AMQPMessage) {
+    mutating func apply(_ entry: AMQPMessage) {
         var entry = entry
         let isOld = entry.restoreProperties()
         guard let kind = entry.type.flatMap(Kind.init),
@@ -46,7 +46,7 @@ extension GenerationRegistry {
     private static let journal = RecoveryJournal(stream: QueueName.deadLetterStore)
 
     init(on connection: StoreConnection) throws {
-        try connection.read(QueueName.deadLetterStore) { entry, _ in take(entry) }
+        try connection.read(QueueName.deadLetterStore) { entry, _ in apply(entry) }
     }
 
     /// The current generation, after recovery from the journals. Creates the first generation if there is none.
@@ -66,17 +66,17 @@ extension GenerationRegistry {
         throws -> LogGeneration
     {
         var generation = LogGeneration(after: old)
-        func note(_ kind: Kind) throws {
+        func register(_ kind: Kind) throws {
             var entry = AMQPMessage(body: JSON.encode(generation))
             entry.type = kind.rawValue
             try journal.send([entry], on: connection)
-            try connection.settle()
+            try connection.waitForConfirms()
             CrashPoints.pass("\(kind.rawValue):letters")
         }
-        try note(.begun)
+        try register(.begun)
         try connection.declare(generation.stream)
         try fill(&generation)
-        try note(.complete)
+        try register(.complete)
         let current = try GenerationRegistry(on: connection).current ?? generation
         if current != generation { try connection.use { try $0.deleteQueue(generation.stream, channel: $1) } }
         return current

@@ -5,25 +5,25 @@ struct LogApplier {
     /// The offset of the next message.
     private(set) var next = 0
     private(set) var tail = LogTail(start: 0)
-    private var entries = RecordAssembler()
+    private var assembler = RecordAssembler()
     /// The nonces of at least the latest 100,000 records. Recovery may append a record again that was still in flight.
     private var nonces: (new: Set<Int>, old: Set<Int>) = ([], [])
 
     /// - Returns: the id and outcome of the record that this message completes. A record behind a seal has no outcome.
     @discardableResult
-    mutating func take(_ message: AMQPMessage, at offset: Int, into state: inout StoreState) -> (
+    mutating func apply(_ message: AMQPMessage, at offset: Int, into state: inout StoreState) -> (
         String, StoreState.Outcome?
     )? {
         guard offset >= next else { return nil }
         next = offset + 1
-        state.stored += message.body.count
+        state.storedBytes += message.body.count
         let position = state.generation.base + offset
-        let completed = entries.take(message, at: position)
+        let completed = assembler.add(message, at: position)
         if completed?.record.kind == .marker { tail = LogTail(start: offset) }
         tail.add(message)
         guard let (record, start) = completed else { return nil }
         if nonces.new.count == 100_000 { nonces = ([], nonces.new) }
         if let nonce = record.nonce, nonces.old.contains(nonce) || !nonces.new.insert(nonce).inserted { return nil }
-        return (record.id, state.apply(record, offset: position, start: start))
+        return (record.id, state.apply(record, position: position, start: start))
     }
 }

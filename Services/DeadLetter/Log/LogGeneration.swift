@@ -8,7 +8,7 @@ import CarameloRuntime
 struct LogGeneration: Codable, Equatable, Sendable {
     /// From format 2 on, the registered name ends with this suffix, but the stream's name does not. A release that
     /// knows only format 1 thus finds no stream and waits, instead of misreading or corrupting the log.
-    private static let newer = ".of-a-newer-version"
+    private static let format2Suffix = ".of-a-newer-version"
 
     /// The name in the registry.
     let queue: String
@@ -21,14 +21,14 @@ struct LogGeneration: Codable, Equatable, Sendable {
 
     /// A new generation with a random name.
     init(after: String) {
-        queue = QueueName.deadLetterStore + "." + MessageID.random().prefix(8) + Self.newer
+        queue = QueueName.deadLetterStore + "." + MessageID.random().prefix(8) + Self.format2Suffix
         self.after = after
         base = 0
         since = .now
     }
 
-    var stream: String { isFormat1 ? queue : String(queue.dropLast(Self.newer.count)) }
+    var stream: String { isFormat1 ? queue : String(queue.dropLast(Self.format2Suffix.count)) }
 
     /// Whether the stream has format 1. It then accepts only markers and a seal.
-    var isFormat1: Bool { !queue.hasSuffix(Self.newer) }
+    var isFormat1: Bool { !queue.hasSuffix(Self.format2Suffix) }
 }

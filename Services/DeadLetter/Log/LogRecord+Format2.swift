@@ -4,7 +4,7 @@ import CarameloAMQP
 extension LogRecord {
     /// The record as bytes.
     /// - Parameter mark: a prefix for the output.
-    func format2(after mark: [UInt8]) -> [UInt8] {
+    func format2(after prefix: [UInt8]) -> [UInt8] {
         // The nonce makes each record unique, so that readers can deduplicate.
         var head: AMQPTable = [
             "record": .text(kind.rawValue), "record_id": .text(id), "nonce": .int(.random(in: .min ... .max)),
@@ -17,7 +17,7 @@ extension LogRecord {
         head["priority"] = message.priority.map { .int(Int64($0)) }
         if !message.isPersistent { head["transient"] = .bool(true) }
         if !message.headers.isEmpty { head["headers"] = .table(message.headers) }
-        let writer = ByteWriter(mark)
+        let writer = ByteWriter(prefix)
         writer.write(head)
         return writer.bytes + message.body
     }

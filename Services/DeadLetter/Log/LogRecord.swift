@@ -37,13 +37,13 @@ struct LogRecord {
     /// The headers of records that are not letters.
     enum Field {
         static let by = "by"
-        static let why = "why"
+        static let reason = "why"
         static let at = "at"
         static let action = "action"
         static let count = "count"
         static let isCanary = "canary"
         static let rate = "rate"
-        static let mostFailures = "most-failures"
+        static let maxFailures = "most-failures"
         static let before = "before"
         static let isPurge = "purge"
     }
@@ -75,7 +75,7 @@ extension LogRecord {
     static func action(_ kind: Kind, _ author: Author, _ headers: AMQPTable = [:], body: [UInt8] = []) -> LogRecord {
         var headers = headers
         headers[Field.by] = .text(author.by)
-        headers[Field.why] = author.why.map { .text($0) }
+        headers[Field.reason] = author.reason.map { .text($0) }
         return LogRecord(kind, id: author.id, headers, body: body)
     }
 
@@ -92,17 +92,17 @@ extension LogRecord {
     }
 
     /// - Parameter step: the step that would be next.
-    static func lost(before step: ReplayStep, why: String) -> LogRecord {
-        LogRecord(.lost, step.headers.merging([Field.why: .text(why)]) { $1 })
+    static func lost(before step: ReplayStep, reason: String) -> LogRecord {
+        LogRecord(.lost, step.headers.merging([Field.reason: .text(reason)]) { $1 })
     }
 
     /// - Parameter time: the compaction drops letters that were resolved before it.
     static func seal(before time: Timestamp) -> LogRecord { LogRecord(.seal, [Field.before: .text(time.description)]) }
 
     /// A record of a snapshot.
-    /// - Parameter copy: the snapshot's id, see ``StoreState/Copies/numbers``.
-    static func snapshot(_ kind: Kind, _ value: some Encodable, copy: String) -> LogRecord {
-        LogRecord(kind: kind, id: copy, message: AMQPMessage(body: JSON.encode(value)))
+    /// - Parameter copy: the snapshot's id, see ``StoreState/PendingSnapshots/numbers``.
+    static func snapshot(_ kind: Kind, _ value: some Encodable, snapshotID: String) -> LogRecord {
+        LogRecord(kind: kind, id: snapshotID, message: AMQPMessage(body: JSON.encode(value)))
     }
 
     /// Reads what ``snapshot(_:_:copy:)`` wrote.
@@ -115,5 +115,5 @@ extension LogRecord {
 struct Author: Sendable {
     let id: String
     let by: String
-    let why: String?
+    let reason: String?
 }

@@ -22,7 +22,7 @@ actor RecordFetcher {
     func messages(at positions: [Int]) throws -> [Int: AMQPMessage] {
         if positions.allSatisfy({ last[$0] != nil }) { return last }
         let (generation, starts) = try log.withState { ($0.generation, $0.starts) }
-        let wasKept = connection != nil
+        let wasConnected = connection != nil
         do {
             let current = try connection.take() ?? StoreConnection.open(addresses, "reader")
             let found = try current.messages(at: positions, of: generation, starts)
@@ -31,7 +31,7 @@ actor RecordFetcher {
             return found
         } catch {
             // The broker closes a connection that was idle.
-            if wasKept { return try messages(at: positions) }
+            if wasConnected { return try messages(at: positions) }
             throw DependencyUnavailable("the store", error)
         }
     }
@@ -49,12 +49,12 @@ extension StoreConnection {
             var last = next.last
             // A longer gap is skipped by subscribing again behind it, which takes milliseconds.
             while let near = rest.first, near.first - last <= 2_000 { last = max(last, rest.removeFirst().last) }
-            var entries = RecordAssembler()
+            var assembler = RecordAssembler()
             // A small prefetch, because a message can have 128 kB and the unwanted ones are delivered too.
             try read(generation.stream, from: next.first - generation.base, to: last - generation.base, prefetch: 100) {
                 message, offset in
                 let position = generation.base + offset
-                let entry = entries.take(message, at: offset)
+                let entry = assembler.add(message, at: offset)
                 if let entry, wanted.remove(position) != nil { messages[position] = entry.record.message }
             }
         }

@@ -85,7 +85,7 @@ struct RecoveryJournal {
             }
             let lost = Self.messages(of: page).filter { !seen.keys.contains($0.fingerprint) }
             try send(lost, from: seen.end ?? 0, on: connection)
-            try connection.settle()
+            try connection.waitForConfirms()
             seen.keys.formUnion(lost.map(\.fingerprint))
         }
         journal.close()
@@ -106,15 +106,17 @@ struct RecoveryJournal {
     /// - Returns: a mark for the current end.
     func read(
         deletingUpTo old: String? = nil, on connection: StoreConnection,
-        each take: (AMQPMessage) throws -> Void = { _ in }
+        each handle: (AMQPMessage) throws -> Void = { _ in }
     ) throws -> String? {
         func readPages(window: Int) throws -> String? {
             let end = try Self.mark(queue, on: connection)
-            try connection.readQueue(queue, window: window, until: end, deletingUpTo: old, each: take)
+            try connection.readQueue(queue, window: window, until: end, deletingUpTo: old, each: handle)
             return end
         }
         // The registry's pages are tiny, and RabbitMQ 3 can only send a whole journal.
-        if queue == Self.registryQueue || !connection.canWiden { return try readPages(window: StoreConnection.maxHeld) }
+        if queue == Self.registryQueue || !connection.canRaisePrefetch {
+            return try readPages(window: StoreConnection.maxHeld)
+        }
         // Between two windows a waiting consumer would take the queue over. So readers wait at the registry's journal.
         _ = try Self.mark(Self.registryQueue, on: connection)
         return try connection.withLock(on: Self.registryQueue) { try readPages(window: StoreConnection.window) }

@@ -21,7 +21,7 @@ actor ReplicatedLog {
     private var applier = LogApplier()
     private var connection: StoreConnection?
     private let trimming: BackgroundWork
-    private var upkeep: Task<Void, Never>?
+    private var maintenanceTask: Task<Void, Never>?
     /// The journals' end marks, and when they were set. A new connection resets them.
     private var marks: (ends: [String?], at: SuspendingClock.Instant) = ([], .now)
 
@@ -39,7 +39,7 @@ actor ReplicatedLog {
     /// Later calls throw while the log can't be written. That keeps letters in their queue, where each redelivery would
     /// count against the delivery limit.
     func start() async throws {
-        if upkeep != nil {
+        if maintenanceTask != nil {
             if try withState({ $0.generation.isFormat1 || $0.end != nil }) {
                 throw DependencyUnavailable("the store", Self.compacting)
             }
@@ -47,12 +47,12 @@ actor ReplicatedLog {
         }
         // This job connects to the log, so it must start before the jobs of the service's plan.
         let job = BackgroundJob("following the log", every: .seconds(1), startsAtOnce: true) { await self.maintain() }
-        upkeep = upkeep ?? Task { await job.run(logger: service.logger) }
+        maintenanceTask = maintenanceTask ?? Task { await job.run(logger: service.logger) }
         while !isCurrent.load(ordering: .acquiring) { try await Task.sleep(for: .milliseconds(20)) }
     }
 
     func stop() {
-        upkeep?.cancel()
+        maintenanceTask?.cancel()
         thread.watch(nil, for: self)
         connection.take()?.close()
     }
@@ -67,7 +67,7 @@ actor ReplicatedLog {
     }
 
     /// Whether new letters must wait, because the limit for memory or for the broker's disk is reached.
-    nonisolated var isFull: Bool { get throws { try withState { $0.size > memoryLimit || $0.stored > 1 << 30 } } }
+    nonisolated var isFull: Bool { get throws { try withState { $0.size > memoryLimit || $0.storedBytes > 1 << 30 } } }
 
     func append(_ record: LogRecord) throws -> StoreState.Outcome { try append([record])[0] }
 
@@ -79,14 +79,15 @@ actor ReplicatedLog {
         let (generation, isSealed) = try withState { ($0.generation, $0.end != nil) }
         let isMarker = records.allSatisfy { $0.kind == .marker }
         var outcomes: [StoreState.Outcome?] = []
-        if isMarker || !isSealed && (!generation.isFormat1 || records[0].kind == .seal) {
+        var acceptsRecords: Bool { !isSealed && (!generation.isFormat1 || records[0].kind == .seal) }
+        if isMarker || acceptsRecords {
             try connected { connection in
                 let messages = records.flatMap { $0.messages(for: generation) }
                 try isMarker
                     ? connection.send(messages, to: generation.stream)
                     : RecoveryJournal(stream: generation.stream).send(messages, from: applier.next, on: connection)
                 while let (message, offset) = try connection.next(isAwaited: outcomes.count < records.count) {
-                    guard let (id, outcome) = take(message, offset), id == records.dropFirst(outcomes.count).first?.id
+                    guard let (id, outcome) = apply(message, offset), id == records.dropFirst(outcomes.count).first?.id
                     else { continue }
                     outcomes.append(outcome)
                     // If this message is lost, ``Maintenance`` sends it again.
@@ -103,8 +104,8 @@ actor ReplicatedLog {
 
     // MARK: The connection
 
-    private func take(_ message: AMQPMessage, _ offset: Int) -> (String, StoreState.Outcome?)? {
-        state.withLock { applier.take(message, at: offset, into: &$0) }
+    private func apply(_ message: AMQPMessage, _ offset: Int) -> (String, StoreState.Outcome?)? {
+        state.withLock { applier.apply(message, at: offset, into: &$0) }
     }
 
     /// Runs `body` with the connection, then applies the records that have arrived. An error drops the connection.
@@ -115,7 +116,7 @@ actor ReplicatedLog {
         do {
             let current = try connection.take() ?? connect()
             try body(current)
-            while let (message, offset) = try current.next(isAwaited: false) { _ = take(message, offset) }
+            while let (message, offset) = try current.next(isAwaited: false) { _ = apply(message, offset) }
             connection = current
         } catch {
             thread.watch(nil, for: self)
@@ -142,17 +143,17 @@ actor ReplicatedLog {
     private func follow(_ generation: LogGeneration, on connection: StoreConnection) throws {
         let end = try connection.end(of: generation.stream)
         // After a power loss the stream may have other records at offsets that were already read.
-        var isKnown = state.withLock { $0.generation == generation } && (1...end + 1).contains(applier.next)
-        if isKnown {
+        var canResume = state.withLock { $0.generation == generation } && (1...end + 1).contains(applier.next)
+        if canResume {
             var tail = LogTail(start: applier.tail.start)
             try connection.read(generation.stream, from: tail.start, to: applier.next - 1) { message, _ in
                 tail.add(message)
             }
-            isKnown = tail == applier.tail
+            canResume = tail == applier.tail
         }
-        if !isKnown { reset(to: StoreState(generation)) }
+        if !canResume { reset(to: StoreState(generation)) }
         try connection.subscribe(generation.stream, from: .int(Int64(applier.next)))
-        while applier.next <= end, let (message, offset) = try connection.next() { _ = take(message, offset) }
+        while applier.next <= end, let (message, offset) = try connection.next() { _ = apply(message, offset) }
         if !isCurrent.exchange(true, ordering: .releasing) {
             service.logger.info(
                 "the store has been loaded", metadata: ["entries": "\(end)", "stream": "\(generation.stream)"])

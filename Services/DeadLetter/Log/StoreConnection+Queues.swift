@@ -17,7 +17,7 @@ extension StoreConnection {
     ///   - old: the id of an earlier message. It is deleted with all before it.
     func readQueue(
         _ queue: String, window: Int, until end: String, deletingUpTo old: String?,
-        each take: (AMQPMessage) throws -> Void
+        each handle: (AMQPMessage) throws -> Void
     ) throws {
         var prefetch = window
         var held = 0
@@ -28,18 +28,18 @@ extension StoreConnection {
             held += 1
             kept = old != nil && message.messageID == old ? 0 : kept.map { $0 + 1 }
             if message.messageID == end { break }
-            try take(message)
+            try handle(message)
             guard held == prefetch else { continue }
             if prefetch < Self.maxHeld {
                 prefetch = min(prefetch + window, Self.maxHeld)
-                try widen(to: prefetch)
+                try raisePrefetch(to: prefetch)
             } else {
                 held -= Self.window
-                try acknowledge(but: UInt64(held))
+                try acknowledge(except: UInt64(held))
             }
         }
         // Not sooner: the broker sends as many more as are acknowledged.
-        if let kept { try acknowledge(but: kept) }
+        if let kept { try acknowledge(except: kept) }
         try unsubscribe()
     }
 }

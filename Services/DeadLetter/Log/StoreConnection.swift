@@ -65,7 +65,7 @@ final class StoreConnection {
     }
 
     /// Waits until all that was sent is confirmed, and drops what is read meanwhile.
-    func settle() throws { while try next(isAwaited: false) != nil {} }
+    func waitForConfirms() throws { while try next(isAwaited: false) != nil {} }
 
     // MARK: Reading
 
@@ -82,11 +82,11 @@ final class StoreConnection {
         consumer = (tag, name)
     }
 
-    /// Whether the broker allows ``widen(to:)``.
-    var canWiden: Bool { amqp.canChangePrefetch }
+    /// Whether the broker allows ``raisePrefetch(to:)``.
+    var canRaisePrefetch: Bool { amqp.canChangePrefetch }
 
     /// Lets the broker send more of a queue, although nothing is acknowledged.
-    func widen(to prefetch: Int) throws {
+    func raisePrefetch(to prefetch: Int) throws {
         try amqp.changePrefetch(of: consumer.tag, on: consumer.queue, to: UInt16(prefetch), channel: reading.channel)
     }
 
@@ -95,7 +95,7 @@ final class StoreConnection {
         try amqp.openChannel(Self.lockChannel)
         try amqp.consume(queue, prefetch: 1, channel: Self.lockChannel)
         isLocked = false
-        while !isLocked { _ = try take(amqp.next(before: .now + Self.timeout)) }
+        while !isLocked { _ = try process(amqp.next(before: .now + Self.timeout)) }
         let result = try body()
         try amqp.closeChannel(Self.lockChannel)
         return result
@@ -118,13 +118,13 @@ final class StoreConnection {
                 if reading.prefetch != nil { try acknowledge() }
                 return nil
             }
-            if let message = try take(incoming) { return (message, message.headers["x-stream-offset"]?.int ?? 0) }
+            if let message = try process(incoming) { return (message, message.headers["x-stream-offset"]?.int ?? 0) }
         }
     }
 
     /// Notes what has arrived; `nil` is a timeout.
     /// - Returns: the message, if it is one of what is being read.
-    private func take(_ incoming: AMQPIncoming?) throws -> AMQPMessage? {
+    private func process(_ incoming: AMQPIncoming?) throws -> AMQPMessage? {
         switch incoming {
         case .delivery(let delivery) where delivery.channel == reading.channel:
             reading.delivered = delivery.tag
@@ -142,7 +142,7 @@ final class StoreConnection {
     }
 
     /// Acknowledges what was read, except for the latest messages.
-    func acknowledge(but latest: UInt64 = 0) throws {
+    func acknowledge(except latest: UInt64 = 0) throws {
         guard reading.delivered > reading.acknowledged + latest else { return }
         reading.acknowledged = reading.delivered - latest
         try amqp.acknowledge(reading.acknowledged, multiple: true, channel: reading.channel)
@@ -162,14 +162,14 @@ final class StoreConnection {
     /// Reads a stream, by default to its end.
     func read(
         _ stream: String, from first: Int = 0, to last: Int? = nil, prefetch: Int = StoreConnection.window,
-        each take: (AMQPMessage, Int) throws -> Void
+        each handle: (AMQPMessage, Int) throws -> Void
     ) throws {
         let last = try last ?? end(of: stream)
         let first = min(first, last)
         try subscribe(stream, from: .int(Int64(first)), prefetch: min(prefetch, last - first + 1))
         while let (message, offset) = try next() {
             // A stream may deliver messages from before the requested offset.
-            if offset >= first { try take(message, offset) }
+            if offset >= first { try handle(message, offset) }
             if offset >= last { return try unsubscribe() }
         }
     }

@@ -4,7 +4,7 @@ import CarameloRuntime
 
 extension LetterAPI {
     func plan(_ request: LetterQuestion) async throws -> ReplayPlan {
-        guard request.selection.isNarrow else { throw Self.tooWide }
+        guard request.selection.isNarrow else { throw Self.emptySelection }
         try await catchUp()
         let selected = try await letters(request.selection)
         return try log.withState { $0.plan(selected).plan }
@@ -12,7 +12,7 @@ extension LetterAPI {
 
     /// Starts a replay.
     func replay(_ request: LetterQuestion, _ id: String) async throws -> ReplayReport {
-        guard request.selection.isNarrow else { throw Self.tooWide }
+        guard request.selection.isNarrow else { throw Self.emptySelection }
         try await catchUp()
         // Deduplicate first, because a duplicate command would find none of its letters open.
         if let known = try replays(id).first { return known }
@@ -23,7 +23,7 @@ extension LetterAPI {
         let settings: AMQPTable = [
             LogRecord.Field.isCanary: .bool(request.pace != .all),
             LogRecord.Field.rate: .int(Int64(request.rate ?? 0)),
-            LogRecord.Field.mostFailures: .int(Int64(request.mostFailures ?? 0)),
+            LogRecord.Field.maxFailures: .int(Int64(request.mostFailures ?? 0)),
         ]
         _ = try await append(.action(.replay, author, settings, body: LetterID.pack(ids)))
         return try report(id)
@@ -31,7 +31,7 @@ extension LetterAPI {
 
     private static func nothingToSend(_ plan: ReplayPlan) -> CommandReply {
         if plan.tooLarge != nil {
-            return .failed(.wrongState, "they are \(ReplayPlan.whyTooLarge); edit can shorten them")
+            return .failed(.wrongState, "they are \(ReplayPlan.tooLargeReason); edit can shorten them")
         }
         if plan.refused.isEmpty { return .failed(.notFound, "no open letter matches") }
         return .failed(.wrongState, "the letters' queues do not belong to Caramelo")

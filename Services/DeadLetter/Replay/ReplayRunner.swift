@@ -21,15 +21,18 @@ struct ReplayRunner: Sendable {
     /// Handles a message that requests a step.
     /// - Throws: `DependencyUnavailable` while the store can't be read or written.
     func handle(_ delivery: Delivery) async throws -> Disposition {
-        guard let asked = ReplayStep(delivery.message.headers), let known = try find(asked) else { return .done() }
-        var isTaken = false
-        if known.next?.number == asked.number {
-            let count = try log.withState { $0.sendable(of: known, limit: known.allowance) }
-            guard count > 0 else { return .done([asked.message(after: delay)]) }
-            isTaken = try await log.append(.step(asked, count: count)).refusal == nil
+        guard let requested = ReplayStep(delivery.message.headers), let known = try find(requested) else {
+            return .done()
+        }
+        var didLogStep = false
+        if known.next?.number == requested.number {
+            let count = try log.withState { $0.sendableCount(of: known, limit: known.batchLimit) }
+            guard count > 0 else { return .done([requested.message(after: delay)]) }
+            didLogStep = try await log.append(.step(requested, count: count)).refusal == nil
         }
         // Repeat a logged step if its replica may have died before publishing the letters.
-        guard isTaken || delivery.isRepeat, let replay = try find(asked), asked.number == replay.step - 1 else {
+        guard didLogStep || delivery.isRepeat, let replay = try find(requested), requested.number == replay.step - 1
+        else {
             return .done()
         }
         let next = replay.next.map { [$0.message(after: delay)] } ?? []
@@ -43,14 +46,14 @@ struct ReplayRunner: Sendable {
     /// The messages that replay the letters, with the letters' ids and edited bodies.
     private func messages(_ ids: [LetterID], of replay: String) async throws -> [OutgoingMessage] {
         let entries = try log.withState { state in
-            state.numbers(of: ids).map { state.letters[$0] }.filter { $0.status == .replaying }
+            state.indices(of: ids).map { state.letters[$0] }.filter { $0.status == .replaying }
                 .map { ($0, state.names[$0.queue]) }
         }
         let records = try await fetcher.messages(at: entries.flatMap { [$0.0.message, $0.0.bodyRecord] })
         var messages: [OutgoingMessage] = []
         for (entry, queue) in entries {
             guard var message = entry.message(from: records) else { continue }
-            message.headers = message.headers.filter { !Self.isOfTheLetter($0.key) }
+            message.headers = message.headers.filter { !Self.describesFailure($0.key) }
             message.headers[FailureHeader.letter] = .text(entry.id.description)
             message.headers[FailureHeader.replay] = .text(replay)
             // The store keeps more headers than fit into a frame.
@@ -61,7 +64,7 @@ struct ReplayRunner: Sendable {
     }
 
     /// Whether a header describes the failure rather than the message.
-    private static func isOfTheLetter(_ header: String) -> Bool {
+    private static func describesFailure(_ header: String) -> Bool {
         [FailureHeader.queue, FailureHeader.service, FailureHeader.reason, FailureHeader.detail, FailureHeader.starts]
             .contains(header) || header == "x-delivery-count"
             || header.hasPrefix("x-death") || header.hasPrefix("x-first-death")
@@ -70,7 +73,7 @@ struct ReplayRunner: Sendable {
 
 extension StoreState {
     /// How many letters the next step of a replay may send now, so that they fit into memory.
-    func sendable(of replay: Replay, limit: Int) -> Int {
+    func sendableCount(of replay: Replay, limit: Int) -> Int {
         let open = replay.letters.dropFirst(replay.position).lazy.filter(isOpen).prefix(limit)
         // At least 1, so that a step runs and skips the letters that are no longer open.
         return min(limit, max(1, chunk(of: open).count))

@@ -9,12 +9,13 @@ extension StoreState {
         if let known = replayIndex[record.id] {
             return Outcome(affected: replays[known].count, next: replays[known].next)
         }
-        let ids = LetterID.unpack(record.message.body).filter { index[$0] != nil }
+        let ids = LetterID.unpack(record.message.body).filter { letterIndex[$0] != nil }
         var replay = Replay(
-            id: record.id, by: record.text(LogRecord.Field.by), why: record.text(LogRecord.Field.why), at: record.at,
+            id: record.id, by: record.text(LogRecord.Field.by), reason: record.text(LogRecord.Field.reason),
+            at: record.at,
             isCanary: record.message.headers[LogRecord.Field.isCanary] != .bool(false),
-            rate: record.int(LogRecord.Field.rate) ?? 0, mostFailures: record.int(LogRecord.Field.mostFailures) ?? 0,
-            letters: ids, count: ids.count, lastHeardAt: record.at)
+            rate: record.int(LogRecord.Field.rate) ?? 0, maxFailures: record.int(LogRecord.Field.maxFailures) ?? 0,
+            letters: ids, count: ids.count, lastProgressAt: record.at)
         replay.finishIfDone()
         replayIndex[record.id] = replays.count
         replays.append(replay)
@@ -33,18 +34,18 @@ extension StoreState {
             let id = replay.letters[replay.position]
             replay.position += 1
             // The broker may refuse a larger body, and an edit may have enlarged it since the replay began.
-            guard let number = index[id], letters[number].status == .open,
-                letters[number].bodySize <= OutgoingMessage.safeSize
+            guard let index = letterIndex[id], letters[index].status == .open,
+                letters[index].bodySize <= OutgoingMessage.safeSize
             else { continue }
-            set(.replaying, of: number, at: record.at)
-            letters[number].replay = Int32(replayNumber)
-            note(Activity(kind: .sent, id: replay.id, at: record.at, by: replay.by), on: number)
+            set(.replaying, of: index, at: record.at)
+            letters[index].replay = Int32(replayNumber)
+            recordActivity(Activity(kind: .sent, id: replay.id, at: record.at, by: replay.by), on: index)
             replay.lastSent.append(id)
         }
         replay.step += 1
-        replay.pace += 1
+        replay.stepsSinceResume += 1
         replay.lastStepAt = record.at
-        replay.lastHeardAt = record.at
+        replay.lastProgressAt = record.at
         replay.sent += replay.lastSent.count
         replay.finishIfDone()
         replays[replayNumber] = replay
@@ -54,36 +55,35 @@ extension StoreState {
     }
 
     mutating func replaySucceeded(_ record: LogRecord) -> Outcome {
-        guard let id = LetterID(record.text(FailureHeader.letter) ?? ""), let number = index[id],
-            let replayNumber = replay(of: record), letters[number].replay == Int32(replayNumber)
+        guard let id = LetterID(record.text(FailureHeader.letter) ?? ""), let index = letterIndex[id],
+            let replayNumber = replay(of: record), letters[index].replay == Int32(replayNumber)
         else { return Outcome() }
-        replays[replayNumber].lastHeardAt = record.at
-        switch letters[number].status {
+        replays[replayNumber].lastProgressAt = record.at
+        switch letters[index].status {
         case .replaying: break
         // The letter timed out too early, or a crash sent it twice and one copy failed. The success wins.
         case .open: replays[replayNumber].failed -= 1
         case .replayed, .discarded: return Outcome()
         }
-        set(.replayed, of: number, at: record.at)
-        note(Activity(kind: .replayed, id: replays[replayNumber].id, at: record.at), on: number)
+        set(.replayed, of: index, at: record.at)
+        recordActivity(Activity(kind: .replayed, id: replays[replayNumber].id, at: record.at), on: index)
         replays[replayNumber].succeeded += 1
         replays[replayNumber].finishIfDone()
         return Outcome(affected: 1, next: nextOfCanary(replayNumber))
     }
 
     /// A replayed letter has failed again.
-    mutating func replayFailed(_ number: Int, _ letter: Letter, _ offset: Int) -> Outcome {
-        let replayNumber = Int(letters[number].replay)
-        let wasLost = letters[number].history.last.map { activities[Int($0)].kind } == .lost
-        guard letters[number].status == .replaying || letters[number].status == .open && wasLost else {
-            return Outcome()
-        }
-        note(
-            Activity(kind: .failed, id: replays[replayNumber].id, at: letter.line.at, why: letter.line.detail),
-            on: number)
-        var outcome = fail(number, letter, offset)
-        replays[replayNumber].lastHeardAt = letter.line.at
-        if !wasLost { replays[replayNumber].fail(1, "failed again") }
+    mutating func replayFailed(_ index: Int, _ letter: Letter, _ position: Int) -> Outcome {
+        let replayNumber = Int(letters[index].replay)
+        let wasLost = letters[index].history.last.map { activities[Int($0)].kind } == .lost
+        let isLateResult = letters[index].status == .open && wasLost
+        guard letters[index].status == .replaying || isLateResult else { return Outcome() }
+        recordActivity(
+            Activity(kind: .failed, id: replays[replayNumber].id, at: letter.line.at, reason: letter.line.detail),
+            on: index)
+        var outcome = reopen(index, letter, position)
+        replays[replayNumber].lastProgressAt = letter.line.at
+        if !wasLost { replays[replayNumber].recordFailures(1, "failed again") }
         replays[replayNumber].finishIfDone()
         outcome.next = nextOfCanary(replayNumber)
         return outcome
@@ -95,16 +95,16 @@ extension StoreState {
         guard let replayNumber = replay(of: record), replays[replayNumber].outstanding > 0,
             ReplayStep(record.message.headers)?.number == replays[replayNumber].step
         else { return Outcome() }
-        let why = record.text(LogRecord.Field.why)
-        activities.append(Activity(kind: .lost, id: replays[replayNumber].id, at: record.at, why: why))
+        let reason = record.text(LogRecord.Field.reason)
+        activities.append(Activity(kind: .lost, id: replays[replayNumber].id, at: record.at, reason: reason))
         var lost = 0
-        for number in letters.indices
-        where letters[number].replay == Int32(replayNumber) && letters[number].status == .replaying {
-            set(.open, of: number, at: record.at)
-            letters[number].history.append(Int32(activities.count - 1))
+        for index in letters.indices
+        where letters[index].replay == Int32(replayNumber) && letters[index].status == .replaying {
+            set(.open, of: index, at: record.at)
+            letters[index].history.append(Int32(activities.count - 1))
             lost += 1
         }
-        replays[replayNumber].fail(lost, "had no result: \(why ?? "")")
+        replays[replayNumber].recordFailures(lost, "had no result: \(reason ?? "")")
         replays[replayNumber].finishIfDone()
         return Outcome(affected: lost, next: replays[replayNumber].next)
     }
@@ -114,14 +114,14 @@ extension StoreState {
         if replays[replayNumber].state == .finished { return .refused(.wrongState, "the replay is finished") }
         if record.kind == .pause {
             replays[replayNumber].state = .stopped
-            replays[replayNumber].note = record.text(LogRecord.Field.by).map { "stopped by \($0)" }
+            replays[replayNumber].stopReason = record.text(LogRecord.Field.by).map { "stopped by \($0)" }
         } else if replays[replayNumber].state == .stopped {
             replays[replayNumber].state = .running
-            replays[replayNumber].note = nil
-            replays[replayNumber].pace = 0
-            replays[replayNumber].lastHeardAt = record.at
+            replays[replayNumber].stopReason = nil
+            replays[replayNumber].stepsSinceResume = 0
+            replays[replayNumber].lastProgressAt = record.at
             // Earlier failures no longer count against the limit.
-            replays[replayNumber].failedBefore = replays[replayNumber].failed
+            replays[replayNumber].failedBeforeResume = replays[replayNumber].failed
         }
         replays[replayNumber].finishIfDone()
         return Outcome(affected: replays[replayNumber].count, next: replays[replayNumber].next)

@@ -21,7 +21,7 @@ struct Slab {
     init(limit: Int) { self.limit = min(limit / Self.chunk, Int(UInt16.max) + 1) }
 
     /// Stores bytes. `nil` if the slab is full or the item is too large.
-    mutating func keep(_ bytes: some Collection<UInt8>) -> Handle? {
+    mutating func store(_ bytes: some Collection<UInt8>) -> Handle? {
         let count = bytes.count
         guard count <= Self.maxSize else { return nil }
         if (chunks.last.map { $0.count + count > Self.chunk }) ?? true {

@@ -5,50 +5,50 @@ import CarameloRuntime
 /// Applies the records for arriving letters and for operators' actions.
 extension StoreState {
     /// Applies an arriving letter. It is new, a failed replay, a duplicate, or a resolved letter that failed again.
-    mutating func take(_ record: LogRecord, _ offset: Int) -> Outcome {
+    mutating func applyLetter(_ record: LogRecord, _ position: Int) -> Outcome {
         let letter = Letter(record.message, exchange: "", routingKey: "")
-        guard let number = index[letter.id] else {
+        guard let index = letterIndex[letter.id] else {
             let size = Int32(clamping: letter.line.size)
             let entry = Entry(
-                id: letter.id, position: offset, original: offset, message: offset, bodyRecord: offset,
-                body: bodies.keep(letter.message.body), bodySize: size, originalSize: size)
+                id: letter.id, position: position, original: position, message: position, bodyRecord: position,
+                body: bodies.store(letter.message.body), bodySize: size, originalSize: size)
             let isFirst = add(entry, letter.line)
-            return Outcome(affected: 1, opened: isFirst ? opened(letters.count - 1) : nil, isNew: true)
+            return Outcome(affected: 1, opened: isFirst ? groupOpenedEvent(letters.count - 1) : nil, isNew: true)
         }
-        let known = letters[number]
+        let known = letters[index]
         if let replay = letter.replay {
             guard known.replay >= 0, replays[Int(known.replay)].id == replay else { return Outcome() }
-            return replayFailed(number, letter, offset)
+            return replayFailed(index, letter, position)
         }
         if known.status.isResolved, !record.isRedelivered, letter.line.at > known.at {
-            note(Activity(kind: .returned, id: "", at: letter.line.at, why: letter.line.detail), on: number)
-            return fail(number, letter, offset)
+            recordActivity(Activity(kind: .returned, id: "", at: letter.line.at, reason: letter.line.detail), on: index)
+            return reopen(index, letter, position)
         }
         // A duplicate. Publish the group's event again, because the replica that stored the letter may have died first.
         let group = groups[Int(known.group)]
-        return Outcome(opened: group.openedBy == letter.id && group.unresolved > 0 ? opened(number) : nil)
+        return Outcome(opened: group.openedBy == letter.id && group.unresolved > 0 ? groupOpenedEvent(index) : nil)
     }
 
     /// Reopens a known letter that failed again, with the details of the new failure.
-    mutating func fail(_ number: Int, _ letter: Letter, _ offset: Int) -> Outcome {
-        set(.open, of: number, at: letter.line.at)
-        groups[Int(letters[number].group)].unresolved -= 1
-        letters[number].message = offset
+    mutating func reopen(_ index: Int, _ letter: Letter, _ position: Int) -> Outcome {
+        set(.open, of: index, at: letter.line.at)
+        groups[Int(letters[index].group)].unresolved -= 1
+        letters[index].message = position
         // Its body may be in memory already.
-        let isSame = letters[number].body.map { bodies[$0].elementsEqual(letter.message.body) } ?? false
-        setBody(of: number, offset, isSame ? letters[number].body : bodies.keep(letter.message.body), letter.line.size)
-        let isFirst = describe(number, letter.line)
-        return Outcome(affected: 1, opened: isFirst ? opened(number) : nil)
+        let isSame = letters[index].body.map { bodies[$0].elementsEqual(letter.message.body) } ?? false
+        setBody(of: index, position, isSame ? letters[index].body : bodies.store(letter.message.body), letter.line.size)
+        let isFirst = recordFailure(index, letter.line)
+        return Outcome(affected: 1, opened: isFirst ? groupOpenedEvent(index) : nil)
     }
 
-    private mutating func setBody(of number: Int, _ record: Int, _ body: Slab.Handle?, _ size: Int) {
-        letters[number].bodyRecord = record
-        letters[number].body = body
-        letters[number].bodySize = Int32(clamping: size)
+    private mutating func setBody(of index: Int, _ record: Int, _ body: Slab.Handle?, _ size: Int) {
+        letters[index].bodyRecord = record
+        letters[index].body = body
+        letters[index].bodySize = Int32(clamping: size)
     }
 
-    private func opened(_ number: Int) -> LetterGroupOpened {
-        LetterGroupOpened(line(number), signature: groups[Int(letters[number].group)].signature)
+    private func groupOpenedEvent(_ index: Int) -> LetterGroupOpened {
+        LetterGroupOpened(line(index), signature: groups[Int(letters[index].group)].signature)
     }
 
     // MARK: Operators' actions
@@ -56,8 +56,9 @@ extension StoreState {
     /// Adds an operator's action to the history, indexed by its idempotency key.
     private mutating func addActivity(_ kind: Activity.Kind, _ record: LogRecord, affected: Int) -> Int {
         let by = record.text(LogRecord.Field.by)
-        let why = record.text(LogRecord.Field.why)
-        activities.append(Activity(kind: kind, id: record.id, at: record.at, by: by, why: why, affected: affected))
+        let reason = record.text(LogRecord.Field.reason)
+        activities.append(
+            Activity(kind: kind, id: record.id, at: record.at, by: by, reason: reason, affected: affected))
         activityIndex[record.id] = activities.count - 1
         return activities.count - 1
     }
@@ -65,31 +66,31 @@ extension StoreState {
     mutating func discard(_ record: LogRecord) -> Outcome {
         if let known = activityIndex[record.id] { return Outcome(affected: activities[known].affected) }
         let isPurge = record.message.headers[LogRecord.Field.isPurge] == .bool(true)
-        let numbers = numbers(of: LetterID.unpack(record.message.body)).filter {
-            letters[$0].status == .open || isPurge && letters[$0].status.isResolved
+        let indices = indices(of: LetterID.unpack(record.message.body)).filter {
+            letters[$0].status == .open || (isPurge && letters[$0].status.isResolved)
         }
-        let activity = addActivity(.discarded, record, affected: numbers.count)
-        for number in numbers {
-            set(.discarded, of: number, at: isPurge ? Self.purgeTime : record.at)
-            letters[number].history.append(Int32(activity))
+        let activity = addActivity(.discarded, record, affected: indices.count)
+        for index in indices {
+            set(.discarded, of: index, at: isPurge ? Self.purgeTime : record.at)
+            letters[index].history.append(Int32(activity))
         }
-        return Outcome(affected: numbers.count)
+        return Outcome(affected: indices.count)
     }
 
-    mutating func edit(_ record: LogRecord, _ offset: Int) -> Outcome {
+    mutating func edit(_ record: LogRecord, _ position: Int) -> Outcome {
         if let known = activityIndex[record.id] { return Outcome(affected: activities[known].affected) }
-        guard let id = LetterID(record.text(FailureHeader.letter) ?? ""), let number = index[id] else {
+        guard let id = LetterID(record.text(FailureHeader.letter) ?? ""), let index = letterIndex[id] else {
             return .refused(.notFound, "there is no such letter")
         }
-        guard letters[number].status == .open else {
-            return .refused(.wrongState, "only an open letter can be edited; it is \(letters[number].status.rawValue)")
+        guard letters[index].status == .open else {
+            return .refused(.wrongState, "only an open letter can be edited; it is \(letters[index].status.rawValue)")
         }
         let activity = addActivity(.edited, record, affected: 1)
         activities[activity].letter = id
-        activities[activity].record = offset
+        activities[activity].record = position
         activities[activity].size = Int32(clamping: record.message.body.count)
-        letters[number].history.append(Int32(activity))
-        setBody(of: number, offset, bodies.keep(record.message.body), record.message.body.count)
+        letters[index].history.append(Int32(activity))
+        setBody(of: index, position, bodies.store(record.message.body), record.message.body.count)
         return Outcome(affected: 1)
     }
 
@@ -110,29 +111,29 @@ extension StoreState {
         }
         var restored: [Int] = []
         for target in targets where !activities[target].isUndone {
-            let numbers = changed(by: target)
-            if numbers.isEmpty { continue }
+            let indices = undoableLetters(of: target)
+            if indices.isEmpty { continue }
             activities[target].isUndone = true
-            for number in numbers {
+            for index in indices {
                 if activities[target].kind == .edited {
-                    restoreBody(number)
+                    restoreBody(index)
                 } else {
-                    set(.open, of: number, at: record.at)
+                    set(.open, of: index, at: record.at)
                 }
             }
-            restored += numbers
+            restored += indices
         }
         if restored.isEmpty {
             return .refused(.wrongState, "the action was already undone, or its letters have changed since")
         }
         let activity = addActivity(.restored, record, affected: restored.count)
-        for number in restored { letters[number].history.append(Int32(activity)) }
+        for index in restored { letters[index].history.append(Int32(activity)) }
         return Outcome(affected: restored.count)
     }
 
     /// The letters that are still as a discard or an edit left them.
-    private func changed(by activity: Int) -> [Int] {
-        if let letter = activities[activity].letter { return isOpen(letter) ? numbers(of: [letter]) : [] }
+    private func undoableLetters(of activity: Int) -> [Int] {
+        if let letter = activities[activity].letter { return isOpen(letter) ? indices(of: [letter]) : [] }
         return letters.indices.filter {
             letters[$0].status == .discarded && letters[$0].history.last == Int32(activity)
                 && letters[$0].resolvedAt != Self.purgeTime
@@ -140,10 +141,10 @@ extension StoreState {
     }
 
     /// Restores the body of the last edit that is not undone, or the original. It is fetched from the log on demand.
-    private mutating func restoreBody(_ number: Int) {
-        let edits = letters[number].history.map { activities[Int($0)] }.filter { $0.kind == .edited && !$0.isUndone }
-        let size = edits.last?.size ?? letters[number].originalSize
-        setBody(of: number, edits.last?.record ?? letters[number].original, nil, Int(size))
+    private mutating func restoreBody(_ index: Int) {
+        let edits = letters[index].history.map { activities[Int($0)] }.filter { $0.kind == .edited && !$0.isUndone }
+        let size = edits.last?.size ?? letters[index].originalSize
+        setBody(of: index, edits.last?.record ?? letters[index].original, nil, Int(size))
     }
 
     // MARK: Bulk edits
@@ -160,8 +161,8 @@ extension StoreState {
     }
 
     /// The id of the last discard or edit of a letter that is not undone.
-    func lastAction(on number: Int) -> String? {
-        letters[number].history.map { activities[Int($0)] }
+    func lastAction(on index: Int) -> String? {
+        letters[index].history.map { activities[Int($0)] }
             .last { !$0.isUndone && ($0.kind == .discarded || $0.kind == .edited) }.map(Self.action(of:))
     }
 }

@@ -38,34 +38,34 @@ extension StoreState {
     /// Adds a letter as an unresolved one.
     /// - Returns: whether it is the group's only unresolved letter.
     mutating func add(_ entry: Entry, _ line: LetterLine) -> Bool {
-        let number = letters.count
+        let index = letters.count
         letters.append(entry)
-        index[entry.id] = number
-        letters[number].messageID = line.messageID.flatMap { keep($0) }
-        letters[number].firstAt = line.firstFailedAt
-        letters[number].login = names.number(line.login ?? "")
-        letters[number].exchange = names.number(line.exchange)
-        letters[number].routingKey = names.number(line.routingKey)
-        letters[number].queue = names.number(line.queue)
-        let isFirst = describe(number, line)
-        letters[number].firstError =
-            line.firstError == line.detail ? letters[number].detail : line.firstError.flatMap { keep($0) }
+        letterIndex[entry.id] = index
+        letters[index].messageID = line.messageID.flatMap { storeText($0) }
+        letters[index].firstAt = line.firstFailedAt
+        letters[index].login = names.intern(line.login ?? "")
+        letters[index].exchange = names.intern(line.exchange)
+        letters[index].routingKey = names.intern(line.routingKey)
+        letters[index].queue = names.intern(line.queue)
+        let isFirst = recordFailure(index, line)
+        letters[index].firstError =
+            line.firstError == line.detail ? letters[index].detail : line.firstError.flatMap { storeText($0) }
         return isFirst
     }
 
     /// Records why a letter failed, and adds it to its group as unresolved.
     /// - Returns: whether it is the group's only unresolved letter.
-    mutating func describe(_ number: Int, _ line: LetterLine) -> Bool {
-        letters[number].reason = names.number(line.reason)
-        letters[number].service = names.number(line.service ?? "")
-        letters[number].at = line.at
-        letters[number].attempts = Int32(clamping: line.attempts)
-        letters[number].detail = keep(line.detail)
+    mutating func recordFailure(_ index: Int, _ line: LetterLine) -> Bool {
+        letters[index].reason = names.intern(line.reason)
+        letters[index].service = names.intern(line.service ?? "")
+        letters[index].at = line.at
+        letters[index].attempts = Int32(clamping: line.attempts)
+        letters[index].detail = storeText(line.detail)
         let group = group(of: line)
-        letters[number].group = Int32(group)
+        letters[index].group = Int32(group)
         groups[group].unresolved += 1
         guard groups[group].unresolved == 1 else { return false }
-        groups[group].openedBy = letters[number].id
+        groups[group].openedBy = letters[index].id
         return true
     }
 
@@ -81,25 +81,25 @@ extension StoreState {
     }
 
     /// Keeps a text, cut to ``Slab/maxSize`` bytes.
-    private mutating func keep(_ text: String) -> Slab.Handle? { texts.keep(text.utf8.prefix(Slab.maxSize)) }
+    private mutating func storeText(_ text: String) -> Slab.Handle? { texts.store(text.utf8.prefix(Slab.maxSize)) }
 
-    mutating func set(_ status: LetterStatus, of number: Int, at time: Timestamp) {
-        let change = (status.isResolved ? 0 : 1) - (letters[number].status.isResolved ? 0 : 1)
-        groups[Int(letters[number].group)].unresolved += change
-        letters[number].status = status
-        letters[number].resolvedAt = status.isResolved ? time : .latest
+    mutating func set(_ status: LetterStatus, of index: Int, at time: Timestamp) {
+        let change = (status.isResolved ? 0 : 1) - (letters[index].status.isResolved ? 0 : 1)
+        groups[Int(letters[index].group)].unresolved += change
+        letters[index].status = status
+        letters[index].resolvedAt = status.isResolved ? time : .latest
     }
 
-    mutating func note(_ activity: Activity, on number: Int) {
+    mutating func recordActivity(_ activity: Activity, on index: Int) {
         // Letters that a replay handled within the same second share one activity. One for each of 100,000 letters
         // would take too much memory.
-        let isShared = activities.last.map { $0.isLike(activity) } ?? false
+        let isShared = activities.last.map { $0.canMerge(with: activity) } ?? false
         if !isShared { activities.append(activity) }
-        letters[number].history.append(Int32(activities.count - 1))
+        letters[index].history.append(Int32(activities.count - 1))
     }
 
-    func line(_ number: Int) -> LetterLine {
-        let entry = letters[number]
+    func line(_ index: Int) -> LetterLine {
+        let entry = letters[index]
         func text(_ handle: Slab.Handle) -> String { String(decoding: texts[handle], as: UTF8.self) }
         var line = LetterLine()
         line.id = entry.id.description
@@ -121,27 +121,27 @@ extension StoreState {
         return line
     }
 
-    func isOpen(_ letter: LetterID) -> Bool { index[letter].map { letters[$0].status == .open } ?? false }
+    func isOpen(_ letter: LetterID) -> Bool { letterIndex[letter].map { letters[$0].status == .open } ?? false }
 
     /// The letters' current array indices. They change when letters expire.
-    func numbers(of ids: some Sequence<LetterID>) -> [Int] { ids.compactMap { index[$0] } }
+    func indices(of ids: some Sequence<LetterID>) -> [Int] { ids.compactMap { letterIndex[$0] } }
 }
 
 /// Interns strings that many letters share, such as queue names.
 struct StringTable: Sendable {
     private var texts: [String] = []
-    private var numbers: [String: Int32] = [:]
+    private var indices: [String: Int32] = [:]
     /// About how many bytes of memory they take.
     private(set) var size = 0
 
-    mutating func number(_ text: String) -> Int32 {
-        if let number = numbers[text] { return number }
+    mutating func intern(_ text: String) -> Int32 {
+        if let index = indices[text] { return index }
         texts.append(text)
         size += 100 + text.utf8.count
-        numbers[text] = Int32(texts.count - 1)
+        indices[text] = Int32(texts.count - 1)
         return Int32(texts.count - 1)
     }
 
-    func known(_ text: String) -> Int32? { numbers[text] }
-    subscript(number: Int32) -> String { texts[Int(number)] }
+    func index(of text: String) -> Int32? { indices[text] }
+    subscript(index: Int32) -> String { texts[Int(index)] }
 }

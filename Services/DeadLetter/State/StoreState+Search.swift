@@ -16,9 +16,9 @@ extension StoreState {
 
         fileprivate init(_ selection: LetterSelection, in state: borrowing StoreState) {
             ids = selection.ids.map { Set($0.compactMap { LetterID($0) }) }
-            queue = selection.queue.map { state.names.known($0) ?? -1 }
-            reason = selection.reason.map { state.names.known($0) ?? -1 }
-            service = selection.service.map { state.names.known($0) ?? -1 }
+            queue = selection.queue.map { state.names.index(of: $0) ?? -1 }
+            reason = selection.reason.map { state.names.index(of: $0) ?? -1 }
+            service = selection.service.map { state.names.index(of: $0) ?? -1 }
             group = selection.group.map { LetterID($0).flatMap { state.groupIndex[$0] }.map { Int32($0) } ?? -1 }
             since = selection.since ?? .earliest
             until = selection.until
@@ -60,43 +60,43 @@ extension StoreState {
         /// The letters that match, in the order of the search.
         var found: [LetterID] = []
         /// The letters that match only if their body does, with the position from which to fetch it.
-        var unsure: [LetterID: Int] = [:]
+        var bodiesToCheck: [LetterID: Int] = [:]
         /// The position at which the search continues. `nil` at the end.
         var next: Int?
     }
 
     /// Searches until `limit` letters match; those whose body must be read are included.
-    private func scan(_ selection: LetterSelection, _ numbers: some Sequence<Int>, limit: Int) -> Scan {
+    private func scan(_ selection: LetterSelection, _ indices: some Sequence<Int>, limit: Int) -> Scan {
         var scan = Scan(matcher: Matcher(selection, in: self))
-        for number in numbers {
+        for index in indices {
             if scan.found.count == limit {
-                scan.next = letters[number].position
+                scan.next = letters[index].position
                 return scan
             }
-            let matches = scan.matcher.matches(letters[number], in: self)
+            let matches = scan.matcher.matches(letters[index], in: self)
             if matches == false { continue }
-            if matches == nil { scan.unsure[letters[number].id] = letters[number].bodyRecord }
-            scan.found.append(letters[number].id)
+            if matches == nil { scan.bodiesToCheck[letters[index].id] = letters[index].bodyRecord }
+            scan.found.append(letters[index].id)
         }
         return scan
     }
 
     func scan(_ selection: LetterSelection, from position: Int = 0, limit: Int = .max) -> Scan {
-        scan(selection, number(at: position)..<letters.count, limit: limit)
+        scan(selection, firstIndex(atOrAfter: position)..<letters.count, limit: limit)
     }
 
     func scan(_ selection: LetterSelection, back position: Int?, limit: Int) -> Scan {
-        let end = position.map { number(at: $0 + 1) } ?? letters.count
+        let end = position.map { firstIndex(atOrAfter: $0 + 1) } ?? letters.count
         return scan(selection, (0..<end).reversed(), limit: limit)
     }
 
     func letter(at position: Int) -> LetterID? {
-        let number = number(at: position)
-        return number < letters.count && letters[number].position == position ? letters[number].id : nil
+        let index = firstIndex(atOrAfter: position)
+        return index < letters.count && letters[index].position == position ? letters[index].id : nil
     }
 
     /// The index of the first letter at or after a position. Positions survive a compaction, indices don't.
-    private func number(at position: Int) -> Int {
+    private func firstIndex(atOrAfter position: Int) -> Int {
         var range = letters.startIndex..<letters.endIndex
         while !range.isEmpty {
             let middle = range.lowerBound + range.count / 2
@@ -113,7 +113,7 @@ extension StoreState {
         var chunk: [LetterID] = []
         var size = 0
         for id in ids {
-            size += index[id].map { Int(letters[$0].bodySize) } ?? 0
+            size += letterIndex[id].map { Int(letters[$0].bodySize) } ?? 0
             if size > Self.maxChunkBytes, !chunk.isEmpty { break }
             chunk.append(id)
         }

@@ -7,8 +7,8 @@ extension StoreState {
         var found: [Int32: LetterGroup] = [:]
         var queues: [Int32: Set<Int32>] = [:]
         var latest: [Int32: Int] = [:]
-        for number in numbers(of: ids) {
-            let entry = letters[number]
+        for index in indices(of: ids) {
+            let entry = letters[index]
             let known = groups[Int(entry.group)]
             var group =
                 found[entry.group]
@@ -19,15 +19,15 @@ extension StoreState {
             group.unresolved += entry.status.isResolved ? 0 : 1
             group.first = min(group.first, entry.at)
             group.last = max(group.last, entry.at)
-            if entry.at == group.last { latest[entry.group] = number }
+            if entry.at == group.last { latest[entry.group] = index }
             let hours = max(0, (now.milliseconds - entry.at.milliseconds) / 3_600_000)
             if hours < 24 { group.trend[23 - Int(hours)] += 1 }
             found[entry.group] = group
             queues[entry.group, default: []].insert(entry.queue)
         }
-        for (number, queues) in queues { found[number]?.queues = queues.map { names[$0] }.sorted() }
+        for (index, queues) in queues { found[index]?.queues = queues.map { names[$0] }.sorted() }
         // The limit keeps 50 groups within a message.
-        for (group, number) in latest { found[group]?.detail = String(line(number).detail.unicodeScalars.prefix(120)) }
+        for (group, index) in latest { found[group]?.detail = String(line(index).detail.unicodeScalars.prefix(120)) }
         let sorted = found.values.sorted { ($1.unresolved, $1.letters, $0.id) < ($0.unresolved, $0.letters, $1.id) }
         var counts = Dictionary(uniqueKeysWithValues: LetterStatus.allCases.map { ($0.rawValue, 0) })
         for entry in letters { counts[entry.status.rawValue, default: 0] += 1 }
@@ -35,12 +35,12 @@ extension StoreState {
     }
 
     /// A letter's last hundred events.
-    func history(_ number: Int) -> [LetterEvent] {
-        letters[number].history.suffix(100).map { item in
+    func history(_ index: Int) -> [LetterEvent] {
+        letters[index].history.suffix(100).map { item in
             let activity = activities[Int(item)]
             return LetterEvent(
-                what: activity.kind.rawValue, at: activity.at, by: activity.by,
-                why: activity.why.map { String($0.prefix(200)) },
+                kind: activity.kind.rawValue, at: activity.at, by: activity.by,
+                reason: activity.reason.map { String($0.prefix(200)) },
                 action: activity.id.isEmpty ? nil : Self.action(of: activity), undone: activity.isUndone ? true : nil)
         }
     }
@@ -51,14 +51,14 @@ extension StoreState {
         var sent: [String: Int] = [:]
         var refused: [String: Int] = [:]
         var tooLarge: [String: Int] = [:]
-        for number in numbers(of: selected) where letters[number].status == .open {
-            let queue = names[letters[number].queue]
+        for index in indices(of: selected) where letters[index].status == .open {
+            let queue = names[letters[index].queue]
             if !Topology.isGuarded(queue) {
                 refused[queue, default: 0] += 1
-            } else if letters[number].bodySize > OutgoingMessage.safeSize {
+            } else if letters[index].bodySize > OutgoingMessage.safeSize {
                 tooLarge[queue, default: 0] += 1
             } else {
-                ids.append(letters[number].id)
+                ids.append(letters[index].id)
                 sent[queue, default: 0] += 1
             }
         }

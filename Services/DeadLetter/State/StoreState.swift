@@ -6,7 +6,7 @@ import CarameloRuntime
 /// It is a deterministic function of the log, so all replicas have the same state.
 struct StoreState: Sendable {
     var letters: [Entry] = []
-    var index: [LetterID: Int] = [:]
+    var letterIndex: [LetterID: Int] = [:]
     var groups: [Group] = []
     var groupIndex: [LetterID: Int] = [:]
     var replays: [Replay] = []
@@ -26,12 +26,12 @@ struct StoreState: Sendable {
     /// Maps the position of a record with several messages, which is that of its last message, to that of its first.
     private(set) var starts: [Int: Int] = [:]
     /// The snapshots that are being read.
-    var copies = Copies()
+    var pendingSnapshots = PendingSnapshots()
 
     init(_ generation: LogGeneration = LogGeneration(after: "")) { self.generation = generation }
 
     /// The bytes of all records in the stream, with their headers, and including duplicates.
-    var stored = 0
+    var storedBytes = 0
 
     /// The estimated memory use in bytes. The cost of a letter and of an activity was measured.
     var size: Int { (letters.count + activities.count + groups.count) * 320 + names.size + texts.size + bodies.size }
@@ -55,7 +55,7 @@ struct StoreState: Sendable {
         let id: String
         let at: Timestamp
         var by: String?
-        var why: String?
+        var reason: String?
         var affected = 0
         var isUndone = false
         /// For an edit, the position of the record with the new body.
@@ -64,10 +64,14 @@ struct StoreState: Sendable {
         var letter: LetterID?
 
         /// Omits `record`, because a snapshot gives the body a new position.
-        private enum CodingKeys: CodingKey { case kind, id, at, by, why, affected, isUndone, size, letter }
+        private enum CodingKeys: String, CodingKey {
+            case kind, id, at, by
+            case reason = "why"
+            case affected, isUndone, size, letter
+        }
 
         /// Whether a replay did the same to another letter at about the same time.
-        func isLike(_ other: Activity) -> Bool {
+        func canMerge(with other: Activity) -> Bool {
             kind == other.kind && id == other.id && !id.isEmpty && (kind == .sent || kind == .replayed)
                 && other.at >= at && other.at.milliseconds - at.milliseconds < 1_000
         }
@@ -96,25 +100,25 @@ struct StoreState: Sendable {
     ///   - offset: its position.
     ///   - start: the position of its first message, if it has several.
     /// - Returns: its outcome. `nil` for a record behind the seal, which is ignored.
-    mutating func apply(_ record: LogRecord, offset: Int, start: Int? = nil) -> Outcome? {
+    mutating func apply(_ record: LogRecord, position: Int, start: Int? = nil) -> Outcome? {
         if end != nil, record.kind != .marker { return nil }
-        if let start, start != offset { starts[offset] = start }
+        if let start, start != position { starts[position] = start }
         return switch record.kind {
-        case .letter: take(record, offset)
+        case .letter: applyLetter(record, position)
         case .replayed: replaySucceeded(record)
         case .discard: discard(record)
-        case .edit: edit(record, offset)
+        case .edit: edit(record, position)
         case .undo: undo(record)
         case .replay: startReplay(record)
         case .step: step(record)
         case .lost: replayTimedOut(record)
         case .pause, .resume: control(record)
         case .marker: Outcome()
-        case .seal: seal(record, offset)
+        case .seal: seal(record, position)
         case .snapshotActivity: restoreActivity(record)
         case .snapshotReplay: restoreReplay(record)
-        case .part: restorePart(record, offset)
-        case .snapshotLetter: restoreLetter(record, offset)
+        case .part: restorePart(record, position)
+        case .snapshotLetter: restoreLetter(record, position)
         }
     }
 }

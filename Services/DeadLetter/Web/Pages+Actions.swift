@@ -65,10 +65,10 @@ extension Pages {
     }
 
     /// A button that undoes an action, beside links to other pages.
-    func undoForm(_ context: RequestContext, _ action: String, @HTMLBuilder _ ways: () -> HTML) -> HTML {
+    func undoForm(_ context: RequestContext, _ action: String, @HTMLBuilder _ links: () -> HTML) -> HTML {
         context.postForm("/undo", "actions") {
             hidden("undo", action)
-            ways()
+            links()
             button("Undo")
         }
     }

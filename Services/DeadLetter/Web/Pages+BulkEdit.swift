@@ -6,32 +6,32 @@ import CarameloWebPages
 
 extension Pages {
     /// Asks what to change in some letters.
-    func planChange(_ context: RequestContext) async throws -> Response {
-        try await changeForm(context, LetterSelection(forAction: context.query), context.query)
+    func planBulkEdit(_ context: RequestContext) async throws -> Response {
+        try await bulkEditForm(context, LetterSelection(forAction: context.query), context.query)
     }
 
     /// Previews a bulk edit, or applies it after the preview.
-    func changed(_ context: RequestContext) async throws -> Response {
+    func submitBulkEdit(_ context: RequestContext) async throws -> Response {
         let selection = try LetterSelection(forAction: context.form)
-        if context.form["do"] == "back" { return try await changeForm(context, selection, context.form) }
+        if context.form["do"] == "back" { return try await bulkEditForm(context, selection, context.form) }
         do {
             var request = context.letterRequest(selection)
             request.change = try BodyChange(context.form)
             request.anyway = context.form["anyway"] == nil ? nil : true
             if request.change.isEmpty { throw CommandReply.wrong("body", "Specify a change.") }
             request.dryRun = context.form["do"] == "keep" ? nil : true
-            let changes = try await api.changeAll(request.checked(), context.action)
+            let changes = try await api.bulkEditAll(request.checked(), context.action)
             return request.dryRun == true
-                ? preview(context, selection, changes) : changesMade(context, selection, changes)
+                ? preview(context, selection, changes) : resultPage(context, selection, changes)
         } catch let refusal as CommandReply where refusal.code == .invalidRequest {
             // Such as a program that jq can't read.
             let problem = refusal.problems?.first?.inWords ?? refusal.detail
-            return try await changeForm(context, selection, context.form, problem: problem)
+            return try await bulkEditForm(context, selection, context.form, problem: problem)
         }
     }
 
-    private func changeForm(
-        _ context: RequestContext, _ selection: LetterSelection, _ filled: Form, problem: String? = nil
+    private func bulkEditForm(
+        _ context: RequestContext, _ selection: LetterSelection, _ submitted: Form, problem: String? = nil
     ) async throws -> Response {
         let letters = try await openLetters(selection)
         return context.page("Edit") {
@@ -43,12 +43,12 @@ extension Pages {
             if letters > 0 {
                 form(context, "/edit", selection) {
                     tickBox(
-                        "Unpack the message", "unpack", isTicked: filled["unpack"] != nil,
+                        "Unpack the message", "unpack", isTicked: submitted["unpack"] != nil,
                         explanation:
                             "from gzip, deflate, base64, JSON within a text, other character sets, and envelopes of "
                             + "MassTransit, CloudEvents and Celery; requestId becomes request_id")
-                    fieldSteps(filled)
-                    programField(filled["jq"])
+                    fieldSteps(submitted)
+                    programField(submitted["jq"])
                 } buttons: {
                     button("Preview", .primary, name: "do", value: "preview")
                 }
@@ -56,14 +56,14 @@ extension Pages {
         }
     }
 
-    private func fieldSteps(_ filled: Form) -> HTML {
+    private func fieldSteps(_ submitted: Form) -> HTML {
         tag("fieldset") {
             tag("legend") { "Fields" }
             codeField(
-                "Set", "set", filled["set"] ?? "", lines: 2,
+                "Set", "set", submitted["set"] ?? "", lines: 2,
                 hint: "field=value, one per line. A value that is not JSON is taken as text.")
-            codeField("Rename", "rename", filled["rename"] ?? "", lines: 2, hint: "field=name, one per line.")
-            codeField("Remove", "remove", filled["remove"] ?? "", lines: 2, hint: "One field per line.")
+            codeField("Rename", "rename", submitted["rename"] ?? "", lines: 2, hint: "field=name, one per line.")
+            codeField("Remove", "remove", submitted["remove"] ?? "", lines: 2, hint: "One field per line.")
         }
     }
 
@@ -85,7 +85,7 @@ extension Pages {
     /// The fields of the form that say what is changed.
     private static let steps = ["unpack", "jq", "rename", "remove", "set"]
 
-    private func preview(_ context: RequestContext, _ selection: LetterSelection, _ plan: LetterChanges) -> Response {
+    private func preview(_ context: RequestContext, _ selection: LetterSelection, _ plan: BulkEditResult) -> Response {
         let anyway = context.form["anyway"] != nil
         return context.page("Edit") {
             tag("h1") { plan.letters == 0 ? "Nothing would be changed" : "Review the changes" }
@@ -95,7 +95,7 @@ extension Pages {
                 }
             }
             if plan.unchanged > 0 { tag("p") { "\(count(plan.unchanged)) would stay the same." } }
-            list(plan.left)
+            list(plan.skipped)
             for example in plan.examples {
                 tag("h2", ["class": "example"]) {
                     "Letter "
@@ -108,7 +108,7 @@ extension Pages {
                 for field in context.form.fields where Self.steps.contains(field.name) {
                     hidden(field.name, field.value)
                 }
-                if anyway || plan.left.contains(where: { $0.why.hasPrefix("still not valid") }) {
+                if anyway || plan.skipped.contains(where: { $0.reason.hasPrefix("still not valid") }) {
                     tickBox("Also change letters that would be invalid", "anyway", isTicked: anyway)
                 }
                 reasonField(context.form["why"])
@@ -120,12 +120,12 @@ extension Pages {
         }
     }
 
-    private func changesMade(_ context: RequestContext, _ selection: LetterSelection, _ changes: LetterChanges)
+    private func resultPage(_ context: RequestContext, _ selection: LetterSelection, _ changes: BulkEditResult)
         -> Response
     {
         context.page("Edited") {
             tag("h1") { "\(count(changes.letters)) edited" }
-            list(changes.left)
+            list(changes.skipped)
             undoForm(context, changes.action) {
                 linkButton("Replay them…", selection.link(toActOn: "/replay"), .primary)
             }

@@ -12,7 +12,7 @@ extension Pages {
     }
 
     /// Previews an edit, or saves it after the preview.
-    func edited(_ context: RequestContext) async throws -> Response {
+    func submitEdit(_ context: RequestContext) async throws -> Response {
         let detail = try await detail(context)
         let body = EditableBody(detail.letter.bytes ?? [])
         let text = try bodyWithFields(context, detail.letter.routingKey)
@@ -36,7 +36,7 @@ extension Pages {
         let isHexadecimal = EditableBody(detail.letter.bytes ?? []).isHexadecimal
         let example = detail.problems.first { $0.field != "body" }?.field ?? "field"
         return context.page("Edit \(detail.letter.id)") {
-            crumbs("Letters", "/letters", detail.letter.id)
+            breadcrumbs("Letters", "/letters", detail.letter.id)
             tag("h1") { "Edit the body" }
             tag("p", ["class": "quiet"]) {
                 "A replay sends the edited body. The original is kept, and undo restores it."
@@ -65,7 +65,7 @@ extension Pages {
     {
         let problems = BodyCheck.problems(of: new, routingKey: detail.letter.routingKey)
         return context.page("Edit \(detail.letter.id)") {
-            crumbs("Letters", "/letters", detail.letter.id)
+            breadcrumbs("Letters", "/letters", detail.letter.id)
             tag("h1") { "Review the changes" }
             if problems.isEmpty {
                 tag("p", ["class": "good"]) { "✔ The body is a valid \(detail.letter.routingKey)." }

@@ -48,8 +48,8 @@ extension Pages {
     }
 
     private func row(_ group: LetterGroup, isAll: Bool) -> HTML {
-        let these: Form = ["group": group.id]
-        let shown = these + ["status": isAll ? "all" : nil]
+        let groupFilter: Form = ["group": group.id]
+        let shown = groupFilter + ["status": isAll ? "all" : nil]
         return tag("li") {
             tag("div", ["class": "count"]) {
                 tag("strong") { NumberFormat.count(isAll ? group.letters : group.unresolved) }
@@ -80,9 +80,9 @@ extension Pages {
             }
             actions {
                 if group.unresolved > 0 {
-                    linkButton("Replay…", these.link("/replay"))
-                    linkButton("Edit…", these.link("/edit"), .plain)
-                    linkButton("Discard…", these.link("/discard"), .plain)
+                    linkButton("Replay…", groupFilter.link("/replay"))
+                    linkButton("Edit…", groupFilter.link("/edit"), .plain)
+                    linkButton("Discard…", groupFilter.link("/discard"), .plain)
                 }
             }
         }

@@ -45,7 +45,7 @@ extension Pages {
     }
 
     /// Imports all letters, or none if a line is not a letter.
-    func imported(_ context: RequestContext) async throws -> Response {
+    func submitImport(_ context: RequestContext) async throws -> Response {
         // Split as bytes, since texts may contain other line ends.
         let lines = (context.form.all("file") + context.form.all("lines")).flatMap { $0.utf8.split(separator: 0x0a) }
         var letters: [ImportedLetter] = []
@@ -56,14 +56,15 @@ extension Pages {
             letters.append(letter)
         }
         guard !letters.isEmpty else { throw CommandReply.wrong("file", "contains no letters") }
-        var taken = LetterImport(api, try context.letterRequest().checked(), action: context.action, publish: publish)
-        for letter in letters { try await taken.take(letter) }
-        try await taken.finish()
-        let result = taken
+        var importer = LetterImport(
+            api, try context.letterRequest().checked(), action: context.action, publish: publish)
+        for letter in letters { try await importer.add(letter) }
+        try await importer.finish()
+        let result = importer
         return context.page("Imported") {
             tag("h1") { "\(count(result.total)) imported" }
             tag("p", ["class": "quiet"]) { "\(result.summary). New letters appear among the open letters shortly." }
-            list(result.changes.left)
+            list(result.changes.skipped)
             if result.changes.letters > 0 {
                 undoForm(context, result.changes.action) { linkButton("View the letters", "/letters", .primary) }
             } else {

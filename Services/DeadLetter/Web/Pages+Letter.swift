@@ -8,15 +8,15 @@ import CarameloWebPages
 extension Pages {
     /// Everything that is known of the letter that the path names.
     /// - Parameter largest: a body with more bytes is left out.
-    func detail(_ context: RequestContext, largest: Int = 1 << 20) async throws -> LetterDetail {
-        try await api.show(LetterQuestion(id: context.id).checked(), largest: largest)
+    func detail(_ context: RequestContext, maxSize: Int = 1 << 20) async throws -> LetterDetail {
+        try await api.show(LetterQuestion(id: context.id).checked(), maxSize: maxSize)
     }
 
     func letter(_ context: RequestContext) async throws -> Response {
         let detail = try await detail(context)
         let letter = detail.letter
         return context.page("Letter \(letter.id)") {
-            crumbs("Letters", "/letters", letter.id)
+            breadcrumbs("Letters", "/letters", letter.id)
             tag("h1") {
                 letter.detail.isEmpty ? letter.reason : letter.detail.cut(to: 300)
                 " "
@@ -38,7 +38,7 @@ extension Pages {
             tag("section", ["aria-labelledby": "headers"]) {
                 tag("h2", ["id": "headers"]) { "Headers and properties" }
                 tag("dl", ["class": "headers"]) {
-                    for (name, value) in detail.sendersHeaders { fact(name) { tag("code") { value } } }
+                    for (name, value) in detail.senderHeaders { fact(name) { tag("code") { value } } }
                 }
             }
             history(detail.history)
@@ -47,22 +47,22 @@ extension Pages {
 
     /// The body as it is, as a file.
     func body(_ context: RequestContext) async throws -> Response {
-        let detail = try await detail(context, largest: .max)
+        let detail = try await detail(context, maxSize: .max)
         return file("\(detail.letter.id).body", "application/octet-stream", .bytes(detail.letter.bytes ?? []))
     }
 
     private func toolbar(_ detail: LetterDetail) -> HTML {
-        let one: Form = ["id": detail.letter.id]
-        let canUndo = detail.history.contains { ["discarded", "edited"].contains($0.what) && $0.undone != true }
+        let letterFilter: Form = ["id": detail.letter.id]
+        let canUndo = detail.history.contains { ["discarded", "edited"].contains($0.kind) && $0.undone != true }
         let isValid = detail.problems.isEmpty
         return actions {
             if detail.letter.status == .open {
                 linkButton("Edit…", "/letters/\(detail.letter.id)/edit", isValid ? .secondary : .primary)
-                linkButton("Replay…", one.link("/replay"), isValid ? .primary : .secondary)
-                linkButton("Discard…", one.link("/discard"))
+                linkButton("Replay…", letterFilter.link("/replay"), isValid ? .primary : .secondary)
+                linkButton("Discard…", letterFilter.link("/discard"))
             }
             if canUndo { linkButton("Undo…", (["letter": detail.letter.id] as Form).link("/undo")) }
-            linkButton("Export", one.link("/export"), .plain)
+            linkButton("Export", letterFilter.link("/export"), .plain)
         }
     }
 
@@ -132,10 +132,10 @@ extension Pages {
                     "\n"
                 }
             }
-            if body.isCut {
+            if body.isTruncated {
                 tag("p", ["class": "quiet"]) { "Only the first lines are shown; download it for the rest." }
             }
-            list(body.rest)
+            list(body.otherProblems)
         }
     }
 
@@ -146,22 +146,22 @@ extension Pages {
             tag("ol", ["class": "history"]) {
                 for event in history {
                     tag("li", ["class": event.undone == true ? "undone" : nil]) {
-                        tag("strong") { event.what }
+                        tag("strong") { event.kind }
                         if let by = event.by { " by \(by)" }
                         if event.undone == true { ", later undone" }
                         " "
                         tag("span", ["class": "quiet"]) { exactTime(event.at) }
-                        if let why = event.why { tag("p") { why } }
-                        more(event)
+                        if let reason = event.reason { tag("p") { reason } }
+                        actionLink(event)
                     }
                 }
             }
         }
     }
 
-    private func more(_ event: LetterEvent) -> HTML {
+    private func actionLink(_ event: LetterEvent) -> HTML {
         guard let action = event.action else { return HTML() }
-        switch event.what {
+        switch event.kind {
         case "sent", "replayed", "failed": return link("The replay", "/replays/\(action.percentEncoded)")
         case "discarded", "edited":
             return event.undone == true ? HTML() : link("Undo…", (["action": action] as Form).link("/undo"))

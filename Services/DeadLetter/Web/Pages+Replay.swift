@@ -16,8 +16,8 @@ extension Pages {
             )
             tag("ul", ["class": "plan"]) {
                 for share in plan.queues { tag("li") { "\(count(share.letters)) back to \(share.queue)" } }
-                for (share, why) in plan.unsendable {
-                    tag("li", ["class": "bad"]) { "\(count(share.letters)) of \(share.queue) can't be sent: \(why)" }
+                for (share, reason) in plan.unsendable {
+                    tag("li", ["class": "bad"]) { "\(count(share.letters)) of \(share.queue) can't be sent: \(reason)" }
                 }
             }
             if plan.letters > 0 {
@@ -98,7 +98,7 @@ extension Pages {
         let replay = try api.report(context.id)
         let isRunning = replay.state == .running
         return context.page("Replay", refresh: isRunning ? 2 : nil) {
-            crumbs("Replays", "/replays", replay.replay)
+            breadcrumbs("Replays", "/replays", replay.replay)
             tag("h1") {
                 "Replay of \(count(replay.letters)) "
                 badge(replay.state.rawValue)
@@ -107,7 +107,7 @@ extension Pages {
                 "Started "
                 time(replay.at)
                 if let by = replay.by { " by \(by)" }
-                if let why = replay.why { ": \(why)" }
+                if let reason = replay.why { ": \(reason)" }
             }
             counters(replay)
             if replay.state == .stopped {

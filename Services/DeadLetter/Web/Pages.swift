@@ -32,9 +32,9 @@ struct Pages: Sendable {
             site.get("/letters/:id", letter)
             site.download("/letters/:id/body", body)
             site.get("/letters/:id/edit", edit, for: .change)
-            site.post("/letters/:id/edit", edited)
-            site.get("/edit", planChange, for: .change)
-            site.post("/edit", changed)
+            site.post("/letters/:id/edit", submitEdit)
+            site.get("/edit", planBulkEdit, for: .change)
+            site.post("/edit", submitBulkEdit)
             site.get("/replay", planReplay, for: .change)
             site.post("/replay", beginReplay)
             site.get("/replays", replays)
@@ -48,7 +48,7 @@ struct Pages: Sendable {
             site.post("/undo", undo)
             site.download("/export", export)
             site.get("/import", importForm, for: .change)
-            site.post("/import", imported)
+            site.post("/import", submitImport)
         }
     }
 

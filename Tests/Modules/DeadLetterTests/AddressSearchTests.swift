@@ -34,7 +34,7 @@ struct AddressSearchTests {
 
     @Test("finds an address in any packaging, also in one that is too large or cut off")
     func packaging() async throws {
-        for (text, isHers) in [(Self.json, true), (Self.json.replacing("\"ana@", with: "\"juliana@"), false)] {
+        for (text, shouldMatch) in [(Self.json, true), (Self.json.replacing("\"ana@", with: "\"juliana@"), false)] {
             let bytes = Array(text.utf8)
             let gzip = try await python("gzip.compress(text)", text)
             let bodies: [String: [UInt8]] = [
@@ -50,7 +50,7 @@ struct AddressSearchTests {
                 "Buffer": Array(#"{"type": "Buffer", "data": \#(bytes)}"#.utf8),
                 "AMQP 1.0": [0x00, 0x53, 0x77, 0xA0, UInt8(gzip.count)] + gzip,
             ]
-            for (name, body) in bodies { #expect(ana.occurs(in: body) == isHers, "\(name)") }
+            for (name, body) in bodies { #expect(ana.occurs(in: body) == shouldMatch, "\(name)") }
         }
     }
 
@@ -68,14 +68,14 @@ struct AddressSearchTests {
     func bookings() async throws {
         let person = PersonMatcher("an.address.that.is.longer.than.the.body@example.com", bookings: ["r.1", "30"])
         let texts = [#"{"requestId": "r.1"}"#: true, #"{"request_id": "r.10", "passenger_age": 30}"#: false]
-        for (text, isHers) in texts {
+        for (text, shouldMatch) in texts {
             let packed = try await python("base64.b64encode(gzip.compress(text))", text)
-            #expect(person.occurs(in: Array(text.utf8)) == isHers && person.occurs(in: packed) == isHers)
+            #expect(person.occurs(in: Array(text.utf8)) == shouldMatch && person.occurs(in: packed) == shouldMatch)
         }
-        for (id, isHers) in ["r.1.confirmed": true, "r.1.changed.2": true, "r.1.2.confirmed": false] {
+        for (id, shouldMatch) in ["r.1.confirmed": true, "r.1.changed.2": true, "r.1.2.confirmed": false] {
             var message = AMQPMessage(body: [])
             message.messageID = id
-            #expect(person.occurs(in: message) == isHers, "\(id)")
+            #expect(person.occurs(in: message) == shouldMatch, "\(id)")
         }
     }
 
@@ -97,7 +97,7 @@ struct AddressSearchTests {
         }
         let first: AMQPTable = [FailureHeader.letter: .text(letters[0].id.description)]
         let ids = LetterID.pack([letters[0].id])
-        func author(_ id: String) -> Author { Author(id: id, by: "Eva", why: "why " + id) }
+        func author(_ id: String) -> Author { Author(id: id, by: "Eva", reason: "why " + id) }
         let records: [LogRecord] = [
             .letter(letters[0], isRedelivered: false), .letter(letters[1], isRedelivered: false),
             .action(.edit, author("a"), first, body: [1]), .action(.edit, author("b"), first, body: [2]),
@@ -105,17 +105,17 @@ struct AddressSearchTests {
             .action(.discard, author("d"), body: ids),
         ]
         var state = StoreState()
-        for (offset, record) in records.enumerated() { _ = state.apply(record, offset: offset) }
+        for (offset, record) in records.enumerated() { _ = state.apply(record, position: offset) }
         let versions = state.versions(from: 0).letters
         #expect(versions.map(\.records) == [[0, 2, 3], [1]])
         #expect(versions[0].texts.contains("why d"))
         #expect(state.openLetters.count == 1 && state.openLetters.oldest == letters[1].id.description)
         #expect(!state.hasPurged)
 
-        _ = state.apply(.action(.discard, author("e"), [LogRecord.Field.isPurge: .bool(true)], body: ids), offset: 6)
-        let undone = state.apply(.action(.undo, author("f"), [LogRecord.Field.action: .text("e")]), offset: 7)
+        _ = state.apply(.action(.discard, author("e"), [LogRecord.Field.isPurge: .bool(true)], body: ids), position: 6)
+        let undone = state.apply(.action(.undo, author("f"), [LogRecord.Field.action: .text("e")]), position: 7)
         #expect(undone?.refusal != nil && state.hasPurged)
-        _ = state.apply(.seal(before: Timestamp.now.advanced(bySeconds: -90 * 86_400)), offset: 8)
+        _ = state.apply(.seal(before: Timestamp.now.advanced(bySeconds: -90 * 86_400)), position: 8)
         #expect(state.letters.map(\.id) == [letters[1].id] && state.activities.isEmpty)
     }
 

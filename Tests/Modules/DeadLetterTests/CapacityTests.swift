@@ -18,9 +18,9 @@ import Testing
         let messages = (0..<3).flatMap { _ in EncodedRecord(.letter(letter, isRedelivered: true)).messages }
         var state = StoreState()
         var applier = LogApplier()
-        for (offset, message) in messages.enumerated() { applier.take(message, at: offset, into: &state) }
+        for (offset, message) in messages.enumerated() { applier.apply(message, at: offset, into: &state) }
         #expect(state.letters.count == 1)
-        #expect(300_000..<303_000 ~= state.stored)
+        #expect(300_000..<303_000 ~= state.storedBytes)
         #expect(100_000..<100_100 ~= padded.sizeWithHeaders)
     }
 
@@ -38,9 +38,9 @@ import Testing
         let start = ContinuousClock.now
         let budget = DeferralBudget(limit: 100, delay: .seconds(600))
         #expect(budget.spend(100, at: start) && !budget.spend(1, at: start))
-        budget.noteRoom(at: start + .seconds(599))
+        budget.recordFreeSpace(at: start + .seconds(599))
         #expect(!budget.isExhausted && !budget.spend(1))
-        budget.noteRoom(at: start + .seconds(600))
+        budget.recordFreeSpace(at: start + .seconds(600))
         #expect(budget.spend(100))
     }
 }

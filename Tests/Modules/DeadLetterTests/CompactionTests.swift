@@ -27,9 +27,9 @@ import Testing
         mutating func write(_ record: LogRecord) -> StoreState.Outcome? {
             var outcome: StoreState.Outcome?
             for message in isFormat1 ? [record.asReleased] : EncodedRecord(record).messages {
-                if let (read, start) = entries.take(message, at: next) {
+                if let (read, start) = entries.add(message, at: next) {
                     messages[next] = read.message
-                    outcome = state.apply(read, offset: next, start: start)
+                    outcome = state.apply(read, position: next, start: start)
                 }
                 next += 1
             }
@@ -37,22 +37,22 @@ import Testing
         }
 
         /// The generation after a compaction.
-        mutating func moved(resolvedBefore time: Timestamp) throws -> Stream {
+        mutating func compacted(resolvedBefore time: Timestamp) throws -> Stream {
             write(.seal(before: time))
             var generation = LogGeneration(after: state.generation.queue)
             generation.base = try #require(state.end)
             var other = Stream(generation)
-            for record in state.copyOfActivities(state.activities.indices, copy: "")
-                + state.copyOfReplays(copy: "")
+            for record in state.copyOfActivities(state.activities.indices, snapshotID: "")
+                + state.copyOfReplays(snapshotID: "")
             { other.write(record) }
             for number in state.letters.indices {
-                for record in state.copy(of: number).records(messages, copy: "") { other.write(record) }
+                for record in state.copy(of: number).records(messages, snapshotID: "") { other.write(record) }
             }
             return other
         }
 
         /// What people see of letters, and their bodies.
-        func everything(but others: Set<LetterID>) throws -> [String] {
+        func description(excluding others: Set<LetterID>) throws -> [String] {
             try state.letters.indices.filter { !others.contains(state.letters[$0].id) }.map { number in
                 let entry = state.letters[number]
                 let message = try #require(messages[entry.message])
@@ -65,7 +65,7 @@ import Testing
         }
 
         /// Everything that can be asked of it.
-        func everything() throws -> [String] {
+        func description() throws -> [String] {
             try state.letters.indices.flatMap { number in
                 let entry = state.letters[number]
                 let message = try #require(messages[entry.message])
@@ -82,7 +82,7 @@ import Testing
             }
                 + state.replays.map { "\($0)" } + state.activityIndex.map { "\($0) \($1)" }.sorted()
                 + state.groups.filter { $0.unresolved > 0 }.map { group in
-                    "\(group.id) \(group.unresolved) \(state.index[group.openedBy] == nil ? "-" : "\(group.openedBy)")"
+                    "\(group.id) \(group.unresolved) \(state.letterIndex[group.openedBy] == nil ? "-" : "\(group.openedBy)")"
                 }.sorted()
         }
     }
@@ -105,8 +105,9 @@ import Testing
     }
 
     /// Something that somebody does, or that happens.
-    private func anything(_ step: Int, _ state: StoreState, _ random: inout some RandomNumberGenerator) -> LogRecord {
-        let author = Author(id: "a\(step)", by: "Ana", why: "because")
+    private func randomRecord(_ step: Int, _ state: StoreState, _ random: inout some RandomNumberGenerator) -> LogRecord
+    {
+        let author = Author(id: "a\(step)", by: "Ana", reason: "because")
         let some = state.letters.shuffled(using: &random).prefix(.random(in: 1...6, using: &random)).map(\.id)
         let id = some.first ?? LetterID(bits: 77)
         let replay = state.replays.randomElement(using: &random)
@@ -118,7 +119,7 @@ import Testing
         case 2:
             let action = state.activityIndex.keys.sorted().randomElement(using: &random) ?? ""
             return .action(.undo, author, [LogRecord.Field.action: .text(action)])
-        case 3: return .action(.replay, author, [LogRecord.Field.mostFailures: .int(2)], body: LetterID.pack(some))
+        case 3: return .action(.replay, author, [LogRecord.Field.maxFailures: .int(2)], body: LetterID.pack(some))
         case 4, 5, 6:
             guard let replay else { break }
             return .step(.init(replay: replay.id, number: replay.step), count: 3)
@@ -145,8 +146,8 @@ import Testing
         var stream = Stream()
         stream.write(.letter(Letter(message, exchange: Exchange.deadLetters, routingKey: "q"), isRedelivered: false))
         #expect(stream.state.line(0).login == "shop-7")
-        stream.state.letters[0].login = stream.state.names.number("")
-        #expect(try stream.moved(resolvedBefore: .earliest).state.line(0).login == "shop-7")
+        stream.state.letters[0].login = stream.state.names.intern("")
+        #expect(try stream.compacted(resolvedBefore: .earliest).state.line(0).login == "shop-7")
     }
 
     @Test(
@@ -154,26 +155,26 @@ import Testing
     func expensiveSameState(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var stream = Stream(isFormat1: seed.isMultiple(of: 2))
-        for step in 0..<200 { stream.write(anything(step, stream.state, &random)) }
+        for step in 0..<200 { stream.write(randomRecord(step, stream.state, &random)) }
         // What was resolved in the first half expires.
-        var other = try stream.moved(resolvedBefore: .earliest)
-        #expect(try other.everything() == stream.everything())
+        var other = try stream.compacted(resolvedBefore: .earliest)
+        #expect(try other.description() == stream.description())
         // Goes on where it was.
         stream.state.end = nil
         for step in 200..<300 {
-            let record = anything(step, stream.state, &random)
+            let record = randomRecord(step, stream.state, &random)
             stream.isFormat1 = false
             stream.next = max(stream.next, other.next)
             other.next = stream.next
             let outcome = "\(stream.write(record) as Any)"
             #expect("\(other.write(record) as Any)" == outcome)
         }
-        #expect(try other.everything() == stream.everything())
+        #expect(try other.description() == stream.description())
         // And from there into a third, which leaves everything behind that is resolved.
         let open = other.state.letters.filter { !$0.status.isResolved }.map(\.id)
-        let third = try other.moved(resolvedBefore: .latest)
+        let third = try other.compacted(resolvedBefore: .latest)
         #expect(third.state.letters.map(\.id) == open)
-        #expect(try third.everything() == other.everything())
+        #expect(try third.description() == other.description())
     }
 
     @Test("a log that has letters gets those of another one, once", arguments: 61...90)
@@ -181,19 +182,19 @@ import Testing
         var random = SeededGenerator(seed: seed)
         var stream = Stream(isFormat1: seed.isMultiple(of: 2))
         var other = Stream()
-        for step in 0..<200 { stream.write(anything(step, stream.state, &random)) }
-        for step in 200..<230 { other.write(anything(step, other.state, &random)) }
-        let before = try other.everything(but: [])
+        for step in 0..<200 { stream.write(randomRecord(step, stream.state, &random)) }
+        for step in 200..<230 { other.write(randomRecord(step, other.state, &random)) }
+        let before = try other.description(excluding: [])
         let known = Set(other.state.letters.map(\.id))
         // The second is interrupted, by others and for good.
-        for (copy, count) in [("one", 9), ("two", 40), ("three", Int.max), ("four", Int.max)] {
-            for record in stream.state.copyOfActivities(stream.state.activities.indices, copy: copy)
-                + stream.state.copyOfReplays(copy: copy)
+        for (snapshotID, count) in [("one", 9), ("two", 40), ("three", Int.max), ("four", Int.max)] {
+            for record in stream.state.copyOfActivities(stream.state.activities.indices, snapshotID: snapshotID)
+                + stream.state.copyOfReplays(snapshotID: snapshotID)
             {
                 other.write(record)
             }
             var records = stream.state.letters.indices.flatMap {
-                stream.state.copy(of: $0).records(stream.messages, copy: copy)
+                stream.state.copy(of: $0).records(stream.messages, snapshotID: snapshotID)
             }
             records.removeLast(max(0, records.count - count))
             for record in records {
@@ -202,10 +203,10 @@ import Testing
             }
         }
         #expect(Set(other.state.letters.map(\.id)) == known.union(stream.state.letters.map(\.id)))
-        #expect(other.state.letters.count == other.state.index.count)
+        #expect(other.state.letters.count == other.state.letterIndex.count)
         #expect(other.state.letters.map(\.position) == other.state.letters.map(\.position).sorted())
-        #expect(try other.everything(but: Set(other.state.letters.map(\.id)).subtracting(known)) == before)
-        #expect(try other.everything(but: known) == stream.everything(but: known))
+        #expect(try other.description(excluding: Set(other.state.letters.map(\.id)).subtracting(known)) == before)
+        #expect(try other.description(excluding: known) == stream.description(excluding: known))
     }
 
     @Test("a letter's snapshot has the field names that released stores have")
@@ -227,7 +228,8 @@ import Testing
         stream.write(.seal(before: .earliest))
         #expect(stream.write(.letter(letter(2, at: 2, body: [2]), isRedelivered: false)) == nil)
         let discard = LogRecord.action(
-            .discard, Author(id: "d", by: "Ana", why: "because"), body: LetterID.pack(stream.state.letters.map(\.id)))
+            .discard, Author(id: "d", by: "Ana", reason: "because"), body: LetterID.pack(stream.state.letters.map(\.id))
+        )
         #expect(stream.write(discard) == nil)
         #expect(stream.write(.seal(before: .latest)) == nil)
         #expect(stream.state.letters.map(\.status) == [.open])

@@ -76,7 +76,7 @@ struct JournalTests {
                     _ = try journal.read(on: connection) { page in
                         guard let number = page.headers["offset"]?.int else { return }
                         numbers.append(number)
-                        guard number == 0, connection.canWiden else { return }
+                        guard number == 0, connection.canRaisePrefetch else { return }
                         let look = try connection.use { try $0.look(at: RecoveryJournal.name, channel: $1) }
                         #expect(look?.messages ?? 0 >= count - StoreConnection.window, "the others are held back")
                     }
@@ -85,14 +85,14 @@ struct JournalTests {
             }
             let mark = try await onThread { connection in
                 try connection.declare("letters")
-                #expect(connection.canWiden == isWindowed)
+                #expect(connection.canRaisePrefetch == isWindowed)
                 // Reading declares the queue.
                 var mark = try journal.read(on: connection)
                 for number in 0..<count {
                     if number == 300 { mark = try journal.read(on: connection) }
                     try journal.send([AMQPMessage(body: Array("\(number)".utf8))], from: number, on: connection)
                 }
-                try connection.settle()
+                try connection.waitForConfirms()
                 return mark
             }
             async let first = numbers()
@@ -127,7 +127,7 @@ struct JournalTests {
         func append(_ numbers: [UInt8]) throws {
             let end = try connection.end(of: "letters")
             try journal.send(numbers.map { AMQPMessage(body: [$0]) }, from: end, on: connection)
-            try connection.settle()
+            try connection.waitForConfirms()
             try connection.unsubscribe()
         }
         // Each reading appends a marker, so the journal will name an offset far beyond the end of the new stream.

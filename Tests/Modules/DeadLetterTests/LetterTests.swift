@@ -124,13 +124,13 @@ import Testing
     }
 
     @Test("the error says what the sender did to the message, once")
-    func explained() {
+    func withPackagingHint() {
         var message = given(#""{\"request_id\": \"r\"}""#)
         message.headers[FailureHeader.routingKey] = .text("booking.request")
-        let letter = letter(message).explained
+        let letter = letter(message).withPackagingHint
         #expect(letter.line.detail == "at byte 0; the body is JSON within a JSON text: it was encoded twice")
-        #expect(letter.explained.line.detail == letter.line.detail && letter.id == self.letter(message).id)
-        #expect(self.letter(given()).explained.line.detail == "at byte 0")
+        #expect(letter.withPackagingHint.line.detail == letter.line.detail && letter.id == self.letter(message).id)
+        #expect(self.letter(given()).withPackagingHint.line.detail == "at byte 0")
     }
 
     @Test func nonsenseInHeadersDoesNoHarm() {
@@ -154,7 +154,7 @@ import Testing
     @Test func equalLettersWithoutAnIdAreToldApart() {
         let message = given(id: nil)
         let first = Letter(message, exchange: Exchange.deadLetters, routingKey: "q")
-        let second = first.withOwnID
+        let second = first.withRandomID
         #expect(first.id != second.id && second.line.at == first.line.at)
         #expect(Letter(second.stored, exchange: "", routingKey: "").id == second.id)
     }

@@ -74,7 +74,7 @@ struct ReconnectionTests {
             try connection.use { try $0.deleteQueue(stream, channel: $1) }
             try connection.declare(stream)
             try connection.send(messages, to: stream)
-            try connection.settle()
+            try connection.waitForConfirms()
         }
         await log.maintain()
         // An append fails unless the log is connected.

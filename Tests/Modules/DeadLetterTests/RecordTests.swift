@@ -34,7 +34,7 @@ import Testing
     }
 
     private func read(_ messages: [AMQPMessage], _ reader: inout RecordAssembler, at offset: Int = 0) -> [LogRecord] {
-        messages.enumerated().compactMap { index, message in reader.take(message, at: offset + index)?.record }
+        messages.enumerated().compactMap { index, message in reader.add(message, at: offset + index)?.record }
     }
 
     @Test(
@@ -114,9 +114,9 @@ import Testing
         for (offset, line) in try lines("format1-\(version).txt").enumerated() {
             let bytes = try #require(Base64.decode(line))
             let recorded = try #require(LogRecord(format2: bytes[...]))
-            let taken = reader.take(recorded.message, at: offset)
+            let taken = reader.add(recorded.message, at: offset)
             let (record, start) = try #require(taken)
-            _ = state.apply(record, offset: offset, start: start)
+            _ = state.apply(record, position: offset, start: start)
             if record.message.messageID == "m1" {
                 #expect(record.message.type == "booking.request" && record.message.appID == "shop")
                 #expect(record.message.headers["nothing"] == .void)
@@ -145,18 +145,18 @@ import Testing
         let second = LogGeneration(after: first.queue)
         var registry = GenerationRegistry()
         for generation in [first, second] {
-            for kind in ["begun", "complete"] { registry.take(entry(kind, generation, isOld: true)) }
+            for kind in ["begun", "complete"] { registry.apply(entry(kind, generation, isOld: true)) }
         }
         #expect(registry.current == second)
         // A release that could not read these.
         let other = LogGeneration(after: "")
-        for kind in ["begun", "complete"] { registry.take(entry(kind, other, isOld: false)) }
+        for kind in ["begun", "complete"] { registry.apply(entry(kind, other, isOld: false)) }
         #expect(registry.current == other)
         #expect(registry.orphaned == second)
-        registry.take(entry("complete", LogGeneration(after: ""), isOld: false))
+        registry.apply(entry("complete", LogGeneration(after: ""), isOld: false))
         #expect(registry.current == other)
         let next = LogGeneration(after: other.queue)
-        registry.take(entry("complete", next, isOld: false))
+        registry.apply(entry("complete", next, isOld: false))
         #expect(registry.current == next)
         #expect(registry.orphaned == second)
     }

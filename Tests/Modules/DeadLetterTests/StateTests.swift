@@ -8,19 +8,19 @@ import Testing
 /// The state is a function of the log, so these tests write logs.
 @Suite struct StateTests {
     /// A log being written and read.
-    private struct Book {
+    private struct TestLog {
         var state = StoreState()
         var offset = 0
 
         @discardableResult
         mutating func write(_ record: LogRecord) throws -> StoreState.Outcome {
             defer { offset += 1 }
-            let outcome = state.apply(record, offset: offset)
+            let outcome = state.apply(record, position: offset)
             return try #require(outcome)
         }
 
         func status(_ id: LetterID) -> LetterStatus? {
-            state.index[id].map { state.letters[$0].status }
+            state.letterIndex[id].map { state.letters[$0].status }
         }
     }
 
@@ -39,238 +39,240 @@ import Testing
         return Letter(message, exchange: Exchange.deadLetters, routingKey: "pricing.accepted")
     }
 
-    private func author(_ id: String) -> Author { Author(id: id, by: "Ana", why: "because") }
+    private func author(_ id: String) -> Author { Author(id: id, by: "Ana", reason: "because") }
 
     private func pack(_ letters: [Letter]) -> [UInt8] { LetterID.pack(letters.map(\.id)) }
 
-    private func order(_ id: String, _ letters: [Letter], mostFailures: Int = 0) -> LogRecord {
-        .action(.replay, author(id), [LogRecord.Field.mostFailures: .int(Int64(mostFailures))], body: pack(letters))
+    private func replayRecord(_ id: String, _ letters: [Letter], maxFailures: Int = 0) -> LogRecord {
+        .action(.replay, author(id), [LogRecord.Field.maxFailures: .int(Int64(maxFailures))], body: pack(letters))
     }
 
     @Test func aDuplicateLetterIsStoredOnce() throws {
-        var book = Book()
-        #expect(try book.write(.letter(letter(1), isRedelivered: false)).opened != nil)
-        #expect(try !book.write(.letter(letter(1), isRedelivered: true)).isNew)
-        #expect(try book.write(.letter(letter(2, detail: "at byte 9"), isRedelivered: false)).opened == nil)
-        #expect(book.state.letters.count == 2)
-        #expect(book.state.groups.count == 1)
+        var log = TestLog()
+        #expect(try log.write(.letter(letter(1), isRedelivered: false)).opened != nil)
+        #expect(try !log.write(.letter(letter(1), isRedelivered: true)).isNew)
+        #expect(try log.write(.letter(letter(2, detail: "at byte 9"), isRedelivered: false)).opened == nil)
+        #expect(log.state.letters.count == 2)
+        #expect(log.state.groups.count == 1)
     }
 
     @Test func aDiscardCountsOnceAndIsUndone() throws {
-        var book = Book()
+        var log = TestLog()
         let letters = (0..<3).map { letter($0) }
-        for letter in letters { try book.write(.letter(letter, isRedelivered: false)) }
+        for letter in letters { try log.write(.letter(letter, isRedelivered: false)) }
         let discard = LogRecord.action(.discard, author("d"), body: pack(Array(letters.prefix(2))))
-        #expect(try book.write(discard).affected == 2)
-        #expect(try book.write(discard).affected == 2)
-        #expect(letters.map { book.status($0.id) } == [.discarded, .discarded, .open])
-        #expect(book.state.groups[0].unresolved == 1)
+        #expect(try log.write(discard).affected == 2)
+        #expect(try log.write(discard).affected == 2)
+        #expect(letters.map { log.status($0.id) } == [.discarded, .discarded, .open])
+        #expect(log.state.groups[0].unresolved == 1)
         let undo = LogRecord.action(.undo, author("u"), [LogRecord.Field.action: .text("d")])
-        #expect(try book.write(undo).affected == 2)
-        #expect(try book.write(undo).affected == 2)
+        #expect(try log.write(undo).affected == 2)
+        #expect(try log.write(undo).affected == 2)
         let second = LogRecord.action(.undo, author("u2"), [LogRecord.Field.action: .text("d")])
-        #expect(try book.write(second).refusal?.code == .wrongState)
-        #expect(letters.map { book.status($0.id) } == [.open, .open, .open])
+        #expect(try log.write(second).refusal?.code == .wrongState)
+        #expect(letters.map { log.status($0.id) } == [.open, .open, .open])
     }
 
     @Test func aDiscardedLetterThatFailsAnewIsOpen() throws {
-        var book = Book()
-        try book.write(.letter(letter(1), isRedelivered: false))
-        try book.write(.action(.discard, author("d"), body: pack([letter(1)])))
+        var log = TestLog()
+        try log.write(.letter(letter(1), isRedelivered: false))
+        try log.write(.action(.discard, author("d"), body: pack([letter(1)])))
         // The same delivery once more.
-        try book.write(.letter(letter(1, at: 5), isRedelivered: true))
-        #expect(book.status(letter(1).id) == .discarded)
-        #expect(try book.write(.letter(letter(1, at: 9), isRedelivered: false)).opened != nil)
-        #expect(book.status(letter(1).id) == .open)
+        try log.write(.letter(letter(1, at: 5), isRedelivered: true))
+        #expect(log.status(letter(1).id) == .discarded)
+        #expect(try log.write(.letter(letter(1, at: 9), isRedelivered: false)).opened != nil)
+        #expect(log.status(letter(1).id) == .open)
     }
 
     @Test func editsAreUndoneOneByOne() throws {
-        var book = Book()
-        try book.write(.letter(letter(1), isRedelivered: false))
+        var log = TestLog()
+        try log.write(.letter(letter(1), isRedelivered: false))
         let id: AMQPTable = [FailureHeader.letter: .text(letter(1).line.id)]
-        try book.write(.action(.edit, author("e1"), id, body: [1]))
-        try book.write(.action(.edit, author("e2"), id, body: [2, 2]))
-        #expect(book.state.letters[0].bodyRecord == 2)
-        try book.write(.action(.undo, author("u2"), [LogRecord.Field.action: .text("e2")]))
-        #expect(book.state.letters[0].bodyRecord == 1)
-        #expect(book.state.letters[0].bodySize == 1)
-        try book.write(.action(.undo, author("u1"), [LogRecord.Field.action: .text("e1")]))
-        #expect(book.state.letters[0].bodyRecord == 0)
-        #expect(book.state.letters[0].bodySize == 6)
-        #expect(book.state.letters[0].original == 0)
+        try log.write(.action(.edit, author("e1"), id, body: [1]))
+        try log.write(.action(.edit, author("e2"), id, body: [2, 2]))
+        #expect(log.state.letters[0].bodyRecord == 2)
+        try log.write(.action(.undo, author("u2"), [LogRecord.Field.action: .text("e2")]))
+        #expect(log.state.letters[0].bodyRecord == 1)
+        #expect(log.state.letters[0].bodySize == 1)
+        try log.write(.action(.undo, author("u1"), [LogRecord.Field.action: .text("e1")]))
+        #expect(log.state.letters[0].bodyRecord == 0)
+        #expect(log.state.letters[0].bodySize == 6)
+        #expect(log.state.letters[0].original == 0)
     }
 
     @Test("a bulk edit is an edit of each letter, under one action id")
     func changes() throws {
-        var book = Book()
+        var log = TestLog()
         let letters = (0..<3).map { letter($0) }
-        for letter in letters { try book.write(.letter(letter, isRedelivered: false)) }
+        for letter in letters { try log.write(.letter(letter, isRedelivered: false)) }
         for letter in letters {
             let named: AMQPTable = [FailureHeader.letter: .text(letter.line.id)]
             let edit = LogRecord.action(.edit, author(StoreState.edit(letter.id, of: "c")), named, body: [1])
-            #expect(try book.write(edit).affected == 1)
-            #expect(try book.write(edit).affected == 1)
+            #expect(try log.write(edit).affected == 1)
+            #expect(try log.write(edit).affected == 1)
         }
-        #expect(book.state.letters.indices.allSatisfy { book.state.history($0).map(\.action) == ["c"] })
-        #expect(book.state.lastAction(on: 0) == "c")
+        #expect(log.state.letters.indices.allSatisfy { log.state.history($0).map(\.action) == ["c"] })
+        #expect(log.state.lastAction(on: 0) == "c")
         func undo(_ action: String, _ id: String) throws -> StoreState.Outcome {
-            try book.write(.action(.undo, author(id), [LogRecord.Field.action: .text(action)]))
+            try log.write(.action(.undo, author(id), [LogRecord.Field.action: .text(action)]))
         }
         #expect(try undo("", "u0").refusal != nil && undo("c/", "u1").refusal != nil)
         #expect(try undo(StoreState.edit(letters[0].id, of: "c"), "u2").affected == 1)
-        #expect(book.state.letters.map(\.bodySize) == [6, 1, 1])
-        try book.write(.action(.discard, author("d"), body: pack([letters[2]])))
+        #expect(log.state.letters.map(\.bodySize) == [6, 1, 1])
+        try log.write(.action(.discard, author("d"), body: pack([letters[2]])))
         #expect(try undo("c", "u3").affected == 1)
         #expect(try undo("c", "u4").refusal?.code == .wrongState)
-        #expect(book.state.letters.map(\.bodySize) == [6, 6, 1])
+        #expect(log.state.letters.map(\.bodySize) == [6, 6, 1])
     }
 
     @Test("letters are read in chunks that fit into memory")
-    func portions() throws {
-        var book = Book()
+    func chunks() throws {
+        var log = TestLog()
         for (number, size) in [100, 3 << 20, 2 << 20, 9 << 20, 1, 1].enumerated() {
             var message = AMQPMessage(body: [UInt8](repeating: 0x20, count: size))
             message.messageID = "m\(number)"
             let letter = Letter(message, exchange: "", routingKey: "q")
-            try book.write(.letter(letter, isRedelivered: false))
+            try log.write(.letter(letter, isRedelivered: false))
         }
-        let ids = book.state.letters.map(\.id)
-        #expect((0..<6).map { book.state.chunk(of: ids.dropFirst($0)).count } == [2, 1, 1, 1, 2, 1])
-        #expect(book.state.chunk(of: []).isEmpty)
-        try book.write(.action(.replay, author("r"), body: LetterID.pack(ids)))
-        #expect(book.state.sendable(of: book.state.replays[0], limit: 1_000) == 2)
-        #expect(book.state.sendable(of: book.state.replays[0], limit: 1) == 1)
-        #expect(book.state.sendable(of: book.state.replays[0], limit: 0) == 0)
+        let ids = log.state.letters.map(\.id)
+        #expect((0..<6).map { log.state.chunk(of: ids.dropFirst($0)).count } == [2, 1, 1, 1, 2, 1])
+        #expect(log.state.chunk(of: []).isEmpty)
+        try log.write(.action(.replay, author("r"), body: LetterID.pack(ids)))
+        #expect(log.state.sendableCount(of: log.state.replays[0], limit: 1_000) == 2)
+        #expect(log.state.sendableCount(of: log.state.replays[0], limit: 1) == 1)
+        #expect(log.state.sendableCount(of: log.state.replays[0], limit: 0) == 0)
         // Letters that are not open any more are passed over, not counted.
-        try book.write(.action(.discard, author("d"), body: LetterID.pack(Array(ids.prefix(3)))))
-        #expect(book.state.sendable(of: book.state.replays[0], limit: 1_000) == 1)
-        try book.write(.action(.discard, author("d2"), body: LetterID.pack(ids)))
-        #expect(book.state.sendable(of: book.state.replays[0], limit: 1_000) == 1)
+        try log.write(.action(.discard, author("d"), body: LetterID.pack(Array(ids.prefix(3)))))
+        #expect(log.state.sendableCount(of: log.state.replays[0], limit: 1_000) == 1)
+        try log.write(.action(.discard, author("d2"), body: LetterID.pack(ids)))
+        #expect(log.state.sendableCount(of: log.state.replays[0], limit: 1_000) == 1)
     }
 
     @Test func aReplayIsStoppedByAFailure() throws {
-        var book = Book()
+        var log = TestLog()
         let letters = (0..<4).map { letter($0) }
-        for letter in letters { try book.write(.letter(letter, isRedelivered: false)) }
-        #expect(try book.write(order("r", letters)).next?.number == 0)
-        #expect(try book.write(.step(.init(replay: "r", number: 0), count: 1)).refusal == nil)
-        #expect(book.state.replays[0].lastSent == [letters[0].id])
+        for letter in letters { try log.write(.letter(letter, isRedelivered: false)) }
+        #expect(try log.write(replayRecord("r", letters)).next?.number == 0)
+        #expect(try log.write(.step(.init(replay: "r", number: 0), count: 1)).refusal == nil)
+        #expect(log.state.replays[0].lastSent == [letters[0].id])
         // Another replica takes the same step.
-        #expect(try book.write(.step(.init(replay: "r", number: 0), count: 1)).refusal != nil)
-        #expect(try book.write(.replayed(letters[0].line.id, in: "r")).next?.number == 1)
-        try book.write(.step(.init(replay: "r", number: 1), count: 2))
-        #expect(book.state.replays[0].next == nil)
-        try book.write(.letter(letter(1, replay: "r", at: 9), isRedelivered: false))
-        try book.write(.letter(letter(1, replay: "r", at: 9), isRedelivered: true))
-        #expect(try book.write(.replayed(letters[2].line.id, in: "r")).next == nil)
-        #expect(letters.map { book.status($0.id) } == [.replayed, .open, .replayed, .open])
-        let replay = book.state.replays[0].report
+        #expect(try log.write(.step(.init(replay: "r", number: 0), count: 1)).refusal != nil)
+        #expect(try log.write(.replayed(letters[0].line.id, in: "r")).next?.number == 1)
+        try log.write(.step(.init(replay: "r", number: 1), count: 2))
+        #expect(log.state.replays[0].next == nil)
+        try log.write(.letter(letter(1, replay: "r", at: 9), isRedelivered: false))
+        try log.write(.letter(letter(1, replay: "r", at: 9), isRedelivered: true))
+        #expect(try log.write(.replayed(letters[2].line.id, in: "r")).next == nil)
+        #expect(letters.map { log.status($0.id) } == [.replayed, .open, .replayed, .open])
+        let replay = log.state.replays[0].report
         #expect([replay.sent, replay.succeeded, replay.failed] == [3, 2, 1])
         #expect(replay.state == .stopped)
         let resume = LogRecord.action(.resume, author("go"), [FailureHeader.replay: .text("r")])
-        #expect(try book.write(resume).next?.number == 2)
-        try book.write(.step(.init(replay: "r", number: 2), count: 5))
-        try book.write(.replayed(letters[3].line.id, in: "r"))
-        #expect(book.state.replays[0].report.state == .finished)
+        #expect(try log.write(resume).next?.number == 2)
+        try log.write(.step(.init(replay: "r", number: 2), count: 5))
+        try log.write(.replayed(letters[3].line.id, in: "r"))
+        #expect(log.state.replays[0].report.state == .finished)
     }
 
     @Test func ofTwoCopiesThatWereSentTheOneThatTookEffectCounts() throws {
-        var book = Book()
-        try book.write(.letter(letter(1), isRedelivered: false))
-        try book.write(order("r", [letter(1)], mostFailures: 5))
-        try book.write(.step(.init(replay: "r", number: 0), count: 1))
-        try book.write(.letter(letter(1, replay: "r", at: 9), isRedelivered: false))
-        try book.write(.replayed(letter(1).line.id, in: "r"))
-        try book.write(.replayed(letter(1).line.id, in: "r"))
-        #expect(book.status(letter(1).id) == .replayed)
-        let replay = book.state.replays[0].report
+        var log = TestLog()
+        try log.write(.letter(letter(1), isRedelivered: false))
+        try log.write(replayRecord("r", [letter(1)], maxFailures: 5))
+        try log.write(.step(.init(replay: "r", number: 0), count: 1))
+        try log.write(.letter(letter(1, replay: "r", at: 9), isRedelivered: false))
+        try log.write(.replayed(letter(1).line.id, in: "r"))
+        try log.write(.replayed(letter(1).line.id, in: "r"))
+        #expect(log.status(letter(1).id) == .replayed)
+        let replay = log.state.replays[0].report
         #expect([replay.succeeded, replay.failed] == [1, 0])
         #expect(replay.state == .finished)
     }
 
-    private func lost(before step: Int) -> LogRecord { .lost(before: .init(replay: "r", number: step), why: "silence") }
+    private func lost(before step: Int) -> LogRecord {
+        .lost(before: .init(replay: "r", number: step), reason: "silence")
+    }
 
     @Test func timedOutLettersAreReopenedAndLateResultsCount() throws {
-        var book = Book()
+        var log = TestLog()
         let letters = (0..<4).map { letter($0) }
-        for letter in letters { try book.write(.letter(letter, isRedelivered: false)) }
-        try book.write(order("r", letters))
-        try book.write(.step(.init(replay: "r", number: 0), count: 1))
+        for letter in letters { try log.write(.letter(letter, isRedelivered: false)) }
+        try log.write(replayRecord("r", letters))
+        try log.write(.step(.init(replay: "r", number: 0), count: 1))
         // Meanwhile something else was sent.
-        #expect(try book.write(lost(before: 0)).affected == 0)
-        try book.write(.replayed(letters[0].line.id, in: "r"))
-        try book.write(.step(.init(replay: "r", number: 1), count: 3))
-        #expect(try book.write(lost(before: 2)).affected == 3)
+        #expect(try log.write(lost(before: 0)).affected == 0)
+        try log.write(.replayed(letters[0].line.id, in: "r"))
+        try log.write(.step(.init(replay: "r", number: 1), count: 3))
+        #expect(try log.write(lost(before: 2)).affected == 3)
         // Another replica finds the same.
-        #expect(try book.write(lost(before: 2)).affected == 0)
-        #expect(letters.map { book.status($0.id) } == [.replayed, .open, .open, .open])
-        #expect(book.state.replays[0].report.state == .stopped)
-        #expect(book.state.replays[0].report.note == "3 had no result: silence")
-        #expect(book.state.history(1).last?.why == "silence")
-        #expect(book.state.groups[0].unresolved == 3)
+        #expect(try log.write(lost(before: 2)).affected == 0)
+        #expect(letters.map { log.status($0.id) } == [.replayed, .open, .open, .open])
+        #expect(log.state.replays[0].report.state == .stopped)
+        #expect(log.state.replays[0].report.note == "3 had no result: silence")
+        #expect(log.state.history(1).last?.reason == "silence")
+        #expect(log.state.groups[0].unresolved == 3)
         // They were only late.
-        try book.write(.replayed(letters[1].line.id, in: "r"))
-        try book.write(.letter(letter(2, replay: "r", at: 9), isRedelivered: false))
-        #expect(letters.map { book.status($0.id) } == [.replayed, .replayed, .open, .open])
-        #expect([book.state.replays[0].report.succeeded, book.state.replays[0].report.failed] == [2, 2])
-        #expect(book.state.history(2).last?.what == "failed")
+        try log.write(.replayed(letters[1].line.id, in: "r"))
+        try log.write(.letter(letter(2, replay: "r", at: 9), isRedelivered: false))
+        #expect(letters.map { log.status($0.id) } == [.replayed, .replayed, .open, .open])
+        #expect([log.state.replays[0].report.succeeded, log.state.replays[0].report.failed] == [2, 2])
+        #expect(log.state.history(2).last?.kind == "failed")
     }
 
     @Test func pagingSurvivesTheExpiryOfLetters() throws {
-        var book = Book()
+        var log = TestLog()
         let letters = (0..<9).map { letter($0) }
-        for letter in letters { try book.write(.letter(letter, isRedelivered: false)) }
+        for letter in letters { try log.write(.letter(letter, isRedelivered: false)) }
         let all = LetterSelection()
         func ids(_ range: some Sequence<Int>) -> [LetterID] { range.map { letters[$0].id } }
-        let latest = book.state.scan(all, back: nil, limit: 3)
-        let earliest = book.state.scan(all, limit: 3)
+        let latest = log.state.scan(all, back: nil, limit: 3)
+        let earliest = log.state.scan(all, limit: 3)
         #expect(latest.found == ids([8, 7, 6]) && earliest.found == ids(0..<3))
-        try book.write(.action(.discard, author("d"), body: pack([letters[1], letters[4], letters[7]])))
-        #expect(book.state.expire(resolvedBefore: .now.advanced(bySeconds: 60)) == 3)
-        #expect(book.state.scan(all, back: latest.next, limit: 9).found == ids([5, 3, 2, 0]))
-        #expect(book.state.scan(all, from: earliest.next ?? 0).found == ids([3, 5, 6, 8]))
-        #expect(book.state.scan(all, back: nil, limit: 6).next == nil)
+        try log.write(.action(.discard, author("d"), body: pack([letters[1], letters[4], letters[7]])))
+        #expect(log.state.expire(resolvedBefore: .now.advanced(bySeconds: 60)) == 3)
+        #expect(log.state.scan(all, back: latest.next, limit: 9).found == ids([5, 3, 2, 0]))
+        #expect(log.state.scan(all, from: earliest.next ?? 0).found == ids([3, 5, 6, 8]))
+        #expect(log.state.scan(all, back: nil, limit: 6).next == nil)
     }
 
     @Test func lettersThatAreNoLongerOpenAreSkipped() throws {
-        var book = Book()
+        var log = TestLog()
         let letters = (0..<3).map { letter($0) }
-        for letter in letters { try book.write(.letter(letter, isRedelivered: false)) }
-        try book.write(order("r", letters))
-        try book.write(.action(.discard, author("d"), body: pack([letters[0], letters[2]])))
-        try book.write(.step(.init(replay: "r", number: 0), count: 500))
-        #expect(book.state.replays[0].lastSent == [letters[1].id])
-        try book.write(.replayed(letters[1].line.id, in: "r"))
-        #expect(book.state.replays[0].report.state == .finished)
+        for letter in letters { try log.write(.letter(letter, isRedelivered: false)) }
+        try log.write(replayRecord("r", letters))
+        try log.write(.action(.discard, author("d"), body: pack([letters[0], letters[2]])))
+        try log.write(.step(.init(replay: "r", number: 0), count: 500))
+        #expect(log.state.replays[0].lastSent == [letters[1].id])
+        try log.write(.replayed(letters[1].line.id, in: "r"))
+        #expect(log.state.replays[0].report.state == .finished)
     }
 
     @Test func onlyResolvedLettersExpire() throws {
-        var book = Book()
+        var log = TestLog()
         let letters = (0..<4).map { letter($0) }
-        for letter in letters { try book.write(.letter(letter, isRedelivered: false)) }
-        try book.write(.action(.discard, author("d"), body: pack([letters[0]])))
+        for letter in letters { try log.write(.letter(letter, isRedelivered: false)) }
+        try log.write(.action(.discard, author("d"), body: pack([letters[0]])))
         let id: AMQPTable = [FailureHeader.letter: .text(letters[2].line.id)]
-        try book.write(.action(.edit, author("e"), id, body: [1]))
-        #expect(book.state.expire(resolvedBefore: .now.advanced(bySeconds: -60)) == 0)
-        #expect(book.state.expire(resolvedBefore: .now.advanced(bySeconds: 60)) == 1)
-        #expect(letters.map { book.status($0.id) } == [nil, .open, .open, .open])
-        #expect(book.state.history(1).map(\.what) == ["edited"])
-        #expect(book.state.scan(LetterSelection()).found.count == 3)
+        try log.write(.action(.edit, author("e"), id, body: [1]))
+        #expect(log.state.expire(resolvedBefore: .now.advanced(bySeconds: -60)) == 0)
+        #expect(log.state.expire(resolvedBefore: .now.advanced(bySeconds: 60)) == 1)
+        #expect(letters.map { log.status($0.id) } == [nil, .open, .open, .open])
+        #expect(log.state.history(1).map(\.kind) == ["edited"])
+        #expect(log.state.scan(LetterSelection()).found.count == 3)
         // What was done with others is still known, and can be undone.
-        #expect(try book.write(.action(.undo, author("u"), [LogRecord.Field.action: .text("e")])).affected == 1)
-        #expect(try book.write(.action(.undo, author("v"), [LogRecord.Field.action: .text("d")])).refusal != nil)
+        #expect(try log.write(.action(.undo, author("u"), [LogRecord.Field.action: .text("e")])).affected == 1)
+        #expect(try log.write(.action(.undo, author("v"), [LogRecord.Field.action: .text("d")])).refusal != nil)
     }
 
     @Test func selectionsFindWhatTheySay() throws {
-        var book = Book()
+        var log = TestLog()
         for number in 0..<20 {
             let detail = number < 5 ? "flight AV\(number)00 is full" : "no answer"
-            try book.write(.letter(letter(number, detail: detail, at: number), isRedelivered: false))
+            try log.write(.letter(letter(number, detail: detail, at: number), isRedelivered: false))
         }
         func count(_ change: (inout LetterSelection) -> Void) -> Int {
             var selection = LetterSelection()
             change(&selection)
-            return book.state.scan(selection).found.count
+            return log.state.scan(selection).found.count
         }
         #expect(count { _ in } == 20)
         #expect(count { $0.queue = "pricing.accepted" } == 20)
@@ -279,8 +281,8 @@ import Testing
         #expect(count { $0.contains = "body 1" } == 11)
         #expect(count { $0.since = letter(0, at: 18).line.at } == 2)
         #expect(count { $0.until = letter(0, at: 18).line.at } == 18)
-        #expect(count { $0.group = book.state.groups[1].id.description } == 15)
+        #expect(count { $0.group = log.state.groups[1].id.description } == 15)
         #expect(count { $0.status = .discarded } == 0)
-        #expect(book.state.groups.count == 2)
+        #expect(log.state.groups.count == 2)
     }
 }

@@ -9,7 +9,7 @@ func count(_ letters: Int) -> String { NumberFormat.count(letters, "letter") }
 func badge(_ status: String) -> HTML { tag("span", ["class": "badge \(status)"]) { status } }
 
 /// Where a page belongs: the list above it, and the id of what it shows.
-func crumbs(_ list: String, _ path: String, _ id: String) -> HTML {
+func breadcrumbs(_ list: String, _ path: String, _ id: String) -> HTML {
     tag("p", ["class": "crumbs"]) {
         link(list, path)
         " / "
@@ -27,14 +27,14 @@ func letterLink(_ id: String) -> HTML { tag("a", ["href": "/letters/\(id)"]) { t
 }
 
 /// The letters that a bulk edit skips, with the reasons.
-@HTMLBuilder func list(_ unchanged: [LetterChanges.Left]) -> HTML {
-    if !unchanged.isEmpty {
+@HTMLBuilder func list(_ skippedLetters: [BulkEditResult.Skipped]) -> HTML {
+    if !skippedLetters.isEmpty {
         tag("ul", ["class": "problems"]) {
-            for left in unchanged {
+            for skipped in skippedLetters {
                 tag("li") {
-                    "✘ \(count(left.letters)) skipped, such as "
-                    letterLink(left.example)
-                    ": \(left.why)"
+                    "✘ \(count(skipped.letters)) skipped, such as "
+                    letterLink(skipped.example)
+                    ": \(skipped.reason)"
                 }
             }
         }

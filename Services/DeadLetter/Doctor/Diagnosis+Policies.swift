@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloManagement
 
-extension Checkup {
+extension Diagnosis {
     /// Finds queues that lack the protection of their shipped policy. RabbitMQ applies one policy to a queue, and does
     /// not define which of two policies with the same priority wins.
     mutating func checkShippedPolicies() {
@@ -12,7 +12,9 @@ extension Checkup {
         var areAbsent = false
         for policy in policies {
             guard let pattern = try? Regex(policy.text("pattern")) else { continue }
-            let exposed = state.queues.filter { $0.name.contains(pattern) && !gaps(of: $0, policy).isEmpty }
+            let exposed = state.queues.filter {
+                $0.name.contains(pattern) && !missingProtections(of: $0, policy).isEmpty
+            }
             for (applied, queues) in Dictionary(grouping: exposed, by: { $0.policy ?? "" }).sorted(by: {
                 $0.key < $1.key
             }) {
@@ -30,35 +32,36 @@ extension Checkup {
     }
 
     /// The consequences of the settings that a queue lacks. Length limits are the operator's choice.
-    private func gaps(of queue: BrokerResource, _ policy: BrokerResource) -> [String] {
+    private func missingProtections(of queue: BrokerResource, _ policy: BrokerResource) -> [String] {
         guard let actual = queue.table("effective_policy_definition"), let wanted = policy.table("definition") else {
             return []
         }
-        var gaps: [String] = []
+        var missingProtections: [String] = []
         if wanted["dead-letter-exchange"] != nil {
             let missing = ["dead-letter-exchange", "dead-letter-strategy", "overflow"].filter {
                 actual[$0] != wanted[$0]
             }
             let settings = missing.map { "\($0) \(wanted[$0] ?? "")" }.joined(separator: ", ")
-            if !missing.isEmpty { gaps.append("expired commands can be lost without \(settings)") }
+            if !missing.isEmpty { missingProtections.append("expired commands can be lost without \(settings)") }
         }
         if wanted["delivery-limit"] != nil, actual["delivery-limit"] == nil, queue.arguments["x-delivery-limit"] == nil
         {
-            gaps.append("without delivery-limit, RabbitMQ 4 drops a message after 20 deliveries")
+            missingProtections.append("without delivery-limit, RabbitMQ 4 drops a message after 20 deliveries")
         }
-        return gaps
+        return missingProtections
     }
 
     private mutating func report(_ policy: BrokerResource, replacedBy applied: String, on queues: [BrokerResource]) {
         let names = queues.map(\.name).sorted()
-        let place = names.prefix(4).joined(separator: ", ") + (names.count > 4 ? " and \(names.count - 4) more" : "")
-        let effects = Set(queues.flatMap { gaps(of: $0, policy) }).sorted().joined(separator: "; ")
+        let queueList =
+            names.prefix(4).joined(separator: ", ") + (names.count > 4 ? " and \(names.count - 4) more" : "")
+        let effects = Set(queues.flatMap { missingProtections(of: $0, policy) }).sorted().joined(separator: "; ")
         let (cause, fix) =
             switch applied {
             case "": ("is not in effect", Self.runSetup)
             case policy.name: ("has been modified", Self.runSetup)
             default: ("is displaced by the policy \(applied)", Self.override(applied))
             }
-        add("policy \(policy.name)", "\(cause) on \(place): \(effects)", fix: fix)
+        add("policy \(policy.name)", "\(cause) on \(queueList): \(effects)", fix: fix)
     }
 }

@@ -4,7 +4,7 @@ import CarameloLanguages
 import CarameloManagement
 import CarameloRuntime
 
-extension Checkup {
+extension Diagnosis {
     mutating func checkQueues() {
         for declared in topology.queues {
             guard let queue = state.queues.first(where: { $0.name == declared.name }) else {
@@ -24,7 +24,7 @@ extension Checkup {
             checkPolicies(of: store)
             checkMembers(of: store)
         }
-        checkLeftOver()
+        checkUnusedQueues()
     }
 
     private mutating func compare(_ queue: BrokerResource, _ declared: [String: String]) {
@@ -34,18 +34,18 @@ extension Checkup {
             guard declared[name] != queue.arguments[name] else { continue }
             // A different limit fails only a declaration, and here the services declare nothing.
             if name == "x-delivery-limit", topology.isOperators, !hasLowLimit(queue) { continue }
-            let has = queue.arguments[name] ?? "not set"
+            let actual = queue.arguments[name] ?? "not set"
             let wanted = declared[name] ?? "not set"
-            differences.append("\(name) is \(quoted(has)), declared \(quoted(wanted))")
+            differences.append("\(name) is \(quoted(actual)), declared \(quoted(wanted))")
         }
         guard !differences.isEmpty else { return }
         add(
             "queue \(queue.name)", differences.joined(separator: "; ") + ": services can't start, or lose messages",
             fix: declared["x-queue-type"] == "stream"
                 ? "save the letters (dead-letter export --status all), then: "
-                    + control("delete_queue '\(queue.name)'") + ", restart dead-letter, and dead-letter import"
+                    + rabbitmqctl("delete_queue '\(queue.name)'") + ", restart dead-letter, and dead-letter import"
                 : "drain the queue or move its messages with a shovel; when it is empty: "
-                    + control("delete_queue '\(queue.name)'") + ", and \(declareAgain)")
+                    + rabbitmqctl("delete_queue '\(queue.name)'") + ", and \(declareAgain)")
     }
 
     func quoted(_ value: String) -> String { value.isEmpty ? "''" : value }
@@ -58,12 +58,12 @@ extension Checkup {
         if online * 2 <= members {
             add(
                 subject, "has \(online) of \(members) members online, and is unavailable without a majority",
-                fix: "start the nodes of the offline members: \(absent(queue))")
+                fix: "start the nodes of the offline members: \(offlineMembers(queue))")
         } else if online < members {
             add(
                 subject, "has \(online) of \(members) members online",
                 fix:
-                    "start \(absent(queue)); if a node is permanently lost: rabbitmq-queues delete_member and add_member"
+                    "start \(offlineMembers(queue)); if a node is permanently lost: rabbitmq-queues delete_member and add_member"
             )
         }
         if queue.type == "quorum", online * 2 > members, !queue.texts("online").contains(queue.text("leader")) {
@@ -84,7 +84,7 @@ extension Checkup {
         }
     }
 
-    private func absent(_ queue: BrokerResource) -> String {
+    private func offlineMembers(_ queue: BrokerResource) -> String {
         Set(queue.texts("members")).subtracting(queue.texts("online")).sorted().joined(separator: ", ")
     }
 
@@ -109,7 +109,7 @@ extension Checkup {
     }
 
     /// On a shared broker, such a queue may belong to another application.
-    private mutating func checkLeftOver() {
+    private mutating func checkUnusedQueues() {
         for queue in state.queues where Topology.looksLikeOurs(queue.name) && !Topology.isStore(queue.name) {
             guard !topology.declares(queue.name) else { continue }
             warnings.append(
@@ -127,7 +127,7 @@ extension Topology {
         /// The broker itself, after a delay.
         case timer
         /// Somebody, when there is a reason.
-        case visitor
+        case optionalConsumer
     }
 
     func declares(_ queue: String) -> Bool { queues.contains { $0.name == queue } }
@@ -136,11 +136,11 @@ extension Topology {
         let arguments = queues.first { $0.name == name }?.arguments ?? [:]
         if name.hasPrefix("retry.") { return .timer }
         // The assistant is optional, and services without a server consume health queries only since 0.6.
-        let isVisited =
+        let isOptional =
             arguments["x-queue-type"] == .text("stream") || name.hasSuffix(QueueName.quarantine(of: ""))
             || name == QueueName.questions
             || HealthReporter.allCases.contains { !$0.hasServer && name == QueueName.health(of: $0) }
-        return isVisited ? .visitor : .consumer
+        return isOptional ? .optionalConsumer : .consumer
     }
 
     /// Whether a queue belongs to the store. dead-letter declares those on demand.

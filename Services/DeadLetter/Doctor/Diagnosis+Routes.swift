@@ -3,7 +3,7 @@ import CarameloLanguages
 import CarameloManagement
 import CarameloRuntime
 
-extension Checkup {
+extension Diagnosis {
     mutating func checkBindings() {
         for declared in topology.bindings where !has(declared) {
             add(
@@ -64,9 +64,10 @@ extension Checkup {
             let policy = queue.table("effective_policy_definition") ?? [:]
             let target = queue.arguments["x-dead-letter-exchange"] ?? policy["dead-letter-exchange"]
             let key = queue.arguments["x-dead-letter-routing-key"] ?? policy["dead-letter-routing-key"]
-            if let target, let gap = gap(to: target, key: key) {
+            if let target, let routingProblem = routingProblem(to: target, key: key) {
                 add(
-                    "queue \(queue.name)", "\(gap): dead-lettered messages are dropped, or remain hidden in the queue",
+                    "queue \(queue.name)",
+                    "\(routingProblem): dead-lettered messages are dropped, or remain hidden in the queue",
                     fix: "create the exchange and its binding, or remove the dead-letter-exchange setting")
             }
             // Dead-lettered, but no other queue has taken them yet. A busy queue always has some in transit.
@@ -76,7 +77,7 @@ extension Checkup {
                     "\(NumberFormat.count(leaving, "expired message")) can't be dead-lettered: the target queue "
                         + "does not exist, refuses them or has no leader, or the node's dead-lettering has crashed",
                     fix: "fix the findings about other queues; the broker retries every three minutes. "
-                        + "If the messages stay, see CarameloRetryQueueStuck in the runbook", needsWatching: true)
+                        + "If the messages stay, see CarameloRetryQueueStuck in the runbook", mayBeTransient: true)
             }
         }
     }
@@ -90,7 +91,7 @@ extension Checkup {
             0, rate(queue.json["message_stats"]?.object?["publish_details"]) - rate(queue.json["messages_details"]))
     }
 
-    private func gap(to exchange: String, key: String?) -> String? {
+    private func routingProblem(to exchange: String, key: String?) -> String? {
         if exchange.isEmpty {
             guard let key, !state.queues.contains(where: { $0.name == key }) else { return nil }
             return "its dead letters go to the queue \(key), which does not exist"

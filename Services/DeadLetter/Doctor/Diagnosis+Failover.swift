@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloManagement
 
-extension Checkup {
+extension Diagnosis {
     /// The seconds that a queue's new leader needs to find a node unreachable: Erlang's default `net_setuptime`.
     private static let setupSeconds = 7
 

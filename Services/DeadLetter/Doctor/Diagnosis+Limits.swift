@@ -3,10 +3,10 @@ import CarameloManagement
 import CarameloRuntime
 
 /// Finds policies that impose harmful limits on single queues.
-extension Checkup {
+extension Diagnosis {
     /// The policy keys that lose, refuse or divert messages, and how. Keys that harm only beyond a limit are checked
     /// separately.
-    private static let harm: KeyValuePairs<String, String> = [
+    private static let harmfulKeys: KeyValuePairs<String, String> = [
         "message-ttl": "messages that wait longer are dropped",
         "expires": "the queue is deleted after a period without use",
         "max-length": "messages over the limit are dropped or refused",
@@ -34,12 +34,13 @@ extension Checkup {
 
     mutating func checkPolicies(of queue: BrokerResource) {
         guard let policy = queue.table("effective_policy_definition") else { return }
-        var effects = Self.harm.filter { !Self.isHarmless($0.key, of: policy, on: queue.name) }
+        var effects = Self.harmfulKeys.filter { !Self.isHarmless($0.key, of: policy, on: queue.name) }
         if hasLowLimit(queue) {
             effects.append(
                 ("delivery-limit", "consumer restarts count as deliveries, so valid messages can be dropped"))
         }
-        if Int(policy["consumer-timeout"] ?? "") ?? 0 < Self.minConsumerTimeout {
+        let consumerTimeout = Int(policy["consumer-timeout"] ?? "") ?? 0
+        if consumerTimeout < Self.minConsumerTimeout {
             effects.append(
                 ("consumer-timeout", "messages that are still being processed are redelivered to another consumer"))
         }
@@ -50,7 +51,7 @@ extension Checkup {
     mutating func checkOutcomeQueues() {
         for (_, queue) in state.outcomeQueues {
             guard let policy = queue.table("effective_policy_definition") else { continue }
-            let effects = Self.harm.filter { key, _ in
+            let effects = Self.harmfulKeys.filter { key, _ in
                 guard let limit = policy[key].flatMap({ Int($0) }) else { return false }
                 return limit < queue.arguments["x-" + key].flatMap { Int($0) } ?? .max
             }
@@ -100,13 +101,15 @@ extension Checkup {
     /// Whether a policy key is harmless for a queue. Senders retry refused commands, queries and dead letters, and
     /// expired commands may become dead letters.
     private static func isHarmless(_ key: String, of policy: [String: String], on queue: String) -> Bool {
-        switch queue {
+        let rejectsOverflow = lengthKeys.contains(key) && policy["overflow"] == "reject-publish"
+        let keepsDeadLetters =
+            ["dead-letter-exchange", "dead-letter-strategy"].contains(key)
+            && policy["dead-letter-exchange"] == Exchange.deadLetters
+        return switch queue {
         case _ where commandQueues.contains(queue):
-            lengthKeys.contains(key) && policy["overflow"] == "reject-publish"
-                || ["dead-letter-exchange", "dead-letter-strategy"].contains(key)
-                    && policy["dead-letter-exchange"] == Exchange.deadLetters
+            rejectsOverflow || keepsDeadLetters
         case QueueName.deadLetters:
-            lengthKeys.contains(key) && policy["overflow"] == "reject-publish"
+            rejectsOverflow
         case _ where Topology.isForQueries(queue):
             lengthKeys.contains(key)
         default: false

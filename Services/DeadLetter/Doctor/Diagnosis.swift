@@ -10,7 +10,7 @@ struct Finding: Encodable {
     /// How to repair it.
     let fix: String
     /// Whether a busy, healthy broker can show the same symptom for several seconds.
-    var needsWatching = false
+    var mayBeTransient = false
 
     private enum CodingKeys: String, CodingKey {
         case subject, problem
@@ -19,7 +19,7 @@ struct Finding: Encodable {
 }
 
 /// Compares a vhost with what the services declare.
-struct Checkup {
+struct Diagnosis {
     let topology: Topology
     let state: BrokerState
     let vhost: String
@@ -51,7 +51,7 @@ struct Checkup {
     }
 
     /// Drops what an earlier checkup has not found. Numbers in the problems may have changed.
-    mutating func keep(foundBy earlier: Checkup) {
+    mutating func keepFindings(alsoIn earlier: Diagnosis) {
         findings.removeAll { finding in
             !earlier.findings.contains { $0.subject == finding.subject && $0.fix == finding.fix }
         }
@@ -64,12 +64,12 @@ struct Checkup {
             + "bindings are as declared, on \(nodes) \(nodes == 1 ? "node" : "nodes")"
     }
 
-    mutating func add(_ subject: String, _ problem: String, fix: String, needsWatching: Bool = false) {
-        findings.append(Finding(subject: subject, problem: problem, fix: fix, needsWatching: needsWatching))
+    mutating func add(_ subject: String, _ problem: String, fix: String, mayBeTransient: Bool = false) {
+        findings.append(Finding(subject: subject, problem: problem, fix: fix, mayBeTransient: mayBeTransient))
     }
 
     /// A `rabbitmqctl` command for this vhost.
-    func control(_ command: String) -> String { "rabbitmqctl -p '\(vhost)' \(command)" }
+    func rabbitmqctl(_ command: String) -> String { "rabbitmqctl -p '\(vhost)' \(command)" }
 
     static let runSetup = "run bookings broker setup"
 
