@@ -1,24 +1,25 @@
 import CarameloAMQP
 import CarameloContract
 
-/// A header's value as JSON: texts, integers and Booleans as they are, everything else as an object that names its
-/// type.
+/// Encodes the value of an AMQP header as JSON. Strings, integers and Booleans become the corresponding JSON values.
+/// Any other value becomes an object whose only key names the AMQP type.
 struct HeaderJSON: Encodable {
     private let value: AMQPValue
     init(_ value: AMQPValue) { self.value = value }
 
-    /// The deepest nesting that is read, the same as in messages: each of their levels takes two levels of JSON.
+    /// The maximum depth of JSON that is parsed. It matches the limit for the headers of a message, because each level
+    /// of a header takes two levels of JSON.
     private static let depth = 200
 
-    /// Reads headers that were encoded so. Values that can't be read are left out; what is nested too deep
-    /// becomes bytes.
+    /// Decodes a table of encoded headers. Invalid values are omitted, and values that are nested too deeply become
+    /// bytes.
     static func table(_ json: JSON.Value) -> AMQPTable {
         guard case .object(let members) = json.tree(depth: depth) else { return [:] }
         return table(members)
     }
 
     private static func table(_ members: [(name: String, value: JSON.Tree)]) -> AMQPTable {
-        // Of a name that occurs twice the last counts.
+        // If a name occurs twice, the last value wins.
         Dictionary(members.compactMap { name, json in value(json).map { (name, $0) } }) { $1 }
     }
 

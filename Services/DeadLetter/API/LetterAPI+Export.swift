@@ -3,15 +3,16 @@ import CarameloContract
 import CarameloRuntime
 
 extension LetterAPI {
-    /// The bytes of JSON lines in one reply. Escaping them as a JSON string may double that.
+    /// The maximum number of bytes of JSON lines in one reply. Escaping the lines as a JSON string may double their
+    /// size.
     private static let chunkSize = 24 << 10
 
-    /// The next chunk of an export.
+    /// Returns the next chunk of an export. A chunk may end in the middle of a letter's line.
     func export(_ request: LetterQuestion) async throws -> LetterExport {
         let start = request.after ?? 0
         let scan = try log.withState { $0.scan(request.selection, from: start, limit: 40) }
         var ids = try await completeScan(scan)
-        // A letter that is half written is finished, even if it no longer matches.
+        // Finish a partly exported letter, even if the letter no longer matches the selection.
         if request.skip != nil, let partial = try log.withState({ $0.letter(at: start) }), !ids.contains(partial) {
             ids.insert(partial, at: 0)
         }
@@ -23,11 +24,12 @@ extension LetterAPI {
             let messages = try await fetcher.messages(at: [entry.message, entry.bodyRecord])
             guard let message = entry.message(from: messages) else { continue }
             let encoded = JSON.encode(ExportedLetter(line, message)) + [UInt8(ascii: "\n")]
-            // Counted from the end, since what may change of a letter is at its beginning.
+            // `skip` is the number of bytes that remain of the line. It counts from the end, because the fields that
+            // can change between requests are at the beginning.
             text += entry.position == request.after ? encoded.suffix(request.skip ?? encoded.count) : encoded[...]
             guard text.count > Self.chunkSize else { continue }
             var rest = text.count - Self.chunkSize
-            // Not within a character.
+            // Do not split a UTF-8 sequence.
             while text[text.count - rest] & 0xc0 == 0x80 { rest += 1 }
             let chunk = String(decoding: text.dropLast(rest), as: UTF8.self)
             return LetterExport(lines: chunk, next: entry.position, skip: rest)
@@ -36,7 +38,7 @@ extension LetterAPI {
     }
 }
 
-/// A complete letter, as export writes it and import reads it.
+/// A letter with its body, properties and headers, in the JSON format of export and import.
 private struct ExportedLetter: Encodable {
     private let line: LetterLine
     private let message: AMQPMessage

@@ -15,7 +15,7 @@ extension LetterAPI {
 }
 
 extension StoreState {
-    /// How many letters are open, and the oldest of them.
+    /// The number of open letters, with the time and id of the oldest open letter.
     var openLetters: ServiceHealth.Waiting {
         let open = letters.indices.filter { letters[$0].status == .open }
         let oldest = open.min { letters[$0].at < letters[$1].at }.map { letters[$0] }

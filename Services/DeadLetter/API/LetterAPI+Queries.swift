@@ -3,18 +3,18 @@ import CarameloContract
 import CarameloRuntime
 
 extension LetterAPI {
-    /// A reply over AMQP omits larger bodies. They have to be exported.
+    /// The maximum size of a body in a reply over AMQP. A larger body is omitted, and must be exported instead.
     private static let maxBodySize = 24 << 10
 
-    /// Letters, the latest first.
-    /// - Parameter maxBytes: the most bytes of JSON for the letters. The first letter is always included.
+    /// Returns a page of the selected letters, latest first.
+    /// - Parameter maxBytes: the maximum size of the letters' JSON. The first letter is always included.
     func list(_ request: LetterQuestion, maxBytes: Int = .max) async throws -> LetterPage {
         let limit = request.limit ?? 100
         var lines: [LetterLine] = []
         var size = 0
         var next = request.after
         filling: repeat {
-            // Scan few at a time, because bodies that don't fit are fetched in vain.
+            // Scan in small batches, to avoid fetching many bodies that do not fit into the reply.
             let wanted = min(limit - lines.count, 64)
             let scan = try log.withState { [next] in $0.scan(request.selection, back: next, limit: wanted) }
             let ids = try await completeScan(scan)
@@ -42,14 +42,14 @@ extension LetterAPI {
         return LetterPage(letters: lines, next: next, total: total)
     }
 
-    /// The groups of letters with the same kind of error.
+    /// Groups the selected letters by the kind of error.
     func summary(_ request: LetterQuestion) async throws -> LetterSummary {
         let ids = try await letters(request.selection)
         return try log.withState { $0.summary(of: ids, now: .now) }
     }
 
-    /// Everything that is known of a letter.
-    /// - Parameter largest: a body with more bytes is left out.
+    /// Returns a letter with its headers, validation problems and history.
+    /// - Parameter maxSize: the size in bytes above which the body is omitted.
     func show(_ request: LetterQuestion, maxSize: Int = LetterAPI.maxBodySize) async throws -> LetterDetail {
         let (line, history, entry) = try withLetter(of: request) { state, index in
             (state.line(index), state.history(index), state.letters[index])
@@ -74,7 +74,7 @@ extension LetterAPI {
         return detail
     }
 
-    /// The `request_id` of a command or event, however it is packed.
+    /// Returns the `request_id` in the body of a command or event, after unpacking the body if necessary.
     static func requestID(in body: [UInt8]) -> String? {
         let contents = (try? Unpacking.unpack(body)) ?? body
         return try? BookingCancel.read(contents).requestID
@@ -82,7 +82,8 @@ extension LetterAPI {
 }
 
 extension LetterDetail {
-    /// A copy that fits into `limit` bytes. It drops the original first, then the body, the headers and old events.
+    /// Returns a copy that is reduced towards `limit` bytes of JSON. The original body is dropped first, then the
+    /// current body, the headers, and all but the last 10 events.
     func fitting(_ limit: Int) -> LetterDetail {
         var detail = self
         if JSON.encode(detail).count > limit { detail.original = nil }

@@ -2,9 +2,11 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
-/// The operations on dead letters. The page calls them directly; the CLI and other programs call them over AMQP.
+/// Implements the operations on dead letters. The web pages call the operations directly; the CLI and other programs
+/// call them over AMQP.
 ///
-/// They throw a `CommandReply` for a refusal, and `DependencyUnavailable` while the store can't be read or written.
+/// An operation throws a `CommandReply` if it refuses the request, and `DependencyUnavailable` while the store can't be
+/// read or written.
 struct LetterAPI: Sendable {
     let log: ReplicatedLog
     let fetcher: RecordFetcher
@@ -18,10 +20,11 @@ struct LetterAPI: Sendable {
 
     // MARK: Over AMQP
 
-    /// The most bytes of letters or diffs in a reply. The whole reply may have 64 KiB, like any message.
+    /// The maximum number of bytes of letters or diffs in a reply. Like any message, the whole reply is limited to 64
+    /// KiB.
     private static let maxReplyBytes = 48 << 10
 
-    /// The handlers of the operations that come over AMQP.
+    /// One message handler for each operation.
     var handlers: [Handler] {
         LetterOperation.allCases.map { operation in
             Handler(RouteTable.route(of: operation)) { received in
@@ -33,8 +36,8 @@ struct LetterAPI: Sendable {
         }
     }
 
-    /// The action's id, derived from `message_id`. A long one is hashed, because a bulk edit appends to it and AMQP
-    /// allows 255 bytes.
+    /// Derives the action's id from `message_id`. A long id is hashed, because a bulk edit appends a suffix and AMQP
+    /// allows only 255 bytes.
     private static func actionID(_ message: AMQPMessage) -> String {
         guard let id = message.messageID, !id.isEmpty else { return MessageID.random() }
         return id.utf8.count > 200 ? LetterID(hashOf: [Array(id.utf8)]).description : id
@@ -65,7 +68,7 @@ struct LetterAPI: Sendable {
         }
     }
 
-    // MARK: What operations share
+    // MARK: Shared helpers
 
     static let emptySelection = CommandReply.invalid([
         Problem(field: "body", problem: "must select letters; status open selects all open letters", code: .missing)
@@ -75,10 +78,11 @@ struct LetterAPI: Sendable {
         .invalid([Problem(field: field, problem: "is missing", code: .missing)])
     }
 
-    /// A read barrier: waits until this replica has applied everything that was appended before. So an action sees all
-    /// letters that another replica has listed.
+    /// Acts as a read barrier: waits until this replica has applied all records that were appended before the call. An
+    /// action then sees every letter that another replica may have listed.
     func catchUp() async throws { _ = try await log.append(LogRecord(.marker)) }
 
+    /// Returns the ids of all letters that match a selection.
     func letters(_ selection: LetterSelection) async throws -> [LetterID] {
         try await completeScan(try log.withState { $0.scan(selection) })
     }
@@ -99,7 +103,7 @@ struct LetterAPI: Sendable {
         return scan.found.filter { !mismatches.contains($0) }
     }
 
-    /// The letters' current bodies, from memory or from the log. Omits bodies over `largest` bytes.
+    /// Returns the letters' current bodies, from memory or from the log. Bodies over `maxSize` bytes are omitted.
     func bodies(of ids: [LetterID], maxSize: Int) async throws -> [LetterID: [UInt8]] {
         let letters = try log.withState { state in
             state.indices(of: ids).map { state.letters[$0] }.filter { $0.bodySize <= maxSize }.map { entry in
@@ -111,7 +115,8 @@ struct LetterAPI: Sendable {
         return Dictionary(uniqueKeysWithValues: bodies).compactMapValues(\.self)
     }
 
-    /// Reads the letter that a request names.
+    /// Calls `body` with the state and the index of the letter that `request.id` names.
+    /// - Throws: `CommandReply` if the id is missing, malformed or unknown.
     func withLetter<T: Sendable>(of request: LetterQuestion, _ body: (borrowing StoreState, Int) -> T) throws -> T {
         guard let text = request.id, let id = LetterID(text) else { throw Self.missing("id") }
         let found = try log.withState { state in state.letterIndex[id].map { body(state, $0) } }

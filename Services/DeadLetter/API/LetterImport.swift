@@ -4,10 +4,11 @@ import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
 
-/// The operations that bulk work needs, in this process (``LetterAPI``) or over AMQP (``RemoteLetterAPI``).
+/// The operations that imports and bulk edits need. ``LetterAPI`` implements them in this process, and
+/// ``RemoteLetterAPI`` calls them over AMQP.
 protocol BulkLetterAPI: Sendable {
     func list(_ request: LetterQuestion) async throws -> LetterPage
-    /// A letter with its body, however large that is.
+    /// Returns a letter with its complete body, regardless of the body's size.
     func wholeLetter(_ id: String) async throws -> LetterDetail
     func edit(_ request: LetterQuestion, _ id: String) async throws -> LetterAction
     func bulkEdit(_ request: LetterQuestion, _ id: String) async throws -> BulkEditResult
@@ -33,21 +34,25 @@ extension BulkLetterAPI {
     }
 }
 
-/// Imports exported letters. Unknown ones become new letters, and changed bodies of known ones become edits.
+/// Imports the letters of an export, in chunks.
+///
+/// A letter that the store does not have is published as a new dead letter. If the store has the letter with a
+/// different body, the imported body is saved as an edit, provided that the letter is open.
 struct LetterImport: Sendable {
     private let api: any BulkLetterAPI
-    /// Who imports and why, and whether invalid bodies are accepted.
+    /// The template for edit requests: the author, the reason, and whether invalid bodies are accepted.
     private let request: LetterQuestion
     private let publish: @Sendable ([ClientMessage]) async throws -> Void
 
-    /// How many letters were not known.
+    /// The number of letters that the store did not have.
     private(set) var newCount = 0
-    /// How many letters are known and unchanged.
+    /// The number of letters that the store already had with the same body.
     private(set) var unchangedCount = 0
-    /// The known letters with another body in the file, edited or skipped. Undoing its action reverts all edits.
+    /// The results for stored letters whose imported body differs: each was edited or skipped. Undoing `changes.action`
+    /// reverts all edits of this import.
     private(set) var changes: BulkEditResult
 
-    /// The most letters and body bytes in one chunk.
+    /// The number of letters, and the total size of their bodies, at which the buffer is imported.
     private static let chunkLimit = (letters: 200, bytes: 4 << 20)
     private var buffer: [ImportedLetter] = []
     private var bufferedBytes = 0
@@ -62,23 +67,24 @@ struct LetterImport: Sendable {
         changes = BulkEditResult(action: action)
     }
 
-    /// How many letters have been processed.
+    /// The number of letters that have been processed.
     var total: Int { newCount + unchangedCount + changes.letters + changes.skipped.reduce(0) { $0 + $1.letters } }
 
-    /// The counts, for display.
+    /// The counts as text, such as "3 new, 0 edited". The number of edits is shown even if it is zero.
     var summary: String {
         let counts = [(newCount, "new"), (changes.letters, "edited"), (unchangedCount, "known and unchanged")]
         let shown = counts.filter { count, label in count > 0 || label == "edited" }
         return shown.map { count, label in "\(NumberFormat.count(count)) \(label)" }.joined(separator: ", ")
     }
 
-    /// Buffers a letter, and imports the chunk when it is full. ``finish()`` imports the rest.
+    /// Buffers a letter, and imports the buffer when it is full. Call ``finish()`` after the last letter.
     mutating func add(_ letter: ImportedLetter) async throws {
         buffer.append(letter)
         bufferedBytes += letter.message.body.count
         if buffer.count == Self.chunkLimit.letters || bufferedBytes > Self.chunkLimit.bytes { try await finish() }
     }
 
+    /// Imports the buffered letters.
     mutating func finish() async throws {
         let letters = buffer
         buffer = []
@@ -99,7 +105,7 @@ struct LetterImport: Sendable {
         }
     }
 
-    /// Those of the letters that are known, by their ids.
+    /// Looks up letters in the store. The result is keyed by id, and has no entries for unknown ids.
     private func storedLetters(withIDs ids: [String]) async throws -> [String: LetterLine] {
         var request = LetterQuestion()
         request.selection.ids = ids.filter { LetterID($0) != nil }
@@ -117,7 +123,7 @@ struct LetterImport: Sendable {
     private func hasSameBody(_ letter: ImportedLetter, as line: LetterLine) async throws -> Bool {
         if line.size != letter.size { return false }
         if let bytes = line.bytes { return bytes == letter.message.body }
-        // It was too large for the list.
+        // The list omits large bodies, so fetch this body separately.
         return try await api.wholeLetter(line.id).letter.bytes == letter.message.body
     }
 
@@ -138,14 +144,14 @@ struct LetterImport: Sendable {
 
 /// A letter that was read from a line of an export.
 struct ImportedLetter: Sendable {
-    /// The id that it had, if it is in the line.
+    /// The id of the exported letter, or `nil` if the line has no header with the id.
     let id: String?
-    /// The full length of its body, which may be truncated.
+    /// The original size of the body. The body in `message` is shorter if the store truncated it.
     let size: Int
-    /// The message for the exchange of dead letters.
+    /// The message to publish to the dead-letter exchange.
     let message: ClientMessage
 
-    /// `nil` if the line is no letter.
+    /// Parses a line of an export. Returns `nil` if the line is not a letter.
     init?(_ line: [UInt8]) {
         // A line may be far larger than a message.
         guard let object = try? JSON.object(line, limit: .max), let queue = object["queue"]?.string,
@@ -154,7 +160,8 @@ struct ImportedLetter: Sendable {
         else { return nil }
         var message = AMQPMessage(body: body)
         message.headers = HeaderJSON.table(headers)
-        // Our own headers say the same, and are not trusted beside it.
+        // The `caramelo-` headers hold the same information, and the ingester may distrust them if the message also has
+        // `x-death`.
         message.headers["x-death"] = nil
         // The headers in a file may be too large for any broker.
         _ = message.shedHeaders { $0.hasPrefix("caramelo-") }

@@ -2,7 +2,8 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloWebPages
 
-/// A body for display: JSON with the problems beside its fields, other text as it is, anything else in hexadecimal.
+/// A message body formatted for display. JSON is indented, with each validation problem beside its field. Other text is
+/// unchanged, and binary data becomes a hex dump.
 struct ReadableBody {
     struct Line {
         let text: String
@@ -12,9 +13,9 @@ struct ReadableBody {
 
     private static let maxLines = 500
     private(set) var lines: [Line]
-    /// Whether there are more lines.
+    /// Whether lines beyond ``maxLines`` were omitted.
     let isTruncated: Bool
-    /// The problems that belong to none of the fields.
+    /// The problems that could not be attached to a line.
     let otherProblems: [Problem]
 
     init(_ body: [UInt8], problems: [Problem]) {

@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloRuntime
 
-// The replies that only this service and its CLI read. Those for lists and replays are in the contract's module,
-// because tests and the demo read them too.
+// The replies that only this service and its CLI read. The replies for lists and replays are in CarameloContract,
+// because the tests and the demo also read them.
 
 /// An item of a letter's history.
 struct LetterEvent: Codable, Sendable {
@@ -11,9 +11,9 @@ struct LetterEvent: Codable, Sendable {
     let kind: String
     let at: Timestamp
     let by: String?
-    /// Why it was done, or the error.
+    /// The operator's reason for the action, or the error of a failure.
     let reason: String?
-    /// The id that `undo` takes; of `sent`, `replayed` and `failed` the replay.
+    /// The action id to pass to `undo`. For `sent`, `replayed`, `failed` and `lost`, the id of the replay.
     let action: String?
     let undone: Bool?
 
@@ -25,35 +25,35 @@ struct LetterEvent: Codable, Sendable {
     }
 }
 
-/// One letter with everything that is known of it.
+/// The reply to `show`: a letter with its headers, validation problems and history.
 struct LetterDetail: Codable, Sendable {
-    /// The letter, with its body if that fits.
+    /// The letter. Its body is included only if it fits into the reply.
     var letter: LetterLine
-    /// Its headers and properties as text, each cut to 500 characters.
+    /// The headers and properties as text. Header values are truncated to 500 characters.
     var headers: [String: String]
-    /// What is wrong with its current body.
+    /// The validation problems of the current body.
     var problems: [Problem]
     /// The latest 100 events, the oldest first.
     var history: [LetterEvent]
-    /// The original body, if it was edited since and fits.
+    /// The original body, if it differs from the current body and fits into the reply.
     var original: String?
-    /// How the sender packed the body, as the end of a sentence that begins with "the body". An edit with `unpack`
-    /// reverses it.
+    /// How the sender packed the body, worded to complete a sentence that begins with "the body". An edit with `unpack`
+    /// removes the packaging.
     var packaging: String?
-    /// The `request_id` in its body, if there is a usable one. No such booking need be stored.
+    /// The `request_id` in the body, if it is valid. A booking with this id does not necessarily exist.
     var booking: String?
 }
 
 /// A chunk of an export's JSON lines.
 struct LetterExport: Codable, Sendable {
     let lines: String
-    /// `after` for the next request. `nil` in the last chunk.
+    /// The value of `after` for the next request, or `nil` in the last chunk.
     let next: Int?
-    /// `skip` for the next request.
+    /// The value of `skip` for the next request: the number of bytes that remain of an incomplete last line.
     let skip: Int?
 }
 
-/// What an edit, a discard or an undo did.
+/// The result of an edit, a discard or an undo.
 struct LetterAction: Codable, Sendable {
     var ok = true
     /// The id that `undo` takes.
@@ -69,7 +69,7 @@ struct BulkEditResult: Codable, Sendable {
     struct Skipped: Codable, Sendable, Equatable {
         let reason: String
         var letters: Int
-        /// The id of one of them.
+        /// The id of one of these letters.
         let example: String
 
         private enum CodingKeys: String, CodingKey {
@@ -81,16 +81,16 @@ struct BulkEditResult: Codable, Sendable {
     var ok = true
     /// The id that `undo` takes.
     let action: String
-    /// How many letters get another body.
+    /// The number of letters whose body is changed.
     var letters = 0
-    /// How many of these are valid then.
+    /// The number of changed letters that are valid after the edit.
     var valid = 0
-    /// How many letters the edit does not affect.
+    /// The number of letters that the edit does not affect.
     var unchanged = 0
     var skipped: [Skipped] = []
-    /// In a dry run: the differences of some letters.
+    /// The diffs of a few letters. Only a dry run has examples.
     var examples: [LetterDifference] = []
-    /// `after` for the next request. `nil` after the last letters.
+    /// The value of `after` for the next request, or `nil` after the last chunk.
     var next: Int?
 
     private enum CodingKeys: String, CodingKey {
@@ -99,7 +99,7 @@ struct BulkEditResult: Codable, Sendable {
         case examples, next
     }
 
-    /// How many reasons are told apart.
+    /// The maximum number of distinct reasons. Further reasons are counted together.
     private static let maxReasons = 20
 
     /// Counts skipped letters.
@@ -124,7 +124,7 @@ struct BulkEditResult: Codable, Sendable {
     }
 }
 
-/// How a change alters a letter's body.
+/// The diff between a letter's current body and its edited body.
 struct LetterDifference: Codable, Sendable {
     struct Line: Codable, Sendable {
         enum Change: String, Codable { case kept, removed, added }
@@ -143,37 +143,40 @@ struct LetterGroup: Codable, Sendable {
     let id: String
     let service: String?
     let reason: String
-    /// What their errors have in common, with `#` for what belongs to single letters.
+    /// The text that the errors have in common, with `#` in place of the numbers, ids and addresses that vary.
     let signature: String
     /// The beginning of the error of the latest letter.
     var detail: String?
-    /// The queues they came from.
+    /// The queues that the letters came from.
     var queues: [String] = []
     var letters = 0
     var unresolved = 0
-    /// When the first of them was dead-lettered.
+    /// When the earliest letter was dead-lettered.
     var first: Timestamp
-    /// When the last of them was dead-lettered.
+    /// When the latest letter was dead-lettered.
     var last: Timestamp
-    /// How many were dead-lettered in each of the last 24 hours, the current hour last.
+    /// The number of letters in each of the last 24 hours, oldest hour first.
     var trend = [Int](repeating: 0, count: 24)
-    /// The id of one of them.
+    /// The id of one of these letters.
     let example: String
 
-    /// The text for people. Releases up to 1.0 reply without ``detail``.
+    /// The error to display. Releases up to 1.0 reply without ``detail``.
     var error: String { detail ?? signature }
 }
 
+/// The reply to `summary`: the selected letters, grouped by the kind of error.
 struct LetterSummary: Codable, Sendable {
     /// The groups, at most 50.
     let groups: [LetterGroup]
-    /// How many more groups there are.
+    /// The number of omitted groups.
     let more: Int
-    /// How many letters of each status the store has, whatever the selection.
+    /// The number of letters by status in the whole store, regardless of the selection.
     let letters: [String: Int]
 }
 
+/// The preview of a replay: how many letters it would send to each queue, and how many it can't send.
 struct ReplayPlan: Codable, Sendable {
+    /// The number of letters for one queue.
     struct Share: Codable, Sendable {
         let queue: String
         let letters: Int
@@ -181,7 +184,7 @@ struct ReplayPlan: Codable, Sendable {
 
     let letters: Int
     let queues: [Share]
-    /// Letters that can't be sent because their queue is none of Caramelo's.
+    /// Letters that can't be sent because their queue does not belong to Caramelo.
     let refused: [Share]
     /// Letters that can't be sent because the broker may refuse them for their size; `nil` if there are none.
     let tooLarge: [Share]?

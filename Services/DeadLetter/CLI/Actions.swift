@@ -2,7 +2,7 @@ import ArgumentParser
 import CarameloCommandLine
 import CarameloContract
 
-/// `dead-letter discard`
+/// The command `dead-letter discard`, which discards or purges letters.
 struct Discard: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Discards letters; undo restores them.",
@@ -59,7 +59,7 @@ struct Discard: AsyncParsableCommand {
     }
 }
 
-/// `dead-letter undo`
+/// The command `dead-letter undo`, which reverts a discard or an edit.
 struct Undo: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Undoes a discard or an edit.",
@@ -82,7 +82,7 @@ struct Undo: AsyncParsableCommand {
     func run() async throws {
         try await service.connected { api in
             var request = author.request()
-            // Users easily give a letter's id instead of an action's.
+            // Also accept a letter id in place of the action id, because users easily confuse the two.
             let isLetter = action.map { LetterID($0) != nil } ?? true
             request.action = isLetter ? nil : action
             request.id = isLetter ? letter ?? action : nil

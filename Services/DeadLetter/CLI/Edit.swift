@@ -4,7 +4,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
 
-/// `dead-letter edit`
+/// The command `dead-letter edit`, which changes the body of one letter or of many letters.
 struct Edit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Changes the bodies of letters before they are replayed; the originals are kept.",
@@ -109,7 +109,7 @@ struct Edit: AsyncParsableCommand {
         return changes.skipped.isEmpty ? .success : ExitCode(1)
     }
 
-    /// Gives one letter another body, from a file or an editor.
+    /// Replaces the body of one letter with the contents of a file, or with the text that the user saves in an editor.
     private func editOne(_ api: RemoteLetterAPI) async throws -> ExitCode {
         let id = letters.ids[0]
         let detail = try await api.wholeLetter(id)

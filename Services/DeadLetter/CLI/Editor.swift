@@ -5,8 +5,10 @@ import Glibc
 import Subprocess
 import SystemPackage
 
+/// Obtains a new body from the user's text editor, or from a file.
 enum Editor {
-    /// Opens a body in the editor and returns it as it was saved. If that fails, it prints why and returns `nil`.
+    /// Opens a body in `$VISUAL`, `$EDITOR` or vi, and returns the saved body. On failure, prints an error and returns
+    /// `nil`.
     static func edit(_ old: [UInt8], _ id: String) async -> [UInt8]? {
         let variables = [getenv("VISUAL"), getenv("EDITOR")]
         let editor = variables.compactMap { $0.map { String(cString: $0) } }.first { !$0.isEmpty }
@@ -18,7 +20,7 @@ enum Editor {
         let shown = JSON.readable(old).map { Array(($0 + "\n").utf8) } ?? old
         _ = shown.withUnsafeBytes { write(file, $0.baseAddress, $0.count) }
         close(file)
-        // A shell runs it, because the variable may include options.
+        // Run the editor through a shell, because the variable may include options.
         let result = try? await Subprocess.run(
             .path("/bin/sh"), arguments: ["-c", "\(editor ?? "vi") \"$0\"", name], input: .currentStandardInput,
             output: .currentStandardOutput, error: .currentStandardError)
@@ -27,7 +29,7 @@ enum Editor {
         return new == shown ? old : new
     }
 
-    /// The contents of a file. If it can't be read, it prints that and returns `nil`.
+    /// Returns the contents of a file. On failure, prints an error and returns `nil`.
     static func read(_ name: String) -> [UInt8]? {
         guard let file = fopen(name, "r") else { return printError("can't read \(name)") }
         defer { fclose(file) }

@@ -4,7 +4,7 @@ import CarameloCommandLine
 import CarameloContract
 import CarameloRuntime
 
-/// `dead-letter export`
+/// The command `dead-letter export`, which writes letters to standard output as JSON lines.
 struct Export: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Writes complete letters as JSON lines, which import reads.",
@@ -24,7 +24,7 @@ struct Export: AsyncParsableCommand {
     }
 }
 
-/// `dead-letter import`
+/// The command `dead-letter import`, which reads exported letters from standard input.
 struct Import: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Imports letters that export wrote, and changed bodies of known letters.",

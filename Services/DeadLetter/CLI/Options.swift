@@ -6,7 +6,7 @@ import CarameloLanguages
 import CarameloRuntime
 import Glibc
 
-/// The options of every command that calls the service: where it is, and the timeouts.
+/// The connection and timeout options of every command that calls the service.
 struct ServiceOptions: ParsableArguments {
     @OptionGroup var broker: BrokerOptions
 
@@ -17,7 +17,7 @@ struct ServiceOptions: ParsableArguments {
         guard wait >= 0, wait <= 86_400 else { throw ValidationError("--wait must be from 0 to 86400 seconds.") }
     }
 
-    /// Connects, and ends with the exit status that `work` returns. Prints what `work` throws.
+    /// Connects to the broker, runs `work`, and exits with the status that `work` returns. Errors are printed.
     func connected(_ work: (RemoteLetterAPI) async throws -> ExitCode) async throws {
         let hint = "dead-letter is running but does not reply; check its /readyz."
         try await broker.connected(as: "dead-letter", hint: hint) { client throws(ClientError) in
@@ -48,7 +48,7 @@ struct ServiceOptions: ParsableArguments {
     }
 }
 
-/// Which letters a command works on.
+/// The options that select the letters for a command.
 struct LetterOptions: ParsableArguments {
     @Argument(help: ArgumentHelp("Only these letters.", valueName: "id"))
     var ids: [String] = []
@@ -86,7 +86,7 @@ struct LetterOptions: ParsableArguments {
         return selection
     }
 
-    /// Refuses a command that would change letters without naming any.
+    /// Throws if the options give neither ids nor a filter, so that a command never changes all letters by accident.
     func requireSome() throws {
         guard selection.isNarrow else {
             throw ValidationError("Select letters by id or filter; --status open selects all open letters.")
@@ -97,7 +97,7 @@ struct LetterOptions: ParsableArguments {
 extension LetterSelection.Status: ExpressibleByArgument {}
 
 extension Timestamp: ExpressibleByArgument {
-    /// RFC 3339, a date (its beginning in UTC), or a time before now in days, hours, minutes or seconds.
+    /// Parses an RFC 3339 time, a date (midnight in UTC), or an age such as `3d`, `2h`, `5m` or `30s`.
     public init?(argument: String) {
         let units: [Character: Int] = ["d": 86_400, "h": 3_600, "m": 60, "s": 1]
         if let time = Timestamp(argument) ?? Timestamp(argument + "T00:00:00Z") {
@@ -112,7 +112,7 @@ extension Timestamp: ExpressibleByArgument {
     }
 }
 
-/// Who changes something, and why.
+/// The options for the author and the reason of an action, which are recorded in the history.
 struct AuthorOptions: ParsableArguments {
     @Option(
         name: .customLong("as"),
@@ -123,7 +123,7 @@ struct AuthorOptions: ParsableArguments {
     @Option(name: [.customLong("why"), .customShort("m")], help: "The reason, which is stored in the history.")
     var why: String?
 
-    /// A request with the name and the reason.
+    /// Returns a request that carries the author's name and the reason.
     func request(_ selection: LetterSelection = LetterSelection()) -> LetterQuestion {
         var request = LetterQuestion(selection)
         let user = getenv("USER").map { String(cString: $0) } ?? ""
@@ -133,22 +133,22 @@ struct AuthorOptions: ParsableArguments {
     }
 }
 
-/// Asks on the terminal. Without a terminal, the answer is yes.
+/// Asks the user for confirmation. Returns true without asking if standard input is not a terminal.
 func isConfirmed(_ prompt: String, unless skipsPrompt: Bool) -> Bool {
     guard !skipsPrompt, isatty(STDIN_FILENO) == 1 else { return true }
     Output.error.write(prompt + " [y/N] ")
     return (readLine() ?? "").lowercased().hasPrefix("y")
 }
 
-/// Prints what an action did, and how it is undone.
+/// Prints the result of an action, and the command that undoes the action.
 func report(_ letters: Int, _ done: String, action: String?) {
     let output = Output.standard
     output.line(output.styled("✔ ", .green) + "\(count(letters)) \(done)")
     if let action { output.line("  to undo: dead-letter undo \(action)") }
 }
 
-/// Prints which letters were skipped, and why.
-/// - Parameter anyway: whether bodies that are not valid are kept.
+/// Prints the skipped letters, with the reasons.
+/// - Parameter anyway: whether `--anyway` was given, which saves invalid bodies.
 func writeSkipped(_ letters: [BulkEditResult.Skipped], anyway: Bool) {
     for skipped in letters {
         let text = "✘ \(count(skipped.letters)) skipped, such as \(skipped.example): \(skipped.reason)"

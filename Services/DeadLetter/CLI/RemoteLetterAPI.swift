@@ -1,15 +1,16 @@
 import CarameloClient
 import CarameloContract
 
-/// The operations on dead letters, called over AMQP on any replica.
+/// A client that calls the operations of ``LetterAPI`` over AMQP. Any replica may reply.
 ///
-/// They throw a `CommandReply` for a refusal, and `ClientError` if there is no reply.
+/// An operation throws a `CommandReply` if the service refuses the request, and `ClientError` if there is no reply.
 struct RemoteLetterAPI: BulkLetterAPI {
     let client: BookingClient
     /// The timeout for a reply.
     let timeout: Duration
 
-    /// - Parameter id: the command's idempotency key. By default a new one.
+    /// Sends a request and returns the reply.
+    /// - Parameter id: the command's idempotency key. By default, a new key is generated.
     func call<Value: Decodable & Sendable>(
         _ operation: LetterOperation, _ request: LetterQuestion, _ id: String? = nil, as type: Value.Type = Value.self
     ) async throws -> Value {
@@ -32,7 +33,7 @@ struct RemoteLetterAPI: BulkLetterAPI {
     func wholeLetter(_ id: String) async throws -> LetterDetail {
         var detail = try await call(.show, LetterQuestion(id: id), as: LetterDetail.self)
         if detail.letter.bytes == nil {
-            // The body is too large for a reply.
+            // The body is too large for a reply, so fetch it through an export.
             var selection = LetterSelection()
             selection.ids = [id]
             var line = ""

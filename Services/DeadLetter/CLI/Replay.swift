@@ -5,7 +5,7 @@ import CarameloLanguages
 import Glibc
 import Synchronization
 
-/// `dead-letter replay`
+/// The command `dead-letter replay`, which starts, resumes, watches or lists replays.
 struct Replay: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Replays letters: publishes them to the queues they came from.",
@@ -170,13 +170,14 @@ struct Replay: AsyncParsableCommand {
 
 extension LetterQuestion.Pace: ExpressibleByArgument {}
 
+/// Records Ctrl-C and SIGTERM, so that the command can pause the replay before it exits.
 private enum Interruption {
     private static let flag = Atomic(false)
     static var wasRequested: Bool { flag.load(ordering: .relaxed) }
 
-    /// From now on Ctrl-C and SIGTERM only set the flag.
+    /// Installs signal handlers that only set the flag.
     static func watch() {
-        // Initializes the lazy flag now, which a signal handler must not do.
+        // Initialize the lazy flag first, because that is not safe in a signal handler.
         _ = wasRequested
         for number in [SIGINT, SIGTERM] { signal(number) { _ in Interruption.flag.store(true, ordering: .relaxed) } }
     }

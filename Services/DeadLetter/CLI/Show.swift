@@ -74,9 +74,9 @@ extension LetterDetail {
 }
 
 extension LetterLine {
-    /// Where the message was published to.
+    /// The exchange and routing key with which the message was published, for display.
     var origin: String { "\(exchange.isEmpty ? "(default)" : exchange) as \(routingKey)" }
-    /// The verified login, or the reason why there is none.
+    /// The sender's verified broker login, or an explanation if the login is unknown.
     var loginText: String { login ?? "unknown (the message has no user_id)" }
 }
 

@@ -59,6 +59,6 @@ struct Summary: AsyncParsableCommand {
 }
 
 extension Timestamp {
-    /// Month, day and time.
+    /// The time without the year, such as `11-21 10:00:00`.
     var short: String { String(description.dropFirst(5).prefix(14)).replacing("T", with: " ") }
 }

@@ -4,13 +4,13 @@ import CarameloContract
 import CarameloRuntime
 import Logging
 
-/// Compacts the log when letters have expired, and deletes old generations.
+/// Compacts the log when letters have expired, and deletes old generations. A compaction has three steps:
 ///
-/// 1. A seal ends the current generation. All replicas ignore later records.
-/// 2. A snapshot of the state is written to a new stream, and confirmed.
+/// 1. A seal record ends the current generation. All replicas ignore later records.
+/// 2. A snapshot of the state is written to a new stream, and confirmed by the broker.
 /// 3. An entry in the registry makes that stream the current generation.
 ///
-/// If the replica dies before step 3, another one finds the log sealed for too long and writes its own snapshot.
+/// If the replica dies before step 3, another replica takes over after a timeout and writes its own snapshot.
 actor Compactor {
     private let thread = ConnectionThread(name: "compactor")
     nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
@@ -18,7 +18,7 @@ actor Compactor {
     private let service: ServiceContext
     /// How long the log may stay sealed before this replica takes over the compaction.
     private let takeoverTimeout: Duration
-    /// The retention: a resolved letter expires after this many days.
+    /// The number of days after which a resolved letter expires.
     private let retentionDays: Int
     private var sealedSince: ContinuousClock.Instant?
     /// The generation whose predecessors have been deleted.
@@ -40,8 +40,8 @@ actor Compactor {
         }
     }
 
-    /// Compacts once a day if letters have expired, and at once after a purge or if the stream has format 1. While the
-    /// store is full it compacts once an hour, and resolved letters expire after an hour.
+    /// Compacts once a day if letters have expired, and immediately after a purge or if the stream has format 1. While
+    /// the store is full, both the interval and the retention are one hour.
     private func runIfDue() async throws {
         let isFast = service.settings.fastRetry
         let day = isFast ? 3 : 86_400
@@ -54,6 +54,7 @@ actor Compactor {
         let isDue =
             generation.isFormat1 || hasPurgedLetters || (isOld && hasLetters(resolvedBefore: time))
         sealedSince = end == nil ? nil : sealedSince ?? .now
+        // If the log is already sealed, a compaction has begun. Take it over only after the timeout.
         let shouldCompact = sealedSince.map { .now - $0 > takeoverTimeout } ?? isDue
         if shouldCompact {
             try await compact(after: end == nil ? .seal(before: time) : LogRecord(.marker))
@@ -70,9 +71,10 @@ actor Compactor {
         (try? log.withState { $0.letters.contains { $0.resolvedAt < time } }) == true
     }
 
+    /// Appends a seal, or a marker if the log is already sealed, and then writes the next generation.
     private func compact(after record: LogRecord) async throws {
-        // Connect before appending. A later power loss may change the letters' positions; it then breaks this
-        // connection and aborts the compaction.
+        // Connect before appending. A later power loss may change the letters' positions, but it also breaks this
+        // connection, which aborts the compaction.
         let connection = try StoreConnection.open(service.settings.broker, "move")
         _ = try await log.append(record)
         CrashPoints.pass("sealed:letters")

@@ -3,13 +3,14 @@ import CarameloRuntime
 import Logging
 import Metrics
 
-/// Updates the gauges, restarts replays whose next step was lost, and reopens replayed letters that timed out.
+/// A periodic job that updates the gauges, restarts stalled replays, and reopens replayed letters that timed out.
 actor Maintenance {
     private let log: ReplicatedLog
     private let logger: Logger
-    /// Milliseconds without a result until a replayed letter is reopened. By then it can't be in a retry delay.
+    /// How long a replay may make no progress before its outstanding letters are reopened, in milliseconds. The timeout
+    /// equals the longest retry delay, so that a letter can't still be waiting in a retry queue.
     private let resultTimeout: Int
-    /// Every label that was exported, so that its gauge returns to zero.
+    /// All labels that have been exported, so that a gauge can be reset to zero when its letters are resolved.
     private var labels: Set<StoreState.GaugeLabels> = []
     private var lastProgress: [String: LastProgress] = [:]
 
@@ -53,8 +54,8 @@ actor Maintenance {
         try? await broker.publish(stepMessages)
     }
 
-    /// Reopens a replay's outstanding letters, which may have been deleted with their queue. A late result still
-    /// counts.
+    /// Reopens a replay's outstanding letters, because their messages may have been deleted together with their queue.
+    /// A result that arrives later is still applied.
     private func reopen(_ replay: StoreState.Replay) async {
         let reason = "timed out after \(resultTimeout / 60_000) min; check that the queue exists and has a consumer"
         let step = ReplayStep(replay: replay.id, number: replay.step)
@@ -67,15 +68,15 @@ actor Maintenance {
     }
 }
 
-/// Since when this process has seen no progress of a replay. It uses a monotonic clock, because the wall clock may jump
-/// and the machine may sleep.
+/// A replay's `lastProgressAt`, and when this process first saw that value. `since` uses a monotonic clock, because the
+/// wall clock may jump and the machine may sleep.
 private struct LastProgress {
     let progressAt: Timestamp
     let since = SuspendingClock.now
 }
 
 extension StoreState.Replay {
-    /// Whether the replay could take a step but has taken none for 30 s.
+    /// Whether the replay's next step is allowed, but no step has run for 30 s.
     fileprivate var isStalled: Bool { next != nil && max(lastStepAt, at) < Timestamp.now.advanced(bySeconds: -30) }
 }
 
@@ -85,10 +86,10 @@ extension StoreState {
         let reason: String
     }
 
-    /// Caps the gauge's cardinality: further pairs of queue and reason count as `other`.
+    /// Limits the gauge's cardinality. Further pairs of queue and reason are counted under the label `other`.
     private static let maxPairs = 200
 
-    /// The number of unresolved letters by queue and reason, and the age of the oldest in seconds.
+    /// Returns the number of unresolved letters by queue and reason, and the age of the oldest such letter in seconds.
     func unresolved() -> (counts: [GaugeLabels: Int], oldest: Double) {
         var countsByKey: [Int64: Int] = [:]
         let now = Timestamp.now

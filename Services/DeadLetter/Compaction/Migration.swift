@@ -5,7 +5,7 @@ import Glibc
 
 /// Copies letters with their history into the current generation, from another broker or from an orphaned generation.
 ///
-/// It appends them to the log and skips those that are already there. So it can be interrupted at any time and run
+/// A migration appends only the letters that the log does not have yet, so it can be interrupted at any time and run
 /// again.
 struct Migration {
     let old: [AMQPAddress]
@@ -13,14 +13,14 @@ struct Migration {
     /// Called with the number of letters copied so far, and the total.
     var progress: (Int, Int) -> Void = { _, _ in }
 
-    /// Why the migration failed, and what to do.
+    /// An error that tells the operator why the migration failed, and what to do.
     struct Refused: Error, CustomStringConvertible {
         let description: String
         init(_ description: String) { self.description = description }
     }
 
-    /// Copies the letters of another broker, where dead-letter must have been stopped.
-    /// - Returns: how many letters the old broker has, and how many were missing here.
+    /// Copies the letters from the old broker, where dead-letter must have been stopped.
+    /// - Returns: the number of letters at the old broker, and the number that had to be copied.
     func run() throws -> (letters: Int, copied: Int) {
         try requireOldStoreIdle()
         guard let generation = try currentGeneration(at: old) else {
@@ -31,7 +31,8 @@ struct Migration {
         return result
     }
 
-    /// - Parameter why: the recorded reason for stopping the source's running replays.
+    /// Copies the letters of one generation. Replays that are running in that generation are copied as stopped.
+    /// - Parameter reason: the reason that is recorded for stopping these replays.
     func copy(_ generation: LogGeneration, because reason: String) throws -> (letters: Int, copied: Int) {
         var source = try readState(of: generation, at: old)
         var copied = 0
@@ -71,7 +72,7 @@ struct Migration {
         throw Refused("some letters are still missing; run the command again")
     }
 
-    /// Refuses to migrate while the old store may still get letters, which the copy would miss.
+    /// Throws if the old store may still receive letters, because the copy would miss them.
     private func requireOldStoreIdle() throws {
         guard let (messages, consumers) = try Self.status(of: QueueName.deadLetters, at: old) else { return }
         if messages > 0 {
@@ -80,7 +81,7 @@ struct Migration {
             )
         }
         if consumers > 0 { throw Refused("dead-letter still runs at the old broker: stop it there first") }
-        // A queue without a leader reports the same counts.
+        // A queue without a leader also reports zero messages and consumers, so verify that the queue is empty.
         try StoreConnection.with(old) { try $0.use { try $0.expectEmpty(QueueName.deadLetters, channel: $1) } }
     }
 
@@ -96,7 +97,7 @@ struct Migration {
         return state
     }
 
-    /// A queue's counts. `nil` if it doesn't exist.
+    /// Returns a queue's message and consumer counts, or `nil` if the queue does not exist.
     static func status(of queue: String, at broker: [AMQPAddress]) throws -> (messages: Int, consumers: Int)? {
         do {
             let found = try StoreConnection.with(broker) {

@@ -1,20 +1,22 @@
 import CarameloAMQP
 
 extension StoreState {
-    /// Writes a snapshot of some letters and their history into another generation, and returns when it is durable.
+    /// Writes a snapshot of the letters at `indices`, with their history, to another generation. Returns when the
+    /// snapshot is durable.
     ///
-    /// A new generation must not have duplicates. So an unconfirmed publish is not retried; it fails the snapshot.
+    /// An unconfirmed publish fails the snapshot instead of being retried, because a new generation must not contain
+    /// duplicates.
     /// - Parameters:
     ///   - broker: the nodes that have this state's stream.
-    ///   - id: see ``PendingSnapshots/numbers``. Empty for a compaction.
-    ///   - progress: called with the number of copied letters.
+    ///   - id: the snapshot's id, which is empty for a compaction. See ``PendingSnapshots/indexMaps``.
+    ///   - progress: called with the number of letters copied so far.
     func copy(
         _ indices: [Int], from broker: [AMQPAddress], to target: LogGeneration, on connection: StoreConnection,
         snapshotID id: String = "",
         progress: (Int) -> Void = { _ in }
     ) throws {
         func write(_ records: [LogRecord]) throws {
-            // The broker confirms one chunk while the next is prepared.
+            // Wait for the previous chunk only here, so that the broker confirms it while the next chunk is prepared.
             try connection.waitForConfirms()
             try RecoveryJournal(stream: target.stream).send(
                 records.flatMap { EncodedRecord($0).messages }, on: connection)

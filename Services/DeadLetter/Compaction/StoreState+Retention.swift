@@ -1,9 +1,9 @@
 import CarameloContract
 
 extension StoreState {
-    /// Drops letters that were resolved before `time`, and the activities and replays that concern only them.
-    /// Unresolved letters never expire.
-    /// - Returns: how many letters were dropped.
+    /// Drops the letters that were resolved before `time`, and the activities and replays that only these letters refer
+    /// to. Unresolved letters never expire.
+    /// - Returns: the number of dropped letters.
     @discardableResult
     mutating func expire(resolvedBefore time: Timestamp) -> Int {
         let count = letters.count
@@ -24,6 +24,7 @@ extension StoreState {
         return count - letters.count
     }
 
+    /// Removes the unused elements, and returns a map from the old to the new indices of the remaining elements.
     private static func remove<T>(from all: inout [T], where isUnused: (Int32, T) -> Bool) -> [Int32: Int32] {
         var indices: [Int32: Int32] = [:]
         var kept: [T] = []

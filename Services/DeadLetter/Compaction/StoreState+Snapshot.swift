@@ -2,34 +2,35 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
-/// Writes and reads snapshots. A snapshot holds the current state, not the records that led to it.
+/// Writes and reads snapshots. A snapshot holds the current state instead of the records that produced the state.
 ///
-/// A compaction writes the whole state to a new generation, which reads back as the same state. A migration adds only
-/// the missing letters to an existing log.
+/// A compaction writes the whole state to a new generation, from which replicas load the same state. A migration
+/// appends only the missing letters to an existing log.
 extension StoreState {
-    /// The snapshots that are being read.
+    /// The intermediate data of snapshots whose records are being applied.
     struct PendingSnapshots: Sendable {
-        /// A message or a body that belongs to a letter further on in the log.
+        /// A message or a body whose letter follows later in the log.
         struct Part: Sendable {
             let snapshotID: String
             let position: Int
-            /// `nil` if it is too large to be kept in memory.
+            /// The body, or `nil` if it is too large to cache in memory.
             let body: [UInt8]?
             let login: String?
         }
-        /// Maps the snapshot's indices of activities and replays to this state's.
+        /// Maps the indices of activities and replays in a snapshot to their indices in this state.
         struct IndexMap: Sendable {
             var activities: [Int32] = []
             var replays: [Int32] = []
         }
 
         var parts: [Part] = []
-        /// By snapshot id, so that a retry never mixes with an interrupted attempt.
+        /// The index maps by snapshot id. Each attempt of a migration has its own id, so that its records are never
+        /// mixed with the records of an interrupted attempt.
         var indexMaps: [String: IndexMap] = [:]
     }
 
-    /// A letter's state in a snapshot, stored as JSON. Its parts precede it as separate records: the message with the
-    /// current body, and the earlier bodies.
+    /// A letter's state in a snapshot, stored as JSON. The letter's *parts* precede it as separate records: first the
+    /// message with the current body, then the earlier bodies.
     struct LetterSnapshot: Codable, Sendable {
         let line: LetterLine
         let position: Int
@@ -37,11 +38,11 @@ extension StoreState {
         let resolvedAt: Timestamp
         var replay: Int32
         var history: [Int32]
-        /// The letter that opened its group, which may not have been copied.
+        /// The id of the letter that opened this letter's group. That letter is not necessarily in the snapshot.
         let opener: String
-        /// The number of the part with the original body.
+        /// The index of the part that has the original body.
         var original = 0
-        /// The edits that can be undone, with the parts that have their bodies.
+        /// The edits that can be undone, each with the index of the part that has its body.
         var edits: [Edit] = []
         struct Edit: Codable, Sendable {
             var activity: Int32
@@ -59,7 +60,8 @@ extension StoreState {
             case originalSize, resolvedAt, replay, history, opener, original, edits
         }
 
-        /// A copy with this state's indices of activities and replays. `nil` if one is missing.
+        /// Returns a copy whose activity and replay indices are mapped by `indexMap`, or `nil` if an index is not in
+        /// the map.
         fileprivate func remapped(_ indexMap: PendingSnapshots.IndexMap) -> LetterSnapshot? {
             guard (history + edits.map(\.activity)).allSatisfy({ indexMap.activities.indices.contains(Int($0)) }),
                 replay < indexMap.replays.count
@@ -82,8 +84,8 @@ extension StoreState {
         let bodies: [Int]
         let size: Int
 
-        /// The letter's snapshot records, built from the fetched messages.
-        /// - Parameter copy: the snapshot's id, see ``PendingSnapshots/numbers``.
+        /// Builds the letter's snapshot records from the fetched messages.
+        /// - Parameter snapshotID: see ``PendingSnapshots/indexMaps``.
         func records(_ messages: [Int: AMQPMessage], snapshotID: String) -> [LogRecord] {
             guard var message = messages[message] else { return [] }
             message.body = messages[bodies[0]]?.body ?? []
@@ -116,7 +118,8 @@ extension StoreState {
             size: Int(entry.bodySize) + Int(entry.originalSize))
     }
 
-    /// The snapshot records for activities. They and the replays precede the letters, which refer to them by index.
+    /// Returns the snapshot records for a range of activities. Activities and replays are written before the letters,
+    /// which refer to them by index.
     func copyOfActivities(_ range: Range<Int>, snapshotID: String) -> [LogRecord] {
         activities[range].map { .snapshot(.snapshotActivity, $0, snapshotID: snapshotID) }
     }
@@ -170,7 +173,8 @@ extension StoreState {
                 pendingSnapshots.indexMaps[record.id] ?? .init()),
             let id = LetterID(snapshot.line.id), letterIndex[id] == nil, let current = parts.first
         else { return Outcome() }
-        // After a compaction letters keep their sort keys, which all precede the new generation's base.
+        // After a compaction, letters keep their positions, which all precede the new generation's base. A letter whose
+        // position would break the order gets the position of this record instead.
         let isInOrder = snapshot.position > letters.last?.position ?? -1 && snapshot.position < generation.base
         let entry = Entry(
             id: id, position: isInOrder ? snapshot.position : position, original: parts[snapshot.original].position,

@@ -8,12 +8,12 @@ struct BrokerState {
     let queues: [BrokerResource]
     let exchanges: [BrokerResource]
     let bindings: [BrokerResource]
-    /// The queues that have a consumer; `nil` if the broker's statistics are off.
+    /// The names of the queues that have a consumer, or `nil` if the broker's statistics are disabled.
     let consumed: Set<String>?
     let policies: [String: [String: String]]
     let version: [Int]
 
-    /// Reads everything; `nil` if there is no such vhost.
+    /// Reads the state from the management API. Returns `nil` if the vhost does not exist.
     init?(_ api: BrokerAPI, vhost: String) throws(BrokerAPI.Failure) {
         guard let queues = try api.read("queues", vhost), let exchanges = try api.read("exchanges", vhost) else {
             return nil
@@ -30,12 +30,13 @@ struct BrokerState {
             guard error.status == 400 else { throw error }
             consumed = nil
         }
-        // Not every user may read policies; those of queues are also part of the queues.
+        // Not every user may read policies. A queue's effective policy is also available from the queue itself.
         let policies = ((try? api.read("policies", vhost)) ?? []).map(BrokerResource.init)
         self.policies = .init(policies.map { ($0.name, $0.table("definition") ?? [:]) }) { $1 }
     }
 
-    /// A monitoring user can't list users, so a publisher's queue is recognized by its name and its limits.
+    /// The publishers' outcome queues. A monitoring user can't list users, so these queues are recognized by their
+    /// names and limits.
     var outcomeQueues: [(publisher: String, queue: BrokerResource)] {
         queues.compactMap { queue in
             guard queue.arguments["x-max-length"] != nil, queue.arguments["x-delivery-limit"] != nil,
@@ -48,7 +49,7 @@ struct BrokerState {
     /// Whether the broker's major and minor version are known, and lower than `other`.
     func isOlder(than other: [Int]) -> Bool { !version.isEmpty && version.lexicographicallyPrecedes(other) }
 
-    /// How many redeliveries the broker allows before it drops a message. `nil` for no limit.
+    /// Returns the number of redeliveries after which the broker drops a message, or `nil` if there is no limit.
     func deliveryLimit(of queue: BrokerResource) -> Int? {
         let limits = [
             queue.table("effective_policy_definition")?["delivery-limit"], queue.arguments["x-delivery-limit"],
@@ -57,7 +58,7 @@ struct BrokerState {
         if version.first ?? 0 >= 4, let least = limits.min(), least < 0 {
             return limits.max().flatMap { $0 < 0 ? nil : $0 }
         }
-        // A limit that was set shows at once; the default of RabbitMQ 4 shows only here.
+        // An explicit limit is visible immediately. RabbitMQ 4's default is visible only in `delivery_limit`.
         return limits.min() ?? queue.number("delivery_limit")
     }
 }

@@ -2,15 +2,17 @@ import CarameloContract
 import CarameloManagement
 
 extension Diagnosis {
-    /// The seconds that a queue's new leader needs to find a node unreachable: Erlang's default `net_setuptime`.
+    /// How long a queue's new leader takes to find a node unreachable. This is Erlang's default `net_setuptime`.
     private static let setupSeconds = 7
 
-    /// Checks that the broker requeues a lost node's messages before booking-intake goes on without them.
+    /// Checks that the broker requeues the messages of a lost node within `limit`, after which booking-intake continues
+    /// without these messages.
     mutating func checkFailover(within limit: Duration) {
         guard state.nodes.count > 1 else { return }
         let ticktime = state.nodes.compactMap { $0.number("net_ticktime") }.max() ?? 0
         let timeout = disconnectedSeconds
-        // A node is given up after 1.25 ticktimes. After an election, booking-intake waits for half of the limit.
+        // The broker declares a node down after 1.25 times `net_ticktime`. After a leader election, booking-intake
+        // waits for only half of the limit.
         let needed = max((ticktime * 5 + 3) / 4 + timeout + 5, 2 * (Self.setupSeconds + timeout))
         guard .seconds(needed) > limit else { return }
         let cause =
@@ -22,7 +24,7 @@ extension Diagnosis {
             fix: "raise the setting; or set net_ticktime = 15 in rabbitmq.conf, and \(Self.runSetup)")
     }
 
-    /// The longest timeout among booking-intake's queues of commands.
+    /// The longest timeout for disconnected consumers among booking-intake's command queues, in seconds.
     private var disconnectedSeconds: Int {
         guard DisconnectedTimeout.applies(version: state.version, nodes: state.nodes.count) else { return 0 }
         let queues = state.queues.filter {

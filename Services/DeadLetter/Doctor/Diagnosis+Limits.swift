@@ -4,8 +4,8 @@ import CarameloRuntime
 
 /// Finds policies that impose harmful limits on single queues.
 extension Diagnosis {
-    /// The policy keys that lose, refuse or divert messages, and how. Keys that harm only beyond a limit are checked
-    /// separately.
+    /// The policy keys that make a queue lose, refuse or divert messages, each with its effect. Keys that are harmful
+    /// only below a certain value are checked separately.
     private static let harmfulKeys: KeyValuePairs<String, String> = [
         "message-ttl": "messages that wait longer are dropped",
         "expires": "the queue is deleted after a period without use",
@@ -17,14 +17,14 @@ extension Diagnosis {
         "dead-letter-strategy": "messages may be lost when they are dead-lettered",
         "max-age": "old letters are deleted",
     ]
-    /// The lowest harmless delivery limit, and RabbitMQ 4's default. A consumer's death counts as a redelivery, and
-    /// services quarantine a message after three.
+    /// The lowest safe delivery limit, which is also RabbitMQ 4's default. Each crash of a consumer causes a
+    /// redelivery, and services quarantine a message after three redeliveries.
     private static let minDeliveryLimit = 20
-    /// While the inbox is full, booking-intake returns commands to their queue every two minutes. This limit allows
-    /// for more than a day.
+    /// The lowest safe delivery limit for command queues. While the inbox is full, booking-intake requeues commands
+    /// every two minutes, so this limit lasts for more than a day.
     private static let minCommandDeliveryLimit = 1000
-    /// The lowest harmless consumer timeout in milliseconds. Services wait three minutes for a dependency, and five for
-    /// a handler.
+    /// The lowest safe consumer timeout, in milliseconds. Services wait up to three minutes for a dependency, and up to
+    /// five minutes for a handler.
     private static let minConsumerTimeout = 600_000
 
     func hasLowLimit(_ queue: BrokerResource) -> Bool {
@@ -59,7 +59,7 @@ extension Diagnosis {
         }
     }
 
-    /// Reports the effects whose keys the policy has.
+    /// Reports the effects of the keys that the policy sets.
     private mutating func report(
         _ effects: [(key: String, value: String)], of policy: [String: String], on queue: BrokerResource
     ) {
@@ -76,7 +76,8 @@ extension Diagnosis {
         let problem =
             "is affected by \(causes.map(\.name).joined(separator: " and ")): "
             + effects.map { "\($0.key) \(quoted(policy[$0.key] ?? "")): \($0.value)" }.joined(separator: "; ")
-        // Only the provider of a managed broker can lift such a limit, and only a long backlog reaches the limit.
+        // A length limit in an operator policy is only a warning. On a managed broker, only the provider can lift the
+        // limit, and only a long backlog reaches it.
         if !imposed.isEmpty, queue.policy?.hasPrefix("caramelo-") != false,
             effects.allSatisfy({ Self.lengthKeys.contains($0.key) })
         {
@@ -86,7 +87,7 @@ extension Diagnosis {
         }
     }
 
-    /// The repair for a foreign policy, which other applications may need.
+    /// Returns the fix for a conflicting policy. The fix keeps the policy, because other applications may need it.
     static func override(_ policy: String) -> String {
         "\(runSetup) --policy-priority N with a higher priority, or exclude Caramelo's queues from \(policy)"
     }
@@ -98,8 +99,8 @@ extension Diagnosis {
         RouteTable.all.filter { $0.kind == .command && !$0.senders.isEmpty }
             .flatMap { $0.queues + [$0.named?.queue].compactMap(\.self) }.filter(Topology.isGuarded))
 
-    /// Whether a policy key is harmless for a queue. Senders retry refused commands, queries and dead letters, and
-    /// expired commands may become dead letters.
+    /// Whether a policy key is harmless for a queue. Length limits can be harmless, because senders retry refused
+    /// commands, queries and dead letters. Expired commands may be routed to the dead-letter exchange.
     private static func isHarmless(_ key: String, of policy: [String: String], on queue: String) -> Bool {
         let rejectsOverflow = lengthKeys.contains(key) && policy["overflow"] == "reject-publish"
         let keepsDeadLetters =

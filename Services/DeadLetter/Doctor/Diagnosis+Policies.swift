@@ -2,8 +2,8 @@ import CarameloContract
 import CarameloManagement
 
 extension Diagnosis {
-    /// Finds queues that lack the protection of their shipped policy. RabbitMQ applies one policy to a queue, and does
-    /// not define which of two policies with the same priority wins.
+    /// Finds queues that lack the protection of their shipped policy. RabbitMQ applies only one policy to a queue, and
+    /// does not define which policy wins if two have the same priority.
     mutating func checkShippedPolicies() {
         let policies = ShippedDefinitions.all.filter { $0.kind == .policy }.map(\.fields)
         // Services that declare the topology themselves also run without any policies, as in development.
@@ -31,7 +31,8 @@ extension Diagnosis {
         }
     }
 
-    /// The consequences of the settings that a queue lacks. Length limits are the operator's choice.
+    /// Describes the consequences of the shipped settings that a queue lacks. Length limits are not checked, because
+    /// the operator chooses them.
     private func missingProtections(of queue: BrokerResource, _ policy: BrokerResource) -> [String] {
         guard let actual = queue.table("effective_policy_definition"), let wanted = policy.table("definition") else {
             return []

@@ -5,6 +5,7 @@ import CarameloManagement
 import CarameloRuntime
 
 extension Diagnosis {
+    /// Checks the arguments, policies, members and consumers of the declared queues, and checks the store's queues.
     mutating func checkQueues() {
         for declared in topology.queues {
             guard let queue = state.queues.first(where: { $0.name == declared.name }) else {
@@ -32,7 +33,8 @@ extension Diagnosis {
         if !queue.isPlain { differences.append("it is transient, auto-delete or exclusive") }
         for name in Set(declared.keys).union(queue.arguments.keys).sorted() {
             guard declared[name] != queue.arguments[name] else { continue }
-            // A different limit fails only a declaration, and here the services declare nothing.
+            // A different delivery limit only makes a declaration fail, and services declare nothing if the operator
+            // manages the topology.
             if name == "x-delivery-limit", topology.isOperators, !hasLowLimit(queue) { continue }
             let actual = queue.arguments[name] ?? "not set"
             let wanted = declared[name] ?? "not set"
@@ -108,7 +110,8 @@ extension Diagnosis {
         queue.number("messages").map { NumberFormat.count($0, "message") } ?? "an unknown number of messages"
     }
 
-    /// On a shared broker, such a queue may belong to another application.
+    /// Warns about undeclared queues that are named like Caramelo's queues. On a shared broker, such a queue may belong
+    /// to another application.
     private mutating func checkUnusedQueues() {
         for queue in state.queues where Topology.looksLikeOurs(queue.name) && !Topology.isStore(queue.name) {
             guard !topology.declares(queue.name) else { continue }
@@ -120,13 +123,13 @@ extension Diagnosis {
 }
 
 extension Topology {
-    /// Who takes messages out of a queue.
+    /// How messages are expected to leave a queue.
     enum Use {
-        /// A service, always.
+        /// A service must always consume the queue.
         case consumer
-        /// The broker itself, after a delay.
+        /// The broker dead-letters the messages after a delay, and the queue must have no consumer.
         case timer
-        /// Somebody, when there is a reason.
+        /// The queue may or may not have a consumer.
         case optionalConsumer
     }
 
@@ -143,10 +146,10 @@ extension Topology {
         return isOptional ? .optionalConsumer : .consumer
     }
 
-    /// Whether a queue belongs to the store. dead-letter declares those on demand.
+    /// Whether a queue belongs to the store. dead-letter declares such queues on demand.
     static func isStore(_ name: String) -> Bool { name.hasPrefix(QueueName.deadLetterStore + ".") }
 
-    /// Whether a queue has a name that this or another version would give it.
+    /// Whether a queue is named like the queues of this or another release of Caramelo.
     static func looksLikeOurs(_ name: String) -> Bool {
         let services = RouteTable.all.flatMap(\.queues).map { $0.prefix { $0 != "." } }
         return (services + ["retry"]).contains { name.hasPrefix($0 + ".") }

@@ -4,6 +4,7 @@ import CarameloManagement
 import CarameloRuntime
 
 extension Diagnosis {
+    /// Finds declared bindings that are missing, and undeclared bindings that affect Caramelo.
     mutating func checkBindings() {
         for declared in topology.bindings where !has(declared) {
             add(
@@ -20,6 +21,7 @@ extension Diagnosis {
         }
     }
 
+    /// Finds missing bindings of the publishers' outcome queues.
     mutating func checkPublisherBindings() {
         let bound = Set(state.bindings.map { Definition(.binding, $0.json).title })
         for (name, queue) in state.outcomeQueues {
@@ -45,7 +47,8 @@ extension Diagnosis {
             && binding.destination == declared.destination && binding.routingKey == declared.routingKey
     }
 
-    /// How a binding that nobody declares harms us; `nil` if it only concerns another system.
+    /// Describes the harm that an undeclared binding causes, or returns `nil` if the binding affects only other
+    /// systems.
     private func harm(of binding: BrokerResource) -> String? {
         let isOurs = topology.declares(binding.destination)
         if !binding.isToExchange, isOurs { return "the queue receives unrelated or duplicate messages" }
@@ -58,7 +61,8 @@ extension Diagnosis {
         return nil
     }
 
-    /// Finds Caramelo's queues that lose messages, or keep them unseen, because they dead-letter to nowhere.
+    /// Finds queues whose dead-lettered messages can't be routed, so that the messages are lost or remain hidden in the
+    /// queue.
     mutating func checkDeadLettering() {
         for queue in state.queues where topology.declares(queue.name) {
             let policy = queue.table("effective_policy_definition") ?? [:]
@@ -70,7 +74,8 @@ extension Diagnosis {
                     "\(routingProblem): dead-lettered messages are dropped, or remain hidden in the queue",
                     fix: "create the exchange and its binding, or remove the dead-letter-exchange setting")
             }
-            // Dead-lettered, but no other queue has taken them yet. A busy queue always has some in transit.
+            // `messages_dlx` counts dead-lettered messages that the target queue has not confirmed yet. A busy queue
+            // always has some in transit, so allow for two seconds of its outflow.
             if let leaving = queue.number("messages_dlx"), Double(leaving) > 2 * Self.outflow(of: queue) {
                 add(
                     "queue \(queue.name)",
@@ -82,7 +87,7 @@ extension Diagnosis {
         }
     }
 
-    /// The messages that leave a queue per second: its arrivals minus its growth.
+    /// The number of messages that leave a queue per second: the publish rate minus the queue's growth rate.
     private static func outflow(of queue: BrokerResource) -> Double {
         func rate(_ details: JSON.Value?) -> Double {
             details?.object?["rate"].flatMap { Double(String(decoding: $0.spelling, as: UTF8.self)) } ?? 0
@@ -91,6 +96,7 @@ extension Diagnosis {
             0, rate(queue.json["message_stats"]?.object?["publish_details"]) - rate(queue.json["messages_details"]))
     }
 
+    /// Describes why a dead-letter exchange can't route messages with `key`, or returns `nil` if no problem is found.
     private func routingProblem(to exchange: String, key: String?) -> String? {
         if exchange.isEmpty {
             guard let key, !state.queues.contains(where: { $0.name == key }) else { return nil }

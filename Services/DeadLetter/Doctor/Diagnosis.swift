@@ -2,12 +2,13 @@ import CarameloContract
 import CarameloManagement
 import CarameloRuntime
 
+/// A problem that `dead-letter doctor` found in the broker.
 struct Finding: Encodable {
-    /// Where, such as `queue pricing.accepted`.
+    /// The affected resource, such as `queue pricing.accepted`.
     let subject: String
     /// What is wrong, and its consequences.
     let problem: String
-    /// How to repair it.
+    /// How to fix the problem.
     let fix: String
     /// Whether a busy, healthy broker can show the same symptom for several seconds.
     var mayBeTransient = false
@@ -18,15 +19,16 @@ struct Finding: Encodable {
     }
 }
 
-/// Compares a vhost with what the services declare.
+/// Compares a vhost with the topology that the services declare. The initializer runs all checks.
 struct Diagnosis {
     let topology: Topology
     let state: BrokerState
     let vhost: String
-    /// The address at which the API deletes a binding.
+    /// Returns the URL at which the management API deletes a binding.
     let address: (BrokerResource) -> String
     private(set) var findings: [Finding] = []
-    /// What does not affect Caramelo yet, or may be beyond the operator's control. It does not change the exit status.
+    /// Problems that do not affect Caramelo yet, or that the operator may be unable to fix. Warnings do not change the
+    /// exit status.
     var warnings: [String] = []
 
     init(
@@ -50,14 +52,15 @@ struct Diagnosis {
         checkDeadLettering()
     }
 
-    /// Drops what an earlier checkup has not found. Numbers in the problems may have changed.
+    /// Drops the findings that an earlier diagnosis did not have. Findings are compared by subject and fix, because the
+    /// numbers in their problem texts may change.
     mutating func keepFindings(alsoIn earlier: Diagnosis) {
         findings.removeAll { finding in
             !earlier.findings.contains { $0.subject == finding.subject && $0.fix == finding.fix }
         }
     }
 
-    /// The result in a few words, if nothing is wrong.
+    /// The summary to print if there are no findings.
     var summary: String {
         let nodes = state.nodes.count
         return "\(topology.exchanges.count) exchanges, \(topology.queues.count) queues and \(topology.bindings.count) "
@@ -73,7 +76,7 @@ struct Diagnosis {
 
     static let runSetup = "run bookings broker setup"
 
-    /// How to declare again what is missing.
+    /// The fix for a missing exchange, queue or binding.
     var declareAgain: String {
         topology.isOperators
             ? Self.runSetup
@@ -92,7 +95,8 @@ struct Diagnosis {
                 + "Use 3.13 or later in production.")
     }
 
-    /// Managed brokers do not offer this setting. ``checkFailover(within:)`` finds the values that are unsafe.
+    /// Warns about a high `net_ticktime`. This is only a warning, because managed brokers do not offer the setting.
+    /// ``checkFailover(within:)`` reports unsafe values as findings.
     private mutating func checkTicktime() {
         let ticktime = state.nodes.compactMap { $0.number("net_ticktime") }.max() ?? 0
         guard state.nodes.count > 1, ticktime > Self.maxTicktime else { return }

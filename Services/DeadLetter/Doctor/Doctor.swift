@@ -9,7 +9,7 @@ import CarameloManagement
 import CarameloRuntime
 import Glibc
 
-/// `dead-letter doctor`
+/// The command `dead-letter doctor`, which checks the broker's configuration and prints the ``Diagnosis``.
 struct Doctor: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Compares the broker with what the services declare, and says how to repair what is wrong.",
@@ -46,8 +46,8 @@ struct Doctor: AsyncParsableCommand {
         let (api, vhost, topology, failoverTime) = try settings()
         do {
             var diagnosis = try diagnose(api, vhost, topology, failoverTime)
-            // Only findings that persist count. Statistics lag by seconds, a message stays briefly in the queue that it
-            // leaves, and a disconnected service soon consumes again.
+            // Report only findings that persist. The broker's statistics lag by seconds, a dead-lettered message stays
+            // briefly in its source queue, and a disconnected service soon reconnects.
             for round in 1...10 where diagnosis?.findings.contains(where: { round <= 3 || $0.mayBeTransient }) == true {
                 try await Task.sleep(for: .seconds(2))
                 let earlier = diagnosis

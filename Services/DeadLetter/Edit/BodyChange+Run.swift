@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloRuntime
 
 extension BodyChange {
-    /// Reads texts like `field=value`; `nil` if one is malformed.
+    /// Parses strings of the form `field=value`. Returns `nil` if any string is malformed.
     static func pairs(_ texts: [String], mayBeEmpty: Bool = true) -> [String: String]? {
         var pairs: [String: String] = [:]
         for text in texts {
@@ -13,9 +13,9 @@ extension BodyChange {
         return pairs
     }
 
-    /// Applies the edit to the bodies of some letters. A `nil` body stands for one that is too large to edit.
-    /// - Returns: for each the new body, or why there is none.
-    /// - Throws: `CommandReply` if jq can't read the program or is not installed.
+    /// Applies the edit to the bodies of several letters. Pass `nil` for a body that is too large to edit.
+    /// - Returns: the new body or the error for each letter.
+    /// - Throws: `CommandReply` if jq can't be run, can't parse the program, or exceeds a limit.
     func run(on letters: [(body: [UInt8]?, routingKey: String)]) async throws -> [Result<[UInt8], any Error>] {
         var results = letters.map { letter in
             Result<[UInt8], any Error> {

@@ -3,9 +3,10 @@ import CarameloLanguages
 
 /// The differences between two bodies, line by line.
 struct BodyDiff {
-    /// Bodies with more lines are not compared, since that would take minutes: all their lines count as changed.
+    /// The maximum number of lines to compare. Comparing longer bodies would take minutes, so all their lines are shown
+    /// as changed.
     private static let maxLines = 2_000
-    /// The lines of both, in their order.
+    /// The kept, removed and added lines, in order.
     private(set) var lines: [LetterDifference.Line] = []
 
     init(old: [UInt8], new: [UInt8]) {
@@ -41,7 +42,8 @@ struct BodyDiff {
         return text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     }
 
-    /// The changed lines and their neighbours: at most `limit` lines, each cut to `characters`.
+    /// Returns the changed lines with one line of context. At most `limit` lines are returned, each truncated to
+    /// `characters` characters, followed by the number of omitted lines.
     func excerpt(_ limit: Int, of characters: Int) -> [LetterDifference.Line] {
         let near = lines.indices.filter { index in
             lines[max(0, index - 1)...min(lines.count - 1, index + 1)].contains { $0.change != .kept }

@@ -5,13 +5,14 @@ import Subprocess
 import Synchronization
 import SystemPackage
 
-/// Runs operators' programs in `jq`, Debian's package. It is a child process, because a library in this process could
-/// be neither interrupted nor limited in memory.
+/// Runs operators' programs with `jq` from Debian's package. jq runs as a child process, because a library in this
+/// process could be neither interrupted nor limited in memory.
 ///
-/// The child gets none of our environment, and no files but its input and output. jq has no access to the network. It
-/// reads files only for `import` and `include`, which must come first in a program, and ours begins with a definition.
+/// The child inherits no environment variables, and no files except its standard streams. jq has no network functions.
+/// It reads files only for `import` and `include`, which must come first in a program. The wrapper around the
+/// operator's program begins with a definition, so jq rejects both directives.
 enum JQ {
-    /// Why there are no results at all.
+    /// An error of the whole run, or of the program for one input.
     struct Failure: Error, CustomStringConvertible {
         let description: String
     }
@@ -28,8 +29,8 @@ enum JQ {
         return (folders.split(separator: ":") + ["/usr/bin"]).map { $0 + "/jq" }.first { access($0, X_OK) == 0 }
     }
 
-    /// Runs a program on each text, which should be JSON. Returns the program's one result for each text as
-    /// JSON, or why there is none.
+    /// Runs a program on each text, which should be JSON. The program must produce exactly one result per text.
+    /// - Returns: the result as JSON, or the error, for each text.
     static func run(_ program: String, on texts: [String]) async throws(Failure) -> [Result<[UInt8], any Error>] {
         guard let path else {
             throw Failure(description: "jq is not installed on the host of the dead-letter service")
@@ -52,7 +53,8 @@ enum JQ {
 
     /// Runs jq and returns its output.
     private static func run(_ path: String, _ program: String, input: [UInt8]) async throws(Failure) -> [UInt8] {
-        // Shielded from cancellation, which would look like a fault of the program. The limits end it soon anyway.
+        // An unstructured task ignores cancellation, which would be reported as an error in the operator's program. The
+        // resource limits soon end the child anyway.
         let child = Task { try await spawn(path, program, input: input) }
         guard let (status, transcript) = try? await child.value else {
             throw Failure(description: "jq can't be started")
@@ -68,12 +70,12 @@ enum JQ {
         guard case .exited(let code) = status, message?.contains("memory") != true else {
             throw Failure(description: "the program took more than \(maxCPUSeconds) s or \(maxMemoryKiB >> 10) MiB")
         }
-        // Status 3 is a syntax error. With any other, the program ended itself or failed on its input.
+        // Status 3 means a syntax error. Any other status means that the program halted or failed on its input.
         guard code == 3 else { return transcript.output }
         throw Failure(description: message ?? "jq can't parse the program")
     }
 
-    /// What jq wrote.
+    /// The standard output and standard error of a run, and whether the run timed out.
     private struct Transcript {
         var output: [UInt8] = []
         var errors: [UInt8] = []
@@ -85,11 +87,12 @@ enum JQ {
     private static func spawn(
         _ path: String, _ program: String, input: [UInt8]
     ) async throws -> (TerminationStatus, Transcript) {
-        // After a syntax error jq exits without reading its input. Writing to it must not end this process.
+        // After a syntax error, jq exits without reading its input. The resulting SIGPIPE must not terminate this
+        // process.
         signal(SIGPIPE, SIG_IGN)
         let limits = "ulimit -t \(maxCPUSeconds) && ulimit -v \(maxMemoryKiB) && ulimit -f 0 && ulimit -c 0"
         let script = "cd / && \(limits) && exec \"$0\" \"$@\""
-        // Without a home, jq reads no definitions from there.
+        // A nonexistent home directory keeps jq from loading definitions from `~/.jq`.
         let result = try await Subprocess.run(
             .path("/bin/sh"), arguments: ["-c", script, path, "-c", "-L", "/nonexistent", program],
             environment: .custom(["HOME": "/nonexistent"]), input: .inputWriter, output: .sequence, error: .sequence
@@ -130,7 +133,7 @@ enum JQ {
         return transcript
     }
 
-    /// Reads the error messages, and keeps their beginning.
+    /// Drains standard error, and keeps about the first 4 KiB.
     private static func readErrors(of child: Child) async -> [UInt8] {
         var errors: [UInt8] = []
         var chunks = child.standardError.makeAsyncIterator()

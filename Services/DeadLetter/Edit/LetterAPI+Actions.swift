@@ -8,19 +8,20 @@ extension LetterAPI {
         return Author(id: id, by: by, reason: request.why)
     }
 
-    /// Appends a record, and throws the reason if it is refused.
+    /// Appends a record, and throws the refusal if the state rejects the record.
     func append(_ record: LogRecord) async throws -> StoreState.Outcome {
         let outcome = try await log.append(record)
         if let refusal = outcome.refusal { throw refusal }
         return outcome
     }
 
+    /// Discards the selected letters that are open.
     func discard(_ request: LetterQuestion, _ id: String) async throws -> LetterAction {
         try await catchUp()
         let author = try author(of: request, id)
         guard request.why != nil else { throw Self.missing("why") }
         guard request.selection.isNarrow else { throw Self.emptySelection }
-        // A duplicate command would find none of its letters open, so it gets the first reply again.
+        // A duplicate command would find none of its letters open, so repeat the reply to the first command.
         if let count = try log.withState({ state in state.activityIndex[id].map { state.activities[$0].affected } }) {
             return LetterAction(action: id, letters: count)
         }
@@ -31,6 +32,7 @@ extension LetterAPI {
         return LetterAction(action: id, letters: outcome.affected)
     }
 
+    /// Replaces the body of one open letter. An invalid body is refused unless the request sets `anyway`.
     func edit(_ request: LetterQuestion, _ id: String) async throws -> LetterAction {
         try await catchUp()
         let author = try author(of: request, id)

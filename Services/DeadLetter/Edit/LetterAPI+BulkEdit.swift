@@ -3,15 +3,15 @@ import CarameloContract
 import CarameloRuntime
 
 extension LetterAPI {
-    /// The most letters that one request edits.
+    /// The maximum number of letters that one request edits.
     private static let maxEdits = 500
-    /// How many letters a preview shows, each with so many lines of so many characters.
+    /// The limits of a preview: the number of letters, the lines per letter, and the characters per line.
     private static let excerpt = (letters: 5, lines: 40, characters: 160)
 
-    /// Runs or previews a bulk edit for the next open letters of a selection.
+    /// Runs or previews a bulk edit for the next chunk of a selection's open letters.
     ///
-    /// Each letter gets its own edit, with the id `ACTION/LETTER`. So the edit is in each letter's history, an
-    /// interrupted bulk edit can be repeated, and `undo ACTION` reverts all of it.
+    /// Each letter gets its own edit record, with the id `ACTION/LETTER`. The edit therefore appears in each letter's
+    /// history, an interrupted bulk edit can be repeated, and `undo ACTION` reverts the whole bulk edit.
     func bulkEdit(_ request: LetterQuestion, _ id: String) async throws -> BulkEditResult {
         try await catchUp()
         guard request.selection.isNarrow else { throw Self.emptySelection }
@@ -25,7 +25,7 @@ extension LetterAPI {
         if found.isEmpty, scan.next == nil, request.after == nil {
             throw CommandReply.failed(.notFound, "no open letter matches")
         }
-        // The rest follows with the next request.
+        // Letters whose bodies do not fit into this chunk are left for the next request.
         let (ids, next) = try log.withState { state in
             let ids = state.chunk(of: found)
             return (ids, state.indices(of: found.dropFirst(ids.count)).first.map { state.letters[$0].position })
@@ -38,7 +38,8 @@ extension LetterAPI {
             }
             .filter { state.activityIndex[StoreState.edit($0.id, of: id)] == nil }
         }
-        // Letters that are already edited mean a duplicate command, whose reply may have been lost.
+        // If letters already have this edit, the command is a duplicate whose first reply may have been lost. Count
+        // these letters as edited.
         changes.letters = ids.count - letters.count
         changes.valid = changes.letters
         let old = try await bodies(of: letters.map(\.id), maxSize: OutgoingMessage.safeSize)
@@ -49,7 +50,7 @@ extension LetterAPI {
             do {
                 let old = old[letter.id] ?? []
                 let new = try result.get()
-                // They differ in white space at most.
+                // Skip the letter if the bodies are equal, or differ only in white space.
                 if old == new || JSON.readable(old).map({ $0 == JSON.readable(new) }) == true {
                     changes.unchanged += 1
                     continue
@@ -79,7 +80,7 @@ extension LetterAPI {
     }
 }
 
-/// The edited body still breaks the rules of its message.
+/// The error for an edited body that still fails validation.
 private struct StillInvalid: Error, CustomStringConvertible {
     let problems: [Problem]
     var description: String {

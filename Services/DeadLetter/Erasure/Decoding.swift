@@ -1,17 +1,18 @@
 import CarameloCZlib
 import CarameloContract
 
-/// The ways in which a text can be hidden in bytes.
+/// The encodings that can conceal a text from a search of the raw bytes.
 ///
-/// `Unpacking` takes out only whole, valid messages. Dead letters are often neither, so these read what they can.
+/// `Unpacking` extracts only complete, valid messages. Dead letters are often truncated or invalid, so these decoders
+/// return as much as they can read.
 enum Decoding: CaseIterable {
     case jsonEscapes, percentEscapes, compression, packaging, base64, latin1, utf16
 
-    /// The most bytes that are read of compressed data.
+    /// The maximum number of bytes to decompress.
     private static let maxInflatedSize = 4 << 20
 
-    /// What the bytes may stand for; nothing if they are not encoded in this way.
-    /// - Parameter length: shorter contents are of no interest.
+    /// Returns the possible decoded contents, or an empty array if the bytes do not use this encoding.
+    /// - Parameter length: the minimum length of interest. Shorter contents may be skipped.
     func contents(of bytes: [UInt8], atLeast length: Int) -> [[UInt8]] {
         switch self {
         case .jsonEscapes:
@@ -21,7 +22,8 @@ enum Decoding: CaseIterable {
             return bytes.contains(UInt8(ascii: "%")) ? Self.withoutPercentEscapes(bytes) : []
         case .compression:
             if String(validating: bytes, as: UTF8.self) != nil { return [] }
-            // With 32 added to the window's 15 bits zlib reads gzip and deflate; a negative number means raw deflate.
+            // Adding 32 to the 15 window bits makes zlib detect a gzip or zlib header. A negative value selects raw
+            // deflate.
             return [15 + 32, -15].map { Self.inflated(bytes, windowBits: $0) }
         case .packaging:
             if let value = AMQPValueSection.contents(of: bytes) { return [value] }
@@ -58,7 +60,7 @@ enum Decoding: CaseIterable {
         return text
     }
 
-    /// Only for a text in which `@` is escaped.
+    /// Decodes percent escapes, but only if the text contains an escaped `@`.
     private static func withoutPercentEscapes(_ bytes: [UInt8]) -> [[UInt8]] {
         guard bytes.contains(Array("%40".utf8)) else { return [] }
         var text: [UInt8] = []
@@ -68,14 +70,14 @@ enum Decoding: CaseIterable {
                 text.append(UInt8(truncatingIfNeeded: value))
                 rest = rest.dropFirst(2)
             } else {
-                // A form writes a blank as +.
+                // Form encoding writes a space as +.
                 text.append(byte == UInt8(ascii: "+") ? UInt8(ascii: " ") : byte)
             }
         }
         return [text]
     }
 
-    /// The hexadecimal number with which the bytes begin.
+    /// Parses the first `digits` bytes as a hexadecimal number.
     private static func number(_ bytes: ArraySlice<UInt8>, digits: Int) -> UInt16? {
         bytes.count < digits ? nil : UInt16(String(decoding: bytes.prefix(digits), as: UTF8.self), radix: 16)
     }
@@ -87,14 +89,14 @@ enum Decoding: CaseIterable {
         return isLetter || isDigit || byte == UInt8(ascii: "+") || byte == UInt8(ascii: "/")
     }
 
-    /// - Parameter digits: without padding, and perhaps truncated.
+    /// - Parameter digits: base64 digits without padding, which may be truncated.
     private static func fromBase64(_ digits: ArraySlice<UInt8>) -> [UInt8]? {
         let whole = digits.dropLast(digits.count % 4 == 1 ? 1 : 0)
         let padding = String(repeating: "=", count: (4 - whole.count % 4) % 4)
         return Base64.decode(String(decoding: whole, as: UTF8.self) + padding)
     }
 
-    /// - Parameter highByte: its place in each pair of bytes.
+    /// - Parameter highByte: the index of the high byte in each pair: 0 for big-endian, 1 for little-endian.
     private static func fromUTF16(_ bytes: [UInt8], highByte: Int) -> [UInt8] {
         let units = stride(from: 0, to: bytes.count - 1, by: 2).map { index in
             UInt16(bytes[index + highByte]) << 8 | UInt16(bytes[index + 1 - highByte])

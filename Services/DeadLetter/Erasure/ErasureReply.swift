@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// The reply to `customer.forget`: a `CommandReply` whose lists fit into a message.
+/// The reply to `customer.forget`: a `CommandReply` whose lists are truncated to fit into a message.
 struct ErasureReply: Encodable {
     static let maxLetters = 1_000
     private static let maxBookings = 200

@@ -3,10 +3,11 @@ import CarameloContract
 import CarameloLocking
 import CarameloRuntime
 
-/// Completes `customer.forget`: replies with the letters that contain the address or are about an emptied booking.
+/// Performs the last step of `customer.forget`: replies with the letters that contain the person's address, or that
+/// mention a booking whose personal data was erased.
 ///
-/// A search reads the whole store. So it runs in the background with a connection of its own, and other operations
-/// don't wait for it. If the process ends meanwhile there is no reply, and the sender asks again.
+/// A search reads the whole store, so it runs in the background on its own connection and does not delay other
+/// operations. If the process exits during a search, no reply is sent and the sender repeats the command.
 final class ErasureSearch: Sendable {
     private let api: LetterAPI
     private let fetcher: RecordFetcher
@@ -14,7 +15,7 @@ final class ErasureSearch: Sendable {
     private let arrivals = Signal()
 
     private static let maxWaiting = 1_000
-    /// How long a search waits for the store, as during a compaction.
+    /// How long a search waits while the store is unavailable, for example during a compaction.
     private static let storeTimeout = Duration.seconds(120)
     private static let unavailable = CommandReply.failed(
         .unavailable, "the bookings were processed, but the dead letters can't be searched now: try again")
@@ -36,7 +37,7 @@ final class ErasureSearch: Sendable {
         return .done()
     }
 
-    /// Runs whenever a request arrives.
+    /// Returns the background job that runs the searches. Each arriving request wakes the job.
     func job(_ broker: some StoreBroker) -> BackgroundJob {
         let idleInterval = Duration.seconds(60)
         return BackgroundJob("erasure search", retryDelay: idleInterval, wokenBy: arrivals) {
@@ -58,7 +59,8 @@ final class ErasureSearch: Sendable {
         }
     }
 
-    /// All requests that wait for the same search. A sender repeats its command until it has a reply.
+    /// Dequeues the oldest request, together with all requests for the same search. Such duplicates occur because a
+    /// sender repeats its command until it receives a reply.
     private func takeNext() -> [Received<CustomerForgotten>]? {
         waiting.withLock { waiting in
             guard let first = waiting.first?.message else { return nil }
@@ -75,7 +77,8 @@ final class ErasureSearch: Sendable {
         .done(replies: Reply.to(received.delivery, body, asked: RoutingKey.customerForget))
     }
 
-    /// The letters about a person, the oldest first. It stops when it has more than a reply takes.
+    /// Returns the letters that mention a person, oldest first. The search stops once it has found more letters than
+    /// fit into a reply.
     private func letters(about person: PersonMatcher) async throws -> [LetterID] {
         try await retryingWhileUnavailable { try await api.catchUp() }
         var found: [LetterID] = []

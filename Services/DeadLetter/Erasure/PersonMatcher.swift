@@ -1,17 +1,17 @@
 import CarameloAMQP
 import CarameloContract
 
-/// Finds a person's e-mail address or bookings in any encoding and packaging. The address may have any letter case, and
-/// must be complete: `juliana@example.com` does not contain `ana@example.com`.
+/// Searches messages for a person's e-mail address or bookings, in any encoding and packaging. The address is compared
+/// case-insensitively and must be complete: `juliana@example.com` does not match `ana@example.com`.
 struct PersonMatcher: Sendable {
     private let address: [UInt8]
     private let bookings: BookingMentions
-    /// No shorter text can match.
+    /// The length of the shortest text that can match.
     private let minLength: Int
 
-    /// The most layers of packaging and escapes.
+    /// The maximum number of nested layers of packaging and escapes to decode.
     private static let maxDepth = 10
-    /// The most bytes that are searched for one text, in all its layers. It limits what a compression bomb costs.
+    /// The maximum number of bytes to search in all layers of one value, which limits the cost of a compression bomb.
     private static let maxBytes = 32 << 20
 
     init(_ email: String, bookings requestIDs: [String] = []) {
@@ -55,7 +55,7 @@ struct PersonMatcher: Sendable {
         return false
     }
 
-    /// Whether the address is in a text in UTF-8, as it stands.
+    /// Whether the complete address occurs in the bytes when they are read as UTF-8, without further decoding.
     private func hasLiteralAddress(in bytes: [UInt8]) -> Bool {
         let text = Array(String(decoding: bytes, as: UTF8.self).lowercased().utf8)
         var start = 0
@@ -72,21 +72,22 @@ struct PersonMatcher: Sendable {
         return false
     }
 
-    /// - Parameters: the scalars on each side, the nearest first.
+    /// Whether a match is a complete address instead of a part of a longer address. `before` and `after` are the
+    /// scalars on each side of the match, nearest first.
     private static func isWhole(between before: [Unicode.Scalar], and after: [Unicode.Scalar]) -> Bool {
         if continues(before, joinedBy: after.first == "'" ? "." : ".'") { return false }
         if let previous = before.first, "_+-".unicodeScalars.contains(previous) { return false }
-        // What an escape stands for shows in the next layer.
+        // A JSON escape may continue the address. The next layer, which decodes the escape, decides.
         if after.starts(with: "\\u".unicodeScalars) { return false }
         return !continues(after, joinedBy: ".-_")
     }
 
-    /// Whether a letter or digit comes next, at once or after one of these signs.
+    /// Whether `side` begins with a letter or digit, either directly or after one of the separators.
     private static func continues(_ side: [Unicode.Scalar], joinedBy separators: String) -> Bool {
         guard let first = side.first else { return false }
         let next = separators.unicodeScalars.contains(first) ? side.dropFirst().first : first
         guard let next else { return false }
-        // A byte that is not UTF-8 may be a letter. The layer that reads it as ISO 8859-1 decides.
+        // An invalid UTF-8 byte may be a letter in ISO 8859-1. The layer that decodes that encoding decides.
         return next.properties.isAlphabetic || next.properties.numericType != nil || next == "\u{FFFD}"
             || next.properties.generalCategory == .nonspacingMark
     }

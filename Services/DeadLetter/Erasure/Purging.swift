@@ -3,8 +3,8 @@ import CarameloContract
 import CarameloRuntime
 import Logging
 
-// A purge is a discard whose letters have expired already. The compactor then starts at once, and leaves them out of
-// the next generation. Earlier releases read its record as an ordinary discard.
+// A purge is a discard that marks its letters as already expired. The compactor then starts immediately, and omits
+// these letters from the next generation. Earlier releases read the record as an ordinary discard.
 
 extension LetterAPI {
     /// Deletes the named letters, with all their versions and their history.
@@ -18,7 +18,7 @@ extension LetterAPI {
         let outcome = try await append(
             .action(.discard, author, [LogRecord.Field.isPurge: .bool(true)], body: LetterID.pack(ids)))
         if outcome.affected == 0 { throw CommandReply.failed(.wrongState, "all selected letters are being replayed") }
-        // The history goes with the letters, so this is the only record.
+        // The history is deleted with the letters, so this log line is the only trace of the purge.
         service.logger.notice(
             "letters purged", metadata: ["letters": "\(outcome.affected)", "by": "\(author.by)", "why": "\(reason)"])
         return LetterAction(action: id, letters: outcome.affected, purged: true)
@@ -26,7 +26,8 @@ extension LetterAPI {
 }
 
 extension StoreState {
-    /// When a purged letter counts as resolved: before any retention.
+    /// The `resolvedAt` of purged letters. It is earlier than any retention period, so these letters expire
+    /// immediately.
     static let purgeTime = Timestamp(milliseconds: 0)
 
     /// Whether a purged letter waits for a compaction.

@@ -1,19 +1,20 @@
 import CarameloContract
 
 extension StoreState {
-    /// Everything that the store keeps of a letter.
+    /// All stored data of a letter that an erasure has to search.
     struct Versions: Sendable {
         let id: LetterID
-        /// The positions of its first and its latest delivery, and of all its edits, the undone ones too.
+        /// The log positions of the letter's first and latest deliveries and of all its edits, including undone edits.
         let records: Set<Int>
-        /// Its errors, and the reasons in its history.
+        /// The letter's error texts, and the reasons in its history.
         let texts: [String]
     }
 
     private static let maxVersionBytes = 4 << 20
 
-    /// Some letters of any status from a position on, as many as fit into memory together.
-    /// - Returns: also the position at which to continue; `nil` at the end.
+    /// Returns the next chunk of letters of any status, starting at `position`. The chunk is limited so that its bodies
+    /// fit into memory.
+    /// - Returns: the letters, and the position at which to continue, which is `nil` at the end.
     func versions(from position: Int) -> (letters: [Versions], next: Int?) {
         var selection = LetterSelection()
         selection.status = .all

@@ -3,11 +3,12 @@ import CarameloContract
 import CarameloLocking
 import CarameloRuntime
 
-/// Limits the bytes of letters that this process sends into the retry delay while the store is full.
+/// Limits the total size of the letters that this process defers to a retry queue while the store is full.
 ///
-/// The delay's queue can have no limit of its own: all services use it, and a refused message would block its sender.
+/// The retry queue can't have a length limit, because all services share it and a refused message would block its
+/// sender.
 final class DeferralBudget: Sendable {
-    /// Why letters stay in their queue.
+    /// The error that leaves letters in their queue once the budget is exhausted.
     struct Exhausted: Error, CustomStringConvertible {
         let description = "it is full, so letters stay in \(QueueName.deadLetters): discard some"
     }
@@ -22,7 +23,7 @@ final class DeferralBudget: Sendable {
     private let delay: Duration
     private let state = Locked(State())
 
-    /// - Parameter delay: how long a deferred letter is away.
+    /// - Parameter delay: how long a deferred letter waits in the retry queue.
     init(limit: Int, delay: Duration) {
         self.limit = limit
         self.delay = delay
@@ -31,9 +32,9 @@ final class DeferralBudget: Sendable {
     /// Whether letters were refused since the store last had room.
     var isExhausted: Bool { state.withLock { $0.isExhausted } }
 
-    /// Asks to defer letters.
-    /// - Parameter bytes: the size of those that are deferred for the first time.
-    /// - Returns: false if they exceed the limit; then nothing is counted.
+    /// Charges deferred letters to the budget.
+    /// - Parameter bytes: the size of the letters that are deferred for the first time.
+    /// - Returns: false, without charging anything, if the letters would exceed the limit.
     func spend(_ bytes: Int, at now: ContinuousClock.Instant = .now) -> Bool {
         state.withLock { state in
             guard state.spent + bytes <= limit else {
@@ -46,7 +47,8 @@ final class DeferralBudget: Sendable {
         }
     }
 
-    /// Notes that the store has room. The budget is renewed only when all deferred letters have had time to return.
+    /// Records that the store is no longer full. The budget is reset only after all deferred letters have had time to
+    /// return.
     func recordFreeSpace(at now: ContinuousClock.Instant = .now) {
         state.withLock { state in
             state.isExhausted = false
@@ -56,14 +58,15 @@ final class DeferralBudget: Sendable {
 }
 
 extension Delivery {
-    /// Whether it is a letter that was deferred before. Publishers can't use the default exchange.
+    /// Whether this letter is returning from a deferral. Publishers can't forge this, because they may not use the
+    /// default exchange.
     var wasDeferred: Bool {
         isFromOurselves && message.headers["x-death"] != nil && message.headers[FailureHeader.letter] != nil
     }
 }
 
 extension AMQPMessage {
-    /// The bytes of its body, headers and properties.
+    /// The combined size of the body, headers and properties, in bytes.
     var sizeWithHeaders: Int {
         let writer = ByteWriter([])
         writer.write(headers)

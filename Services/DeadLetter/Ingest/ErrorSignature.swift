@@ -2,15 +2,16 @@
 enum ErrorSignature {
     private static let limit = 160
 
-    /// The text with numbers, ids and mail addresses as `#`. The numbers of rules stay (`must be 1 to 64 characters`).
+    /// Returns the text with numbers, ids and e-mail addresses replaced by `#`. Numbers that state a validation rule
+    /// are kept (`must be 1 to 64 characters`).
     ///
-    /// A single digit in a word stays (`UTF-8`); a word of eight characters or more with a digit in it is an id
-    /// (`3f0c1c5e-…`).
+    /// A single digit in a short word is kept (`UTF-8`). A word of eight or more characters that contains a digit is
+    /// treated as an id (`3f0c1c5e-…`).
     static func of(_ error: String) -> String { masked(error, keepsRules: true) }
 
-    /// The grouping key: like ``of(_:)``, but the numbers of rules are masked too.
+    /// Returns the grouping key. Unlike ``of(_:)``, the key also masks the numbers of validation rules.
     ///
-    /// Group ids are hashed from it and appear in links and scripts, so it must never change.
+    /// Group ids are hashes of this key and appear in links and scripts, so the masking must never change.
     static func kind(of error: String) -> String { masked(error, keepsRules: false) }
 
     private static func masked(_ error: String, keepsRules: Bool) -> String {
@@ -22,7 +23,7 @@ enum ErrorSignature {
         return String(result.joined(separator: " ").prefix(limit))
     }
 
-    /// Whether a word is a rule's limit or example, by the words around it.
+    /// Whether the surrounding words show that the word at `index` is a limit or an example in a validation rule.
     private static func isRuleConstant(_ words: [Substring], _ index: Int) -> Bool {
         guard words[index].contains(where: \.isNumber) else { return false }
         func word(_ distance: Int) -> String {
@@ -47,7 +48,7 @@ enum ErrorSignature {
         return isCharacterRange || words[index].hasPrefix("U+")
     }
 
-    /// The word with a mail address in it as `#`.
+    /// Replaces an e-mail address within a word by `#`.
     private static func withoutAddress(_ word: Substring) -> String {
         func isDelimiter(_ character: Character) -> Bool { "<>()[]\"',;:=".contains(character) }
         guard let atSign = word.firstIndex(of: "@") else { return String(word) }
@@ -57,7 +58,7 @@ enum ErrorSignature {
         return word[..<start] + "#" + word[end...]
     }
 
-    /// The text with the numbers and ids in it as `#`.
+    /// Replaces the numbers and ids in a text by `#`.
     private static func masked(_ text: String) -> String {
         var result = ""
         var word: [Character] = []

@@ -3,26 +3,28 @@ import CarameloContract
 import CarameloLanguages
 import CarameloRuntime
 
-/// A dead letter: a message that could not be processed, complete, with where, when and why it failed.
+/// A dead letter: a message that could not be processed, together with the details of its failure.
 struct Letter: Sendable {
     let id: LetterID
-    /// Where, when and why it failed.
+    /// Where, when and why the message failed.
     private(set) var line = LetterLine()
-    /// The id of the replay in which it failed again, if any.
+    /// The id of the replay in which the message failed again, if any.
     let replay: String?
-    /// The message with the headers it came with, and ours.
+    /// The message, with the sender's headers and Caramelo's headers.
     private(set) var message: AMQPMessage
 
-    /// The header that keeps a sender's own `CC`: as `CC` it would make the broker deliver copies.
+    /// The header that stores the sender's `CC` header. Under its original name, that header would make the broker
+    /// deliver copies.
     static let copiesHeader = "caramelo-cc"
     /// The header with the full length of a truncated body.
     static let lengthHeader = "caramelo-length"
+    /// The number of bytes that are kept of a truncated body.
     private static let truncatedSize = 64 << 10
 
     /// Reads a letter from the queue `dead-letters`, or from the store.
     ///
-    /// Missing headers of ours fall back to the broker's `x-death`, then to defaults. So letters from other sources are
-    /// stored too.
+    /// If Caramelo's headers are missing, the values come from the broker's `x-death` header or from defaults, so that
+    /// letters from other sources can also be stored.
     init(_ message: AMQPMessage, exchange: String, routingKey: String) {
         var message = message
         message.keepUnpublished()
@@ -55,14 +57,14 @@ struct Letter: Sendable {
         line.id = id.description
     }
 
-    /// The same letter with a random id. Otherwise identical letters without `message_id` would be deduplicated.
+    /// A copy with a random id, which keeps identical letters without a `message_id` from being deduplicated.
     var withRandomID: Letter {
         var message = message
         message.headers[FailureHeader.letter] = .text(LetterID(bits: .random(in: .min ... .max)).description)
         return Letter(message, exchange: line.exchange, routingKey: line.routingKey)
     }
 
-    /// The letter with its body's packaging added to the error, unless the error already names it.
+    /// A copy whose error also describes the packaging of an invalid body, unless the error already does so.
     var withPackagingHint: Letter {
         guard message.body.count <= OutgoingMessage.safeSize,
             !BodyCheck.problems(of: message.body, routingKey: line.routingKey).isEmpty,
@@ -80,11 +82,12 @@ struct Letter: Sendable {
         return String(login.prefix(255))
     }
 
+    /// Returns the size that the body had before any truncation.
     static func length(of message: AMQPMessage) -> Int {
         max(message.body.count, message.headers[lengthHeader]?.int ?? 0)
     }
 
-    /// The letter with its body truncated, if that is too large to be replayed. Otherwise one publisher could fill the
+    /// A copy whose body is truncated if it is too large to replay. Without this limit, one publisher could fill the
     /// broker's disk.
     var truncated: Letter {
         guard message.body.count > OutgoingMessage.safeSize else { return self }
@@ -96,7 +99,7 @@ struct Letter: Sendable {
         return letter
     }
 
-    /// The message to be stored, with all that is known of the letter in its headers.
+    /// The message to store in the log, with the letter's id and failure details in its headers.
     var stored: AMQPMessage {
         var stored = message
         stored.isPersistent = true
@@ -115,15 +118,15 @@ struct Letter: Sendable {
 }
 
 extension Delivery {
-    /// The message, without headers that its sender may have forged.
+    /// The message without the headers that its sender may have forged.
     ///
-    /// A letter that our services published has no `x-death`. With that header, the broker dead-lettered the message
-    /// and kept its routing key. If the key names one of our queues, the message was in a retry delay, and its headers
-    /// are ours.
+    /// A letter that a Caramelo service published has no `x-death` header. If the header is present, the broker
+    /// dead-lettered the message and kept its routing key. If that key is the name of a Caramelo queue, the message has
+    /// passed through a retry queue, so a Caramelo service wrote its headers.
     ///
-    /// Otherwise the headers are the sender's. Parts of `x-death` may be too, because RabbitMQ 3.10 adds to what a
-    /// client wrote there. So one of our queues is accepted as the origin only if it is bound for the routing key: the
-    /// sender could publish to it anyway.
+    /// In all other cases the sender wrote the headers. The sender may even have written parts of `x-death`, because
+    /// RabbitMQ 3.10 extends a client's value. A Caramelo queue is therefore accepted as the origin only if the queue
+    /// is bound for the routing key, in which case the sender could publish to that queue anyway.
     var trusted: AMQPMessage {
         guard message.headers["x-death"] != nil, !isFromOurselves, !Topology.isWorked(routingKey) else {
             return message

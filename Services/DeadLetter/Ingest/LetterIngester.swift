@@ -3,18 +3,19 @@ import CarameloContract
 import CarameloRuntime
 import Logging
 
-/// Consumes `dead-letters`. Appends each letter, and each report of a successful replay, to the log before the ack.
+/// Consumes the queue `dead-letters`. Each letter, and each report of a successful replay, is appended to the log
+/// before it is acknowledged.
 struct LetterIngester: Sendable {
     private let log: ReplicatedLog
     private let logger: Logger
     private let counters = LetterCounters()
-    /// The most body bytes in one append. A larger body is appended alone.
+    /// The maximum total size of the bodies in one append. A larger body is appended alone.
     private static let maxChunkBytes = 4 << 20
-    /// The longest retry delay. Letters wait there while the store is full.
+    /// The exchange of the longest retry delay, to which letters are deferred while the store is full.
     private let delay: String
     private let budget: DeferralBudget
 
-    /// - Parameter deferralLimit: the most bytes of letters that this process sends to wait in the delay.
+    /// - Parameter deferralLimit: the maximum total size of the letters that this process defers, in bytes.
     init(log: ReplicatedLog, service: ServiceContext, deferralLimit: Int) {
         self.log = log
         logger = service.logger
@@ -23,21 +24,25 @@ struct LetterIngester: Sendable {
         budget = DeferralBudget(limit: deferralLimit, delay: .milliseconds(longest?.milliseconds ?? 0))
     }
 
-    /// Throws while letters must stay in their queue. Each redelivery would count against the delivery limit.
+    /// Throws while the store is full and the deferral budget is exhausted. Letters must then stay in their queue,
+    /// because each redelivery would count against the delivery limit.
     func checkCapacity() throws {
         if budget.isExhausted, try log.isFull { throw DependencyUnavailable("the store", DeferralBudget.Exhausted()) }
     }
 
-    /// Stores a batch. While the store is full, new letters are deferred, so that replay reports behind them are
-    /// stored: those free memory. Beyond the budget for that, everything stays in the queue (backpressure).
-    /// - Throws: `DependencyUnavailable` while the store can't be written, or letters must stay in the queue.
+    /// Stores a batch of deliveries.
+    ///
+    /// While the store is full, new letters are deferred. This lets the replay reports behind them be stored, which
+    /// resolves letters and eventually frees memory. Once the deferral budget is exhausted, all messages stay in the
+    /// queue (backpressure).
+    /// - Throws: `DependencyUnavailable` while the store can't be written, or while letters must stay in the queue.
     func ingest(_ batch: [Delivery]) async throws -> [Disposition] {
         guard try log.isFull else {
             budget.recordFreeSpace()
             return try await store(batch)
         }
         let deferrals = try batch.map(deferral)
-        // A letter that returns from the delay was counted when it first went there.
+        // A returning letter was already charged to the budget when it was first deferred.
         let added = zip(batch, deferrals).compactMap { $0.wasDeferred ? nil : $1?.message.sizeWithHeaders }
         if deferrals.contains(where: { $0 != nil }), !budget.spend(added.reduce(0, +)) {
             throw DependencyUnavailable("the store", DeferralBudget.Exhausted())
@@ -52,10 +57,10 @@ struct LetterIngester: Sendable {
         return deferrals.map { message in message.map { Disposition.done([$0]) } ?? dispositions.removeFirst() }
     }
 
-    /// The message that redelivers a letter after the longest retry delay. `nil` for a duplicate and for a replay
-    /// report: those are never deferred.
+    /// Returns the message that redelivers a letter after the longest retry delay. Returns `nil` for duplicates and
+    /// replay reports, which are never deferred.
     private func deferral(_ delivery: Delivery) throws -> OutgoingMessage? {
-        // After a delay, a forged report would look as if one of our services had sent it.
+        // After a deferral, a forged report would appear to come from a Caramelo service.
         if delivery.message.type == MessageType.replayed { return nil }
         let letter = Letter(delivery.trusted, exchange: delivery.exchange, routingKey: delivery.routingKey)
         let isNeverDuplicate = Self.isNeverDuplicate(delivery)
@@ -69,7 +74,7 @@ struct LetterIngester: Sendable {
     private func isKnown(_ letter: Letter) throws -> Bool { try log.withState { $0.letterIndex[letter.id] != nil } }
 
     private func store(_ batch: [Delivery]) async throws -> [Disposition] {
-        // Each body is in memory several times until its record is read back.
+        // Split a large batch, because several copies of each body stay in memory until its record is read back.
         if batch.count > 1, batch.reduce(0, { $0 + $1.body.count }) > Self.maxChunkBytes {
             let half = batch.count / 2
             return try await store(Array(batch[..<half])) + store(Array(batch[half...]))
@@ -91,15 +96,16 @@ struct LetterIngester: Sendable {
                     headers[FailureHeader.letter]?.text ?? "", in: headers[FailureHeader.replay]?.text ?? "")
             }
             if try duplicatesOpenLetter(letter, delivery) { return nil }
-            // A failure time tells a new failure from a redelivery. Without one, the broker's flag must do.
+            // The failure time distinguishes a new failure from a redelivery. If the time is missing, use the broker's
+            // redelivered flag.
             let isTimed = delivery.trusted.headers[FailureHeader.failedAt] != nil
             return .letter(letter, isRedelivered: delivery.isRedelivered && !isTimed)
         }
         var appended = try await log.append(records.compactMap(\.self))[...]
         var outcomes = records.map { $0 == nil ? StoreState.Outcome() : appended.removeFirst() }
         for case (let letter?, let outcome) in zip(letters, outcomes) where outcome.isNew { report(letter.line) }
-        // Another replica may have just stored an identical letter. A letter without an id is no duplicate of it, so
-        // append it again.
+        // Another replica may have just stored an identical letter. Letters without a `message_id` are never
+        // duplicates, so append such a letter again, which gives it a random id.
         let raced = batch.indices.filter {
             letters[$0] != nil && Self.isNeverDuplicate(batch[$0]) && !outcomes[$0].isNew
         }
@@ -108,21 +114,23 @@ struct LetterIngester: Sendable {
         return outcomes
     }
 
-    /// True for another copy of an open letter. It is not appended, or repeating one message would fill the disk. A
-    /// repeated delivery is appended: its first record may not be durable yet.
+    /// Whether the letter is another copy of an open letter. Such a copy is not appended, because repeating one message
+    /// would otherwise fill the disk. A repeated delivery is still appended, because its first record may not be
+    /// durable yet.
     private func duplicatesOpenLetter(_ letter: Letter, _ delivery: Delivery) throws -> Bool {
         if delivery.isRepeat || letter.replay != nil || Self.isNeverDuplicate(delivery) { return false }
         return try log.withState { $0.isOpen(letter.id) }
     }
 
-    /// True for a first delivery without `message_id`. It is never deduplicated.
+    /// Whether this is the first delivery of a message that has neither a `message_id` nor a letter id. Such a message
+    /// is never deduplicated.
     private static func isNeverDuplicate(_ delivery: Delivery) -> Bool {
         !delivery.isRepeat && delivery.message.messageID?.isEmpty != false
             && delivery.trusted.headers[FailureHeader.letter] == nil
     }
 
-    /// The letter in a delivery. `nil` for the report of a successful replay.
-    /// - Parameter known: the ids of the batch's earlier letters.
+    /// Returns the letter in a delivery, or `nil` for the report of a successful replay.
+    /// - Parameter known: the ids of the earlier letters in the batch.
     private func letter(_ delivery: Delivery, _ known: inout Set<LetterID>) throws -> Letter? {
         if delivery.message.type == MessageType.replayed, delivery.isFromOurselves { return nil }
         var letter = Letter(delivery.trusted, exchange: delivery.exchange, routingKey: delivery.routingKey)

@@ -52,12 +52,12 @@ final class ByteWriter {
     }
 }
 
-/// Reads what a ``ByteWriter`` wrote.
+/// Deserializes the output of a ``ByteWriter``.
 struct ByteReader {
     /// The bytes end too early, or have an unknown type.
     struct Malformed: Error {}
 
-    /// What has not been read yet.
+    /// The unread bytes.
     private(set) var rest: ArraySlice<UInt8>
 
     init(_ bytes: ArraySlice<UInt8>) { rest = bytes }

@@ -1,24 +1,25 @@
 import CarameloAMQP
 
-/// A record encoded as message bodies, which no version of RabbitMQ converts. A large record takes several messages.
+/// A log record encoded entirely in message bodies, because no version of RabbitMQ converts bodies. A large record is
+/// split into several messages, called pieces.
 ///
-/// This is format 2 of the store. A body begins with the format's number and a tag: `E` for an entire record, `P` for a
-/// piece.
+/// This is format 2 of the store. Each body begins with the format number and a tag: `E` for an entire record, or `P`
+/// for a piece.
 struct EncodedRecord: Sendable {
-    /// The most bytes of a record in one message. Every broker version accepts 16 MiB, but it prefetches hundreds of
-    /// messages.
+    /// The maximum number of record bytes in one message. Every broker version accepts 16 MiB, but the broker holds
+    /// hundreds of prefetched messages in memory.
     static let maxSize = 128_000
     static let format: UInt8 = 2
     fileprivate static let whole = [format, UInt8(ascii: "E")]
     fileprivate static let piece = [format, UInt8(ascii: "P")]
 
-    /// Tells its pieces from those of other records.
+    /// Distinguishes this record's pieces from the pieces of other records.
     private let id = UInt64.random(in: .min ... .max)
     private let bytes: [UInt8]
 
     init(_ record: LogRecord) { bytes = record.format2(after: Self.whole) }
 
-    /// Its messages, which must be published in this order.
+    /// The record's messages, which must be published in this order.
     var messages: [AMQPMessage] {
         let count = (bytes.count + Self.maxSize - 1) / Self.maxSize
         if count == 1 { return [AMQPMessage(body: bytes)] }
@@ -41,13 +42,13 @@ struct RecordAssembler {
         var bytes: [UInt8] = []
     }
 
-    /// An incomplete record is dropped when this many messages have followed its last piece. Its writer has died or
-    /// started over.
+    /// The number of messages after an incomplete record's latest piece at which the record is dropped. By then, the
+    /// record's writer has died or started over.
     private static let maxGap = 10_000
     private var partials: [UInt64: Partial] = [:]
 
-    /// Takes the next message.
-    /// - Returns: the record that this message completes, and the offset of its first message.
+    /// Adds the next message of the stream.
+    /// - Returns: the record that this message completes, if any, and the offset of the record's first message.
     mutating func add(_ message: AMQPMessage, at offset: Int) -> (record: LogRecord, start: Int)? {
         let body = message.body
         if let record = LogRecord(format1: message) { return (record, offset) }

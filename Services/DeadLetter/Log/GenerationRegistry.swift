@@ -2,20 +2,21 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
-/// The content of the stream `dead-letter.store`, which names the log's current generation.
+/// The registry of log generations, which determines the current generation. Its entries are stored in the stream
+/// `dead-letter.store`.
 ///
-/// If several generations claim the same predecessor, the first that is registered as complete wins. So the replicas
-/// agree without a leader, and any of them may die at any time.
+/// If several generations name the same predecessor, the first to be registered as complete wins. The replicas
+/// therefore agree without a leader, and any replica may die at any time.
 struct GenerationRegistry {
-    /// `nil` before the first generation exists.
+    /// The current generation, or `nil` before the first generation exists.
     private(set) var current: LogGeneration?
-    /// Every generation that was begun. Each is registered before its stream is declared, so that the stream is found
-    /// if its creator dies.
+    /// All generations that were begun. A generation is registered before its stream is declared, so that the stream
+    /// can be found if its creator dies.
     private var begun: [LogGeneration] = []
-    /// The generation from before the broker's upgrade to RabbitMQ 4, if a release then failed to read the registry and
-    /// started a new log.
+    /// A generation that was abandoned by accident. After the broker's upgrade to RabbitMQ 4, an earlier release of
+    /// dead-letter fails to read the registry's old entries, and starts a new log.
     private(set) var orphaned: LogGeneration?
-    /// Whether such a release can't read the entry for the current generation.
+    /// Whether that earlier release can't read the entry of the current generation.
     private var isUnreadable = false
 
     enum Kind: String { case begun, complete }
@@ -25,6 +26,7 @@ struct GenerationRegistry {
         begun.filter { $0.queue != current?.queue && $0.after != current?.queue }.map(\.stream)
     }
 
+    /// Applies the next entry of the registry's stream.
     mutating func apply(_ entry: AMQPMessage) {
         var entry = entry
         let isOld = entry.restoreProperties()
@@ -49,19 +51,21 @@ extension GenerationRegistry {
         try connection.read(QueueName.deadLetterStore) { entry, _ in apply(entry) }
     }
 
-    /// The current generation, after recovery from the journals. Creates the first generation if there is none.
+    /// Recovers the registry and the log from their journals, and returns the current generation. Creates the first
+    /// generation if there is none.
     static func recoveredGeneration(at broker: [AMQPAddress], on connection: StoreConnection) throws -> LogGeneration {
         let isNew = try journal.restore(at: broker, on: connection)
         let generation = try GenerationRegistry(on: connection).current ?? add(after: "", on: connection) { _ in }
-        // A power loss may also drop a stream that was just declared. If an older one is missing, it was deleted on
-        // purpose.
+        // A power loss may also drop a recently declared stream, so declare the stream again. A missing older stream
+        // was deleted deliberately.
         if isNew { try connection.declare(generation.stream) }
         try RecoveryJournal(stream: generation.stream).restore(at: broker, on: connection)
         return generation
     }
 
-    /// Creates the next generation, and lets `fill` write into it.
-    /// - Returns: the current generation. If another replica won the race, that is its generation, and ours is deleted.
+    /// Creates the next generation, and calls `fill` to write its records.
+    /// - Returns: the current generation. If another replica won the race, this is the winner's generation, and the
+    ///   stream that was just written is deleted.
     static func add(after old: String, on connection: StoreConnection, fill: (inout LogGeneration) throws -> Void)
         throws -> LogGeneration
     {

@@ -6,10 +6,13 @@ struct LogApplier {
     private(set) var next = 0
     private(set) var tail = LogTail(start: 0)
     private var assembler = RecordAssembler()
-    /// The nonces of at least the latest 100,000 records. Recovery may append a record again that was still in flight.
+    /// The nonces of at least the latest 100,000 records. Duplicates occur because recovery may append a record that
+    /// was not lost, but still in flight.
     private var nonces: (new: Set<Int>, old: Set<Int>) = ([], [])
 
-    /// - Returns: the id and outcome of the record that this message completes. A record behind a seal has no outcome.
+    /// Applies the next message of the stream.
+    /// - Returns: the id and outcome of the record that this message completes, or `nil` if it completes no new record.
+    ///   A record after a seal has no outcome.
     @discardableResult
     mutating func apply(_ message: AMQPMessage, at offset: Int, into state: inout StoreState) -> (
         String, StoreState.Outcome?

@@ -1,20 +1,21 @@
 import CarameloContract
 import CarameloRuntime
 
-/// One generation of the log, which is one RabbitMQ stream. The registry stores it as JSON.
+/// One generation of the log, which is one RabbitMQ stream. The registry stores this value as JSON.
 ///
-/// A stream can only be deleted whole. So a compaction copies the letters that have not expired into a new stream, the
-/// next generation.
+/// Individual messages can't be deleted from a stream. A compaction therefore copies the unexpired letters to a new
+/// stream, which is the next generation.
 struct LogGeneration: Codable, Equatable, Sendable {
-    /// From format 2 on, the registered name ends with this suffix, but the stream's name does not. A release that
-    /// knows only format 1 thus finds no stream and waits, instead of misreading or corrupting the log.
+    /// The suffix of a format 2 generation's registered name. The stream's actual name lacks the suffix, so a release
+    /// that knows only format 1 finds no stream and waits, instead of misreading or corrupting the log.
     private static let format2Suffix = ".of-a-newer-version"
 
     /// The name in the registry.
     let queue: String
     /// The previous generation's registered name. Empty for the first generation.
     let after: String
-    /// The position of its first record. A position is `base` plus the stream offset, and is unique across generations.
+    /// The position of the generation's first record. A position is `base` plus the stream offset, and is unique across
+    /// generations.
     var base: Int
     /// When the generation was created.
     let since: Timestamp
@@ -29,6 +30,6 @@ struct LogGeneration: Codable, Equatable, Sendable {
 
     var stream: String { isFormat1 ? queue : String(queue.dropLast(Self.format2Suffix.count)) }
 
-    /// Whether the stream has format 1. It then accepts only markers and a seal.
+    /// Whether the stream has format 1. Only markers and a seal may be appended to such a stream.
     var isFormat1: Bool { !queue.hasSuffix(Self.format2Suffix) }
 }

@@ -1,18 +1,18 @@
 import CarameloAMQP
 import CarameloContract
 
-/// Format 1 of the store, written by release 0.1: a record is a message with headers, which the broker converts.
+/// Format 1 of the store, written by release 0.1. A record is a message with headers, which the broker converts.
 ///
-/// It is read so that a compaction can migrate the letters to format 2. Only the records for that compaction are still
-/// written in it.
+/// This format is read so that a compaction can migrate the letters to format 2. Only the markers and the seal for that
+/// compaction are written in format 1.
 extension LogRecord {
     static let kindHeader = "caramelo-record"
     private static let idHeader = "caramelo-record-id"
     private static let redeliveredHeader = "caramelo-record-redelivered"
-    /// The header that carries, as JSON, the headers that streams dropped.
+    /// The header that holds, as JSON, the headers whose types streams do not preserve.
     private static let packedHeader = "caramelo-headers"
 
-    /// Reads a record as the stream delivers it. `nil` for another format or an unknown kind.
+    /// Reads a record as the stream delivers it. Returns `nil` for another format or an unknown kind.
     init?(format1 message: AMQPMessage) {
         guard let value = message.headers[Self.kindHeader] else { return nil }
         var message = message
@@ -37,7 +37,7 @@ extension LogRecord {
         self.init(kind: kind, id: id, message: message, isRedelivered: isRedelivered)
     }
 
-    /// The record in a generation's format. Only markers and seals are appended in format 1.
+    /// Encodes the record in a generation's format. Only markers and seals are appended in format 1.
     func messages(for generation: LogGeneration) -> [AMQPMessage] {
         guard generation.isFormat1 else { return EncodedRecord(self).messages }
         var stored = message
@@ -48,8 +48,9 @@ extension LogRecord {
 }
 
 extension AMQPMessage {
-    /// Restores `type` and `app_id`. RabbitMQ 4 returns them as headers if an earlier broker version wrote the message.
-    /// - Returns: whether there were any.
+    /// Restores `type` and `app_id`, which RabbitMQ 4 returns as headers if an earlier broker version wrote the
+    /// message.
+    /// - Returns: whether the message had such a header.
     @discardableResult
     mutating func restoreProperties() -> Bool {
         let restored = ["x-basic-type", "x-basic-app-id"].map { headers.removeValue(forKey: $0)?.text }

@@ -1,9 +1,9 @@
 import CarameloAMQP
 
-/// Format 2 of the store: a record is a table with its kind, its id and its message's properties, then the body.
+/// Format 2 of the store. A record is a table with the record's kind, its id and the message's properties and headers,
+/// followed by the message body.
 extension LogRecord {
-    /// The record as bytes.
-    /// - Parameter mark: a prefix for the output.
+    /// Encodes the record, and returns the bytes preceded by `prefix`.
     func format2(after prefix: [UInt8]) -> [UInt8] {
         // The nonce makes each record unique, so that readers can deduplicate.
         var head: AMQPTable = [
@@ -22,7 +22,8 @@ extension LogRecord {
         return writer.bytes + message.body
     }
 
-    /// Reads what ``format2(after:)`` wrote behind the mark. `nil` for an unknown kind.
+    /// Decodes the output of ``format2(after:)`` without its prefix. Returns `nil` for malformed bytes or an unknown
+    /// kind.
     init?(format2 bytes: ArraySlice<UInt8>) {
         var reader = ByteReader(bytes)
         guard let head = try? reader.table(), let kind = head["record"]?.text.flatMap(Kind.init) else { return nil }

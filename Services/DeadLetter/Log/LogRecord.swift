@@ -2,10 +2,10 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
-/// A record of the log: a letter, or an action.
+/// A record of the log, such as an arriving letter or an operator's action.
 ///
-/// A record's outcome depends only on the records before it, so all replicas derive the same state. Of two conflicting
-/// records the first wins.
+/// A record's outcome depends only on the preceding records, so all replicas derive the same state. If two records
+/// conflict, the first record wins.
 struct LogRecord {
     /// The raw values are stored. Kinds may be added, but never renamed.
     enum Kind: String {
@@ -20,7 +20,8 @@ struct LogRecord {
         /// Replayed letters timed out without a result.
         case lost
         case pause, resume
-        /// A read barrier without effect. When its writer reads it back, the writer has read everything before it.
+        /// A read barrier that does not change the state. Once the writer has read the marker back, the writer has also
+        /// read all earlier records.
         case marker
         /// Ends this generation for a compaction. Later records are ignored.
         case seal
@@ -54,7 +55,8 @@ struct LogRecord {
     let message: AMQPMessage
     /// Whether the broker said that it may have delivered the letter before.
     var isRedelivered = false
-    /// Set when the record is read, and equal for duplicates of its messages. Records of earlier releases have none.
+    /// A random number that identifies one encoding of the record, so that duplicated messages can be detected. It is
+    /// set when the record is read. Records of earlier releases have no nonce.
     var nonce: Int?
 
     func text(_ header: String) -> String? { message.headers[header]?.text }
@@ -91,27 +93,28 @@ extension LogRecord {
         LogRecord(.step, step.headers.merging([Field.count: .int(Int64(count))]) { $1 })
     }
 
-    /// - Parameter step: the step that would be next.
+    /// A record that reopens the outstanding letters of a replay.
+    /// - Parameter step: the replay's next step. The record has no effect if that step has run meanwhile.
     static func lost(before step: ReplayStep, reason: String) -> LogRecord {
         LogRecord(.lost, step.headers.merging([Field.reason: .text(reason)]) { $1 })
     }
 
-    /// - Parameter time: the compaction drops letters that were resolved before it.
+    /// - Parameter time: the compaction drops the letters that were resolved before this time.
     static func seal(before time: Timestamp) -> LogRecord { LogRecord(.seal, [Field.before: .text(time.description)]) }
 
-    /// A record of a snapshot.
-    /// - Parameter copy: the snapshot's id, see ``StoreState/PendingSnapshots/numbers``.
+    /// A record of a snapshot, with `value` as its JSON body.
+    /// - Parameter snapshotID: see ``StoreState/PendingSnapshots/indexMaps``.
     static func snapshot(_ kind: Kind, _ value: some Encodable, snapshotID: String) -> LogRecord {
         LogRecord(kind: kind, id: snapshotID, message: AMQPMessage(body: JSON.encode(value)))
     }
 
-    /// Reads what ``snapshot(_:_:copy:)`` wrote.
+    /// Decodes the body of a record that ``snapshot(_:_:snapshotID:)`` created.
     func snapshot<Value: Decodable>(_ type: Value.Type) -> Value? {
         try? JSON.decode(type, from: message.body, limit: .max)
     }
 }
 
-/// Who takes an action and why. `id` is the action's idempotency key.
+/// The author of an action, and the author's reason. `id` is the action's idempotency key.
 struct Author: Sendable {
     let id: String
     let by: String

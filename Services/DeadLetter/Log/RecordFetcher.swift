@@ -2,14 +2,14 @@ import CarameloAMQP
 import CarameloConnections
 import CarameloRuntime
 
-/// Fetches messages from the log by position, for what the state does not keep in memory.
+/// Fetches messages from the log by position, because the state does not keep headers or large bodies in memory.
 actor RecordFetcher {
     private let thread = ConnectionThread(name: "letter-reader")
     nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
     private let addresses: [AMQPAddress]
     private let log: ReplicatedLog
     private var connection: StoreConnection?
-    /// Caches the last result if it was one large message, because an export fetches it again for each chunk.
+    /// The last result, if it was a single large message. An export requests that message again for each chunk.
     private var last: [Int: AMQPMessage] = [:]
 
     init(addresses: [AMQPAddress], log: ReplicatedLog) {
@@ -17,8 +17,9 @@ actor RecordFetcher {
         self.log = log
     }
 
-    /// - Throws: `DependencyUnavailable` if the broker is unavailable, a message times out, or the positions belong to
-    ///   an old generation.
+    /// Returns the messages of the records at `positions`, keyed by position.
+    /// - Throws: `DependencyUnavailable` if the broker is unavailable, a read times out, or the positions belong to an
+    ///   old generation.
     func messages(at positions: [Int]) throws -> [Int: AMQPMessage] {
         if positions.allSatisfy({ last[$0] != nil }) { return last }
         let (generation, starts) = try log.withState { ($0.generation, $0.starts) }
@@ -30,7 +31,7 @@ actor RecordFetcher {
             last = found.count == 1 ? found.filter { $0.value.body.count > 1 << 20 } : [:]
             return found
         } catch {
-            // The broker closes a connection that was idle.
+            // The broker closes idle connections, so retry once with a new connection.
             if wasConnected { return try messages(at: positions) }
             throw DependencyUnavailable("the store", error)
         }
@@ -38,7 +39,7 @@ actor RecordFetcher {
 }
 
 extension StoreConnection {
-    /// The messages of the records at some positions.
+    /// Reads the messages of the records at `positions` from a generation's stream.
     /// - Parameter starts: see ``StoreState/starts``.
     func messages(at positions: [Int], of generation: LogGeneration, _ starts: [Int: Int]) throws -> [Int: AMQPMessage]
     {
@@ -47,10 +48,11 @@ extension StoreConnection {
         var rest = wanted.map { (first: starts[$0] ?? $0, last: $0) }.sorted { $0.first < $1.first }[...]
         while let next = rest.popFirst(), next.first >= generation.base {
             var last = next.last
-            // A longer gap is skipped by subscribing again behind it, which takes milliseconds.
+            // Read nearby records with one subscription. A longer gap is skipped with a new subscription, which takes
+            // only milliseconds.
             while let near = rest.first, near.first - last <= 2_000 { last = max(last, rest.removeFirst().last) }
             var assembler = RecordAssembler()
-            // A small prefetch, because a message can have 128 kB and the unwanted ones are delivered too.
+            // The prefetch is small, because a message can have 128 kB and the messages in the gaps are also delivered.
             try read(generation.stream, from: next.first - generation.base, to: last - generation.base, prefetch: 100) {
                 message, offset in
                 let position = generation.base + offset

@@ -5,28 +5,30 @@ import CarameloRuntime
 
 /// Keeps a stream's latest messages in a quorum queue, so that they survive a power loss.
 ///
-/// RabbitMQ confirms a publish to a stream without fsync, but a publish to a quorum queue only after fsync. So a record
-/// is durable once both have confirmed it. The first replica to connect after a power loss appends what the streams
-/// have lost.
+/// RabbitMQ confirms a publish to a stream without fsync, but confirms a publish to a quorum queue only after fsync. A
+/// record is therefore durable once both the stream and the queue have confirmed it. After a power loss, the first
+/// replica to connect appends the messages that the streams have lost.
 ///
-/// The journal's messages are called pages. They have no TTL, because an outage may last any time. ``ReplicatedLog``
-/// trims them.
+/// The journal's messages are called *pages*, and each page holds one or more messages of a stream. Pages have no TTL,
+/// because an outage may last arbitrarily long. ``ReplicatedLog`` deletes old pages instead.
 struct RecoveryJournal {
     let stream: String
 
     static let name = QueueName.deadLetterStore + ".journal"
-    /// One replica reads the journal at a time. Each reading requeues the pages, hence the high delivery limit.
+    /// The queue's arguments. Only one replica reads the journal at a time. The delivery limit is high, because each
+    /// read requeues the pages.
     static let arguments: AMQPTable = [
         "x-queue-type": .text("quorum"), "x-single-active-consumer": .bool(true), "x-delivery-limit": .int(1_000_000),
     ]
 
-    /// One queue serves the registry, and one serves all generations. A queue per generation would be a risk at each
-    /// compaction: a queue that is declared while the broker dies may never work.
+    /// The journal's queue. The registry has one queue, and all generations share another. Declaring a queue at each
+    /// compaction would be risky, because a queue may be permanently unusable if the broker dies during the
+    /// declaration.
     private var queue: String { stream == QueueName.deadLetterStore ? Self.registryQueue : Self.name }
     private static let registryQueue = name + "-register"
 
-    /// Publishes messages to the journal, packed into pages, and to the stream.
-    /// - Parameter offset: a lower bound for their offsets in the stream.
+    /// Publishes messages to the journal, packed into pages, and then to the stream.
+    /// - Parameter offset: a lower bound for the offsets that the messages get in the stream.
     func send(_ messages: [AMQPMessage], from offset: Int = 0, on connection: StoreConnection) throws {
         var rest = messages[...]
         while !rest.isEmpty {
@@ -76,7 +78,7 @@ struct RecoveryJournal {
                 seen.start = seen.start ?? offset
                 isRead = true
             }
-            // After an interrupted reading, the oldest pages come last.
+            // After an interrupted read of the journal, the oldest pages come last.
             if let start = seen.start, let end = seen.end, offset < start {
                 try connection.read(stream, from: offset, to: min(start, end)) { message, _ in
                     seen.keys.insert(message.fingerprint)
@@ -101,9 +103,9 @@ struct RecoveryJournal {
         return messages
     }
 
-    /// Reads the pages and requeues them.
-    /// - Parameter old: a mark from an earlier call. The pages before it are deleted.
-    /// - Returns: a mark for the current end.
+    /// Reads the pages and requeues them. A *mark* is an empty message that identifies a point in the journal.
+    /// - Parameter old: the id of a mark from an earlier call. The pages before that mark are deleted.
+    /// - Returns: the id of a new mark at the journal's current end.
     func read(
         deletingUpTo old: String? = nil, on connection: StoreConnection,
         each handle: (AMQPMessage) throws -> Void = { _ in }
@@ -113,17 +115,18 @@ struct RecoveryJournal {
             try connection.readQueue(queue, window: window, until: end, deletingUpTo: old, each: handle)
             return end
         }
-        // The registry's pages are tiny, and RabbitMQ 3 can only send a whole journal.
+        // Read without windows if the pages are the registry's, which are tiny, or if the broker is RabbitMQ 3, which
+        // can't raise a consumer's prefetch.
         if queue == Self.registryQueue || !connection.canRaisePrefetch {
             return try readPages(window: StoreConnection.maxHeld)
         }
-        // Between two windows a waiting consumer would take the queue over. So readers wait at the registry's journal.
+        // Between two windows, a waiting consumer would take over the queue. Readers therefore use the registry's
+        // journal as a lock, and wait there.
         _ = try Self.mark(Self.registryQueue, on: connection)
         return try connection.withLock(on: Self.registryQueue) { try readPages(window: StoreConnection.window) }
     }
 
-    /// Appends a mark to a journal's queue.
-    /// - Returns: its id.
+    /// Appends a mark to a journal's queue, and returns the mark's id.
     private static func mark(_ queue: String, on connection: StoreConnection) throws -> String {
         let id = MessageID.random()
         var mark = AMQPMessage()

@@ -6,23 +6,25 @@ import CarameloRuntime
 import Logging
 import Synchronization
 
-/// The store's append-only log, and the state that this replica derives from it.
+/// The store's append-only log, and the state that this replica derives from the log.
 ///
-/// Every replica reads the log from its beginning and then tails it. After a compaction it follows the next generation.
+/// Every replica reads the log from the beginning and then follows new records. After a compaction, the replica
+/// switches to the next generation.
 actor ReplicatedLog {
     private let thread = ConnectionThread(name: "letter-log")
     nonisolated var unownedExecutor: UnownedSerialExecutor { thread.asUnownedSerialExecutor() }
     private let service: ServiceContext
-    /// The most bytes of memory for letters. Beyond it, new letters wait at the broker.
+    /// The memory limit for letters, in bytes. Above the limit, new letters wait at the broker.
     private let memoryLimit: Int
     private let state = Locked(StoreState())
-    /// Whether the log has been read up to the end that it had at the start.
+    /// Whether this replica has caught up: it has read all records that existed when it began to load the log.
     private let isCurrent = Atomic(false)
     private var applier = LogApplier()
     private var connection: StoreConnection?
     private let trimming: BackgroundWork
     private var maintenanceTask: Task<Void, Never>?
-    /// The journals' end marks, and when they were set. A new connection resets them.
+    /// The ids of the latest marks in the two journals, and the time at which they were appended. The next trim deletes
+    /// the pages before these marks. A new connection resets the marks.
     private var marks: (ends: [String?], at: SuspendingClock.Instant) = ([], .now)
 
     private static let compacting = AMQPError(.connectionLost, "a compaction is in progress")
@@ -34,10 +36,10 @@ actor ReplicatedLog {
         service.health.report("store", "not loaded yet")
     }
 
-    /// Starts reading, and returns when this replica has caught up.
+    /// Starts reading the log, and returns when this replica has caught up.
     ///
-    /// Later calls throw while the log can't be written. That keeps letters in their queue, where each redelivery would
-    /// count against the delivery limit.
+    /// Later calls throw while the log can't be written. The service then leaves letters in their queue instead of
+    /// consuming and requeuing them, which would count against the delivery limit.
     func start() async throws {
         if maintenanceTask != nil {
             if try withState({ $0.generation.isFormat1 || $0.end != nil }) {
@@ -71,10 +73,10 @@ actor ReplicatedLog {
 
     func append(_ record: LogRecord) throws -> StoreState.Outcome { try append([record])[0] }
 
-    /// Appends records, and waits until they are journaled and read back. Only then is their outcome known, because
-    /// another replica's record may precede them.
-    /// - Throws: `DependencyUnavailable` while the broker is unavailable. The records may have been appended anyway;
-    ///   appending them again is harmless.
+    /// Appends records, and waits until they are journaled and have been read back. Their outcomes are not known
+    /// earlier, because another replica's record may precede them.
+    /// - Throws: `DependencyUnavailable` while the broker is unavailable, or during a compaction. The records may have
+    ///   been appended anyway, but appending them again is harmless.
     func append(_ records: [LogRecord]) throws -> [StoreState.Outcome] {
         let (generation, isSealed) = try withState { ($0.generation, $0.end != nil) }
         let isMarker = records.allSatisfy { $0.kind == .marker }
@@ -95,7 +97,7 @@ actor ReplicatedLog {
                 }
             }
         }
-        // Records behind a seal are ignored. The caller retries, and appends them to the next generation.
+        // Records after a seal are ignored. The caller's retry appends them to the next generation.
         guard outcomes.count(where: { $0 != nil }) == records.count else {
             throw DependencyUnavailable("the store", Self.compacting)
         }
@@ -139,7 +141,8 @@ actor ReplicatedLog {
         return connection
     }
 
-    /// Reads a generation to its end and stays subscribed. Resumes where the previous connection stopped, if it can.
+    /// Reads a generation to its end, and stays subscribed. If possible, reading resumes where the previous connection
+    /// stopped.
     private func follow(_ generation: LogGeneration, on connection: StoreConnection) throws {
         let end = try connection.end(of: generation.stream)
         // After a power loss the stream may have other records at offsets that were already read.
@@ -170,7 +173,7 @@ actor ReplicatedLog {
 
     /// Reconnects, switches to the next generation after a compaction, and trims the journals.
     func maintain(at now: SuspendingClock.Instant = .now) async {
-        // A run that was already due would reconnect after ``stop()``.
+        // Without this check, a run that was already due would reconnect after ``stop()``.
         if Task.isCancelled { return }
         let broker = service.settings.broker
         try? connected(mayConnect: true) { connection in
@@ -179,8 +182,8 @@ actor ReplicatedLog {
                 try follow(new, on: connection)
             }
         }
-        // The kernel flushes within a minute. So what was journaled two minutes ago is on disk in the streams, provided
-        // that the broker has run since.
+        // The kernel flushes written data within a minute. Records that were journaled two minutes ago are therefore on
+        // disk in the streams, provided that the broker has been running since then.
         guard connection != nil, now - marks.at > .seconds(120) else { return }
         await trimming.attempt { try trim() }
         marks.at = max(now, .now)
@@ -188,7 +191,8 @@ actor ReplicatedLog {
 
     private func trim() throws {
         marks.ends = try StoreConnection.with(service.settings.broker) { other in
-            // Fails if the log's connection was lost before this one was made.
+            // This append fails if the log's connection was lost before `other` was opened. The broker may then have
+            // restarted, so nothing may be trimmed.
             _ = try append(LogRecord(.marker))
             return try zip([QueueName.deadLetterStore, withState { $0.generation.stream }], marks.ends).map {
                 try RecoveryJournal(stream: $0).read(deletingUpTo: $1, on: other)

@@ -1,27 +1,28 @@
 import CarameloAMQP
 
 extension StoreConnection {
-    /// The most messages of a queue that a reader holds. A prefetch has 16 bits.
+    /// The maximum number of unacknowledged messages that a reader holds. AMQP limits a prefetch count to 16 bits.
     static let maxHeld = 60_000
 
-    /// Reads a queue without consuming it: its messages are requeued afterwards, in their order.
+    /// Reads a queue without removing its messages: they are requeued afterwards, in their original order.
     ///
-    /// The queue puts requeued messages behind those that were requeued before. So a reading that ends early moves what
-    /// it has read behind the rest, and this one always goes to the end.
+    /// The broker puts requeued messages behind the messages that were requeued earlier. A read that ends early would
+    /// therefore reorder the queue, so this method always reads up to `end`.
     ///
-    /// Only the latest ``maxHeld`` stay, or the last one would never arrive. Writing that many pages takes longer than
-    /// the kernel needs to flush the older records.
+    /// If the queue has more than ``maxHeld`` messages, the oldest are deleted, because the last message could
+    /// otherwise never be delivered. This is safe: writing that many pages takes longer than the kernel needs to flush
+    /// the older records.
     /// - Parameters:
-    ///   - window: how many messages the broker may send ahead.
+    ///   - window: the number of messages that the broker may send ahead.
     ///   - end: the id of the message at which to stop.
-    ///   - old: the id of an earlier message. It is deleted with all before it.
+    ///   - old: the id of an earlier message. That message and all messages before it are deleted.
     func readQueue(
         _ queue: String, window: Int, until end: String, deletingUpTo old: String?,
         each handle: (AMQPMessage) throws -> Void
     ) throws {
         var prefetch = window
         var held = 0
-        // How many messages were read after `old`; `nil` before it.
+        // The number of messages read after `old`, or `nil` until `old` has been read.
         var kept: UInt64?
         try subscribe(queue, from: nil, prefetch: prefetch)
         while let (message, _) = try next() {
@@ -38,7 +39,7 @@ extension StoreConnection {
                 try acknowledge(except: UInt64(held))
             }
         }
-        // Not sooner: the broker sends as many more as are acknowledged.
+        // Acknowledge only at the end, because the broker sends one more message for each acknowledged message.
         if let kept { try acknowledge(except: kept) }
         try unsubscribe()
     }

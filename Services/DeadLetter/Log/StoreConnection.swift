@@ -2,23 +2,25 @@ import CarameloAMQP
 import CarameloLocking
 import CarameloRuntime
 
-/// A blocking AMQP connection to the store's streams and queues. It consumes one of them at a time. Discard it after an
-/// error.
+/// A blocking AMQP connection to the store's streams and queues, which reads one stream or queue at a time. Discard the
+/// connection after an error.
 final class StoreConnection {
     /// The timeout for a confirm, and for an awaited message.
     private static let timeout = Duration.seconds(20)
-    /// How many messages the broker may send ahead. It keeps them in its memory until they are read, and its prefetch
-    /// counts no bytes. Records and pages have under 200 kB, so these take at most 25 MB.
+    /// The number of messages that the broker may send ahead. The broker keeps them in memory until they are read, and
+    /// a prefetch can't limit their size. Records and pages are smaller than 200 kB, so a window takes at most 25 MB.
     static let window = 128
     private static let lockChannel: UInt16 = 4
     private var amqp: AMQPConnection
     private var published: (count: UInt64, unconfirmed: Set<UInt64>, at: ContinuousClock.Instant) = (0, [], .now)
-    /// `prefetch` is `nil` for a queue, whose messages stay until ``acknowledge(but:)``.
+    /// The state of the current subscription. `prefetch` is `nil` for a queue, whose messages are acknowledged only by
+    /// an explicit call to ``acknowledge(except:)``.
     private var reading: (channel: UInt16, prefetch: Int?, delivered: UInt64, acknowledged: UInt64) = (0, nil, 0, 0)
     private var lastChannel: UInt16 = 0
     private var consumer = (tag: "", queue: "")
     private var isLocked = false
 
+    /// Connects to the first reachable node of `broker`.
     static func open(_ broker: [AMQPAddress], _ name: String) throws -> StoreConnection {
         do {
             let amqp = try AMQPConnection(to: broker[0], name: "dead-letter " + name)
@@ -50,7 +52,7 @@ final class StoreConnection {
         try amqp.declareQueue(name, arguments: arguments, channel: 1)
     }
 
-    /// Lends the connection and a channel, for other methods of AMQP.
+    /// Calls `body` with the underlying connection and a channel, for AMQP methods that this class does not wrap.
     func use<T>(_ body: (inout AMQPConnection, UInt16) throws -> T) throws -> T { try body(&amqp, 1) }
 
     /// Publishes messages. ``next(isAwaited:)`` waits for their confirms.
@@ -64,16 +66,16 @@ final class StoreConnection {
         published.at = .now
     }
 
-    /// Waits until all that was sent is confirmed, and drops what is read meanwhile.
+    /// Waits until the broker has confirmed all published messages. Deliveries that arrive meanwhile are dropped.
     func waitForConfirms() throws { while try next(isAwaited: false) != nil {} }
 
     // MARK: Reading
 
-    /// Begins to read a stream from an offset, or a queue.
+    /// Subscribes to a stream at `offset`, or to a queue if `offset` is `nil`. Any previous subscription ends.
     func subscribe(_ name: String, from offset: AMQPValue?, prefetch: Int = StoreConnection.window) throws {
         try unsubscribe()
-        // Alternate between two channels. The previous one may still get deliveries, and librabbitmq keeps some hundred
-        // kilobytes for each new one.
+        // Alternate between two channels. The previous channel may still receive deliveries, and librabbitmq retains
+        // several hundred kilobytes for each new channel number.
         reading = (lastChannel == 2 ? 3 : 2, offset == nil ? nil : prefetch, 0, 0)
         lastChannel = reading.channel
         try amqp.openChannel(lastChannel)
@@ -85,7 +87,7 @@ final class StoreConnection {
     /// Whether the broker allows ``raisePrefetch(to:)``.
     var canRaisePrefetch: Bool { amqp.canChangePrefetch }
 
-    /// Lets the broker send more of a queue, although nothing is acknowledged.
+    /// Lets the broker deliver more messages of a queue, although no message has been acknowledged.
     func raisePrefetch(to prefetch: Int) throws {
         try amqp.changePrefetch(of: consumer.tag, on: consumer.queue, to: UInt16(prefetch), channel: reading.channel)
     }
@@ -106,15 +108,16 @@ final class StoreConnection {
         reading = (0, nil, 0, 0)
     }
 
-    /// The next message, with its offset if it is of a stream.
-    /// - Returns: `nil` if none has arrived, none is awaited, and all that was sent is confirmed.
+    /// Returns the next message, with its offset if the message comes from a stream.
+    /// - Returns: `nil` if `isAwaited` is false, no message has arrived, and all published messages are confirmed.
     func next(isAwaited: Bool = true) throws -> (message: AMQPMessage, offset: Int)? {
         while true {
             let isIdle = !isAwaited && published.unconfirmed.isEmpty
             let since = published.unconfirmed.isEmpty ? .now : published.at
             let incoming = try amqp.next(before: isIdle ? since : since + Self.timeout)
             if case nil = incoming, isIdle {
-                // The broker closes a channel that holds a delivery for long. Up to RabbitMQ 4.2 that includes streams.
+                // The broker closes a channel whose deliveries stay unacknowledged for too long. Up to RabbitMQ 4.2,
+                // this also applies to streams.
                 if reading.prefetch != nil { try acknowledge() }
                 return nil
             }
@@ -122,8 +125,8 @@ final class StoreConnection {
         }
     }
 
-    /// Notes what has arrived; `nil` is a timeout.
-    /// - Returns: the message, if it is one of what is being read.
+    /// Updates the state for a delivery, confirm or cancellation. An `incoming` of `nil` means a timeout.
+    /// - Returns: the message, if it is a delivery of the current subscription.
     private func process(_ incoming: AMQPIncoming?) throws -> AMQPMessage? {
         switch incoming {
         case .delivery(let delivery) where delivery.channel == reading.channel:
@@ -141,18 +144,18 @@ final class StoreConnection {
         return nil
     }
 
-    /// Acknowledges what was read, except for the latest messages.
+    /// Acknowledges all delivered messages except the last `latest` messages.
     func acknowledge(except latest: UInt64 = 0) throws {
         guard reading.delivered > reading.acknowledged + latest else { return }
         reading.acknowledged = reading.delivered - latest
         try amqp.acknowledge(reading.acknowledged, multiple: true, channel: reading.channel)
     }
 
-    /// Finds a stream's last offset. AMQP has no query for it, so this appends a probe that no format reads as a
-    /// record.
+    /// Returns a stream's last offset. AMQP has no query for the offset, so this method appends a probe message that
+    /// neither format reads as a record.
     func end(of stream: String) throws -> Int {
         var marker = AMQPMessage(body: Array(MessageID.random().utf8))
-        // 0.1 takes a message without a kind for a letter.
+        // Release 0.1 would read a message without this header as a letter.
         marker.headers[LogRecord.kindHeader] = .text("end")
         try subscribe(stream, from: .text("next"))
         try send([marker], to: stream)

@@ -3,6 +3,7 @@ import CarameloContract
 import CarameloRuntime
 
 extension LetterAPI {
+    /// Previews a replay of the selected letters.
     func plan(_ request: LetterQuestion) async throws -> ReplayPlan {
         guard request.selection.isNarrow else { throw Self.emptySelection }
         try await catchUp()
@@ -37,6 +38,7 @@ extension LetterAPI {
         return .failed(.wrongState, "the letters' queues do not belong to Caramelo")
     }
 
+    /// Pauses or resumes a replay.
     func control(_ operation: LetterOperation, _ request: LetterQuestion, _ id: String) async throws -> ReplayReport {
         let author = try author(of: request, id)
         guard let replay = request.replay else { throw Self.missing("replay") }
@@ -52,7 +54,7 @@ extension LetterAPI {
         return report
     }
 
-    /// The replay with an id, or the latest 50.
+    /// Returns the replay with this id, or the latest 50 replays if `id` is `nil`.
     func replays(_ id: String? = nil) throws -> [ReplayReport] {
         try log.withState { $0.replays.filter { id == nil || id == $0.id }.suffix(50).reversed().map(\.report) }
     }

@@ -2,14 +2,14 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
-/// Runs the steps of replays. Each step publishes some letters to the queues they came from.
+/// Runs the steps of replays. Each step publishes a batch of letters to the queues that they came from.
 ///
-/// A step is logged before its letters are published. If the replica dies in between, the step's message is
-/// redelivered, and the letters without a result are published again.
+/// A step is logged before its letters are published. If the replica dies in between, the broker redelivers the message
+/// that triggered the step, and the letters without a result are published again.
 struct ReplayRunner: Sendable {
     private let log: ReplicatedLog
     private let fetcher: RecordFetcher
-    /// The shortest retry delay, which separates two steps.
+    /// The exchange of the shortest retry delay, which provides the pause between two steps.
     private let delay: String
 
     init(_ api: LetterAPI) {
@@ -43,7 +43,7 @@ struct ReplayRunner: Sendable {
         try log.withState { state in state.replayIndex[step.replay].map { state.replays[$0] } }
     }
 
-    /// The messages that replay the letters, with the letters' ids and edited bodies.
+    /// Returns the messages that replay the letters. Each message has the letter's id and current body.
     private func messages(_ ids: [LetterID], of replay: String) async throws -> [OutgoingMessage] {
         let entries = try log.withState { state in
             state.indices(of: ids).map { state.letters[$0] }.filter { $0.status == .replaying }
@@ -56,7 +56,7 @@ struct ReplayRunner: Sendable {
             message.headers = message.headers.filter { !Self.describesFailure($0.key) }
             message.headers[FailureHeader.letter] = .text(entry.id.description)
             message.headers[FailureHeader.replay] = .text(replay)
-            // The store keeps more headers than fit into a frame.
+            // A stored letter may have more headers than fit into an AMQP frame.
             _ = message.shedHeaders { $0.hasPrefix("caramelo-") }
             messages.append(OutgoingMessage(to: "", routingKey: queue, message: message))
         }
@@ -72,7 +72,7 @@ struct ReplayRunner: Sendable {
 }
 
 extension StoreState {
-    /// How many letters the next step of a replay may send now, so that they fit into memory.
+    /// Returns the number of letters for a replay's next step: at most `limit`, and no more than fit into memory.
     func sendableCount(of replay: Replay, limit: Int) -> Int {
         let open = replay.letters.dropFirst(replay.position).lazy.filter(isOpen).prefix(limit)
         // At least 1, so that a step runs and skips the letters that are no longer open.
@@ -85,7 +85,7 @@ extension StoreState.Entry {
     func message(from messages: [Int: AMQPMessage]) -> AMQPMessage? {
         guard var message = messages[self.message], let body = messages[bodyRecord]?.body else { return nil }
         message.body = body
-        // The encoding that the sender named no longer applies to an edited body that is a JSON object.
+        // The sender's content type and encoding do not apply to an edited body that is a JSON object.
         if bodyRecord != original, (try? JSON.object(body, limit: .max)) != nil {
             message.contentType = "application/json"
             message.contentEncoding = nil

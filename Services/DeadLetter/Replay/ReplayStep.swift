@@ -2,7 +2,7 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
-/// A step of a replay; the first has the number 0.
+/// Identifies one step of a replay, which publishes one batch of letters. Steps are numbered from 0.
 struct ReplayStep: Sendable {
     let replay: String
     let number: Int
@@ -10,8 +10,8 @@ struct ReplayStep: Sendable {
     /// The headers that identify the step, in messages and in records.
     var headers: AMQPTable { [FailureHeader.replay: .text(replay), "step": .int(Int64(number))] }
 
-    /// The message that makes a replica take the step. Duplicates and late deliveries are harmless.
-    /// - Parameter delay: the exchange of a retry delay. By default the message is delivered at once.
+    /// Returns the message that triggers the step on any replica. Duplicates and late deliveries are harmless.
+    /// - Parameter delay: the exchange of a retry delay. By default, the message is delivered immediately.
     func message(after delay: String = "") -> OutgoingMessage {
         var message = AMQPMessage(
             json: Array("{}".utf8), type: "dead-letter.step", id: "\(replay).\(number)",
@@ -22,7 +22,7 @@ struct ReplayStep: Sendable {
 }
 
 extension ReplayStep {
-    /// Reads ``headers``; `nil` if they name no step.
+    /// Reads ``headers``. Returns `nil` if the headers do not identify a step.
     init?(_ headers: AMQPTable) {
         guard let replay = headers[FailureHeader.replay]?.text, let number = headers["step"]?.int else { return nil }
         self.init(replay: replay, number: number)

@@ -2,7 +2,9 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
+/// Applies the log records that start, advance, pause and resume replays, and the results of replayed letters.
 extension StoreState {
+    /// Returns the index in ``replays`` of the replay that a record names.
     private func replay(of record: LogRecord) -> Int? { replayIndex[record.text(FailureHeader.replay) ?? ""] }
 
     mutating func startReplay(_ record: LogRecord) -> Outcome {
@@ -49,8 +51,8 @@ extension StoreState {
         replay.sent += replay.lastSent.count
         replay.finishIfDone()
         replays[replayNumber] = replay
-        // The runner requests the next step only after it has published these letters. So a crash repeats one step at
-        // most.
+        // The outcome has no next step. The runner requests that step only after it has published these letters, so
+        // that at most one step is repeated after a crash.
         return Outcome()
     }
 
@@ -61,7 +63,8 @@ extension StoreState {
         replays[replayNumber].lastProgressAt = record.at
         switch letters[index].status {
         case .replaying: break
-        // The letter timed out too early, or a crash sent it twice and one copy failed. The success wins.
+        // The letter was counted as failed: it timed out too early, or it was sent twice after a crash and one copy
+        // failed. The success overrides the failure.
         case .open: replays[replayNumber].failed -= 1
         case .replayed, .discarded: return Outcome()
         }
@@ -72,7 +75,7 @@ extension StoreState {
         return Outcome(affected: 1, next: nextOfCanary(replayNumber))
     }
 
-    /// A replayed letter has failed again.
+    /// Reopens a replayed letter that has failed again.
     mutating func replayFailed(_ index: Int, _ letter: Letter, _ position: Int) -> Outcome {
         let replayNumber = Int(letters[index].replay)
         let wasLost = letters[index].history.last.map { activities[Int($0)].kind } == .lost
@@ -89,8 +92,8 @@ extension StoreState {
         return outcome
     }
 
-    /// Reopens replayed letters that timed out. If they are still in flight, another replay is harmless and their late
-    /// results count.
+    /// Reopens replayed letters that timed out. If their messages are still in flight, another replay is harmless, and
+    /// their late results are still applied.
     mutating func replayTimedOut(_ record: LogRecord) -> Outcome {
         guard let replayNumber = replay(of: record), replays[replayNumber].outstanding > 0,
             ReplayStep(record.message.headers)?.number == replays[replayNumber].step
@@ -109,6 +112,7 @@ extension StoreState {
         return Outcome(affected: lost, next: replays[replayNumber].next)
     }
 
+    /// Applies a pause or a resume.
     mutating func control(_ record: LogRecord) -> Outcome {
         guard let replayNumber = replay(of: record) else { return .refused(.notFound, "there is no such replay") }
         if replays[replayNumber].state == .finished { return .refused(.wrongState, "the replay is finished") }
@@ -127,7 +131,8 @@ extension StoreState {
         return Outcome(affected: replays[replayNumber].count, next: replays[replayNumber].next)
     }
 
-    /// The next step of a canary, which waits for the results of the step before.
+    /// Returns the next step of a canary replay, which is triggered by the results of the previous step. Returns `nil`
+    /// for other replays.
     private func nextOfCanary(_ replayNumber: Int) -> ReplayStep? {
         replays[replayNumber].isCanary ? replays[replayNumber].next : nil
     }

@@ -1,36 +1,41 @@
 import CarameloContract
 
 extension StoreState {
-    /// A replay publishes letters to the queues they came from. Snapshots store it as JSON, so property names are
-    /// fixed.
+    /// The settings and progress of a replay, which publishes letters to their original queues in batches called steps.
+    ///
+    /// Snapshots store this type as JSON, so its coding keys must not change.
     struct Replay: Codable, Sendable {
         let id: String
         let by: String?
         let reason: String?
         let at: Timestamp
+        /// Whether the replay sends growing batches, and waits for all results before it sends the next batch.
         let isCanary: Bool
-        /// The most letters per second. 0 means no limit.
+        /// The rate limit in letters per second, or 0 for no limit.
         let rate: Int
-        /// The replay stops when more letters have failed since it was begun or resumed.
+        /// The number of failures that the replay tolerates after it was started or resumed. One more failure stops it.
         let maxFailures: Int
-        /// The ids of its letters; emptied when it is finished.
+        /// The ids of the letters to replay. The array is emptied when the replay finishes, to save memory.
         var letters: [LetterID]
+        /// The total number of letters to replay.
         let count: Int
-        /// How many letters it has handled: sent, or skipped because they were no longer open.
+        /// The index of the next letter. Earlier letters were sent, or skipped because they were no longer open or were
+        /// too large.
         var position = 0
         var sent = 0
         var succeeded = 0
         var failed = 0
+        /// The value of `failed` when the replay was last resumed.
         var failedBeforeResume = 0
         var state = ReplayState.running
-        /// Why it was stopped, and by whom.
+        /// Why the replay was stopped: the operator who paused it, or its failures.
         var stopReason: String?
         /// The number of the next step.
         var step = 0
-        /// Steps since it was begun or resumed, which decide how many letters a canary sends next.
+        /// The number of steps since the replay was started or resumed, which determines a canary's batch size.
         var stepsSinceResume = 0
         var lastStepAt = Timestamp.earliest
-        /// When it last began, resumed, took a step or got a result.
+        /// When the replay was last started or resumed, ran a step, or received a result.
         var lastProgressAt: Timestamp
         /// The letters of the last step.
         var lastSent: [LetterID] = []
@@ -51,20 +56,20 @@ extension StoreState {
             case lastSent
         }
 
-        /// Letters that were sent and have no result yet.
+        /// The number of letters that were sent and have no result yet.
         var outstanding: Int { sent - succeeded - failed }
 
-        /// The step that it may take now. A canary waits for the results of the step before.
+        /// The next step, or `nil` if the replay is not running, has no letters left, or is waiting for results.
         var next: ReplayStep? {
             let waitsForResults = isCanary && outstanding != 0
             let canContinue = state == .running && position < count && !waitsForResults
             return canContinue ? ReplayStep(replay: id, number: step) : nil
         }
 
-        /// How many letters each step of a canary sends; later steps send as many as the last.
+        /// The batch sizes of a canary's first steps. Later steps use the last size.
         private static let canaryBatchSizes = [1, 2, 5, 20, 100, 500]
 
-        /// How many letters the pace and the rate limit allow now.
+        /// The maximum number of letters that a step may send at this moment, given the batch size and the rate limit.
         var batchLimit: Int {
             let limit = isCanary ? Self.canaryBatchSizes[min(stepsSinceResume, Self.canaryBatchSizes.count - 1)] : 1_000
             if rate == 0 { return limit }
@@ -73,7 +78,8 @@ extension StoreState {
             return min(limit, Int(Int64(rate) * min(elapsed, 5_000) / 1_000))
         }
 
-        /// Counts failures, and stops if there are too many.
+        /// Counts failed letters, and stops the replay if ``maxFailures`` is exceeded.
+        /// - Parameter cause: the text that follows the number of letters in ``stopReason``.
         mutating func recordFailures(_ letters: Int, _ cause: String) {
             failed += letters
             guard state == .running, failed - failedBeforeResume > maxFailures else { return }
@@ -81,7 +87,7 @@ extension StoreState {
             stopReason = "\(letters == 1 ? failed : letters) \(cause)"
         }
 
-        /// Finishes it if nothing is left to send and every letter has a result.
+        /// Finishes the replay if no letter is left to send and every sent letter has a result.
         mutating func finishIfDone() {
             guard state == .running, position == count, outstanding == 0 else { return }
             state = .finished
@@ -89,7 +95,7 @@ extension StoreState {
             lastSent = []
         }
 
-        /// The replay's progress.
+        /// The replay's progress, as sent to clients.
         var report: ReplayReport {
             var report = ReplayReport(replay: id, at: at)
             report.state = state

@@ -9,7 +9,7 @@ struct LetterID: Hashable, Codable, Sendable, CustomStringConvertible {
     /// These ids are stored and appear in links, so the hash must never change.
     init(hashOf parts: [[UInt8]]) { bits = ContentHash(of: parts).bits }
 
-    /// Reads an id as people and messages write it; `nil` for any other text.
+    /// Parses 16 hexadecimal digits. Returns `nil` for any other text.
     init?(_ text: String) {
         guard text.utf8.count == 16, let bits = UInt64(text, radix: 16) else { return nil }
         self.bits = bits
@@ -34,12 +34,12 @@ struct LetterID: Hashable, Codable, Sendable, CustomStringConvertible {
         return String(repeating: "0", count: 16 - digits.count) + digits
     }
 
-    /// Ids as bytes: eight for each, the highest first.
+    /// Encodes each id as eight bytes, in big-endian order.
     static func pack(_ ids: [LetterID]) -> [UInt8] {
         ids.flatMap { id in (0..<8).map { UInt8(truncatingIfNeeded: id.bits >> (56 - 8 * $0)) } }
     }
 
-    /// Reads what ``pack(_:)`` wrote.
+    /// Decodes the output of ``pack(_:)``.
     static func unpack(_ bytes: [UInt8]) -> [LetterID] {
         stride(from: 0, to: bytes.count - bytes.count % 8, by: 8).map { start in
             LetterID(bits: bytes[start..<start + 8].reduce(0) { $0 << 8 | UInt64($1) })

@@ -7,20 +7,20 @@ struct Slab {
         fileprivate let count: UInt16
     }
 
-    /// The most bytes of one item.
+    /// The maximum size of one item, in bytes.
     static let maxSize = 4_096
     private static let chunk = 1 << 20
     private var chunks: [[UInt8]] = []
-    /// The most chunks that are filled.
+    /// The maximum number of chunks.
     private let limit: Int
 
-    /// Bytes of memory that it takes.
+    /// The allocated memory, in bytes.
     var size: Int { chunks.count * Self.chunk }
 
-    /// - Parameter limit: the most bytes that are kept, at most 64 GiB.
+    /// - Parameter limit: the capacity in bytes, which is capped at 64 GiB.
     init(limit: Int) { self.limit = min(limit / Self.chunk, Int(UInt16.max) + 1) }
 
-    /// Stores bytes. `nil` if the slab is full or the item is too large.
+    /// Stores bytes and returns their handle, or `nil` if the slab is full or the item is too large.
     mutating func store(_ bytes: some Collection<UInt8>) -> Handle? {
         let count = bytes.count
         guard count <= Self.maxSize else { return nil }

@@ -4,7 +4,8 @@ import CarameloRuntime
 
 /// Applies the records for arriving letters and for operators' actions.
 extension StoreState {
-    /// Applies an arriving letter. It is new, a failed replay, a duplicate, or a resolved letter that failed again.
+    /// Applies an arriving letter, which may be a new letter, a failed replay, a duplicate, or a resolved letter that
+    /// has failed again.
     mutating func applyLetter(_ record: LogRecord, _ position: Int) -> Outcome {
         let letter = Letter(record.message, exchange: "", routingKey: "")
         guard let index = letterIndex[letter.id] else {
@@ -24,7 +25,8 @@ extension StoreState {
             recordActivity(Activity(kind: .returned, id: "", at: letter.line.at, reason: letter.line.detail), on: index)
             return reopen(index, letter, position)
         }
-        // A duplicate. Publish the group's event again, because the replica that stored the letter may have died first.
+        // The letter is a duplicate. If it opened its group, publish the group's event again, because the replica that
+        // stored the letter may have died before publishing the event.
         let group = groups[Int(known.group)]
         return Outcome(opened: group.openedBy == letter.id && group.unresolved > 0 ? groupOpenedEvent(index) : nil)
     }
@@ -34,7 +36,7 @@ extension StoreState {
         set(.open, of: index, at: letter.line.at)
         groups[Int(letters[index].group)].unresolved -= 1
         letters[index].message = position
-        // Its body may be in memory already.
+        // Reuse the cached body if it has not changed.
         let isSame = letters[index].body.map { bodies[$0].elementsEqual(letter.message.body) } ?? false
         setBody(of: index, position, isSame ? letters[index].body : bodies.store(letter.message.body), letter.line.size)
         let isFirst = recordFailure(index, letter.line)
@@ -131,7 +133,7 @@ extension StoreState {
         return Outcome(affected: restored.count)
     }
 
-    /// The letters that are still as a discard or an edit left them.
+    /// Returns the indices of the letters for which a discard or an edit can still be undone.
     private func undoableLetters(of activity: Int) -> [Int] {
         if let letter = activities[activity].letter { return isOpen(letter) ? indices(of: [letter]) : [] }
         return letters.indices.filter {
@@ -140,7 +142,8 @@ extension StoreState {
         }
     }
 
-    /// Restores the body of the last edit that is not undone, or the original. It is fetched from the log on demand.
+    /// Restores the body of the last edit that is not undone, or the original body. The restored body is not cached,
+    /// but fetched from the log on demand.
     private mutating func restoreBody(_ index: Int) {
         let edits = letters[index].history.map { activities[Int($0)] }.filter { $0.kind == .edited && !$0.isUndone }
         let size = edits.last?.size ?? letters[index].originalSize

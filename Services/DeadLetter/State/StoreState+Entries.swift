@@ -1,26 +1,30 @@
 import CarameloContract
 
 extension StoreState {
-    /// A letter's row in memory. There may be 250,000, so strings are interned in ``names`` or kept in a ``Slab``.
+    /// The compact in-memory form of a letter. There may be 250,000 entries, so strings are interned in ``names`` or
+    /// stored in a ``Slab``.
     struct Entry: Sendable {
         let id: LetterID
-        /// The sort key: the position of its first record, in whichever generation that was.
+        /// The sort key: the position of the letter's first record, which may be in an earlier generation.
         let position: Int
         /// The position of the record with the original body.
         let original: Int
         /// The position of the record with the latest delivery of the message.
         var message: Int
-        /// The position of the record with the current body: the message's, or an edit's.
+        /// The position of the record with the current body, which is either a delivery or an edit.
         var bodyRecord: Int
+        /// The current body, if it is cached in ``bodies``.
         var body: Slab.Handle?
         var bodySize: Int32
         let originalSize: Int32
+        // The queue, reason, service, login, exchange and routing key are indices into ``names``.
         var queue: Int32 = 0
         var reason: Int32 = 0
         var service: Int32 = 0
         var login: Int32 = 0
         var exchange: Int32 = 0
         var routingKey: Int32 = 0
+        /// An index into ``groups``.
         var group: Int32 = 0
         var attempts: Int32 = 0
         var firstAt = Timestamp.earliest
@@ -30,13 +34,14 @@ extension StoreState {
         var firstError: Slab.Handle?
         var status = LetterStatus.open
         var resolvedAt = Timestamp.latest
-        /// The latest replay that sent it; -1 for none.
+        /// The index in ``replays`` of the latest replay that sent the letter, or -1.
         var replay: Int32 = -1
+        /// Indices into ``activities``, oldest first.
         var history: [Int32] = []
     }
 
-    /// Adds a letter as an unresolved one.
-    /// - Returns: whether it is the group's only unresolved letter.
+    /// Adds an unresolved letter.
+    /// - Returns: whether the letter is the only unresolved letter of its group.
     mutating func add(_ entry: Entry, _ line: LetterLine) -> Bool {
         let index = letters.count
         letters.append(entry)
@@ -53,8 +58,8 @@ extension StoreState {
         return isFirst
     }
 
-    /// Records why a letter failed, and adds it to its group as unresolved.
-    /// - Returns: whether it is the group's only unresolved letter.
+    /// Records why a letter failed, and adds the letter to its group as unresolved.
+    /// - Returns: whether the letter is the only unresolved letter of its group.
     mutating func recordFailure(_ index: Int, _ line: LetterLine) -> Bool {
         letters[index].reason = names.intern(line.reason)
         letters[index].service = names.intern(line.service ?? "")
@@ -80,9 +85,10 @@ extension StoreState {
         return groups.count - 1
     }
 
-    /// Keeps a text, cut to ``Slab/maxSize`` bytes.
+    /// Stores a text, truncated to ``Slab/maxSize`` bytes.
     private mutating func storeText(_ text: String) -> Slab.Handle? { texts.store(text.utf8.prefix(Slab.maxSize)) }
 
+    /// Sets a letter's status, and updates the group's count of unresolved letters.
     mutating func set(_ status: LetterStatus, of index: Int, at time: Timestamp) {
         let change = (status.isResolved ? 0 : 1) - (letters[index].status.isResolved ? 0 : 1)
         groups[Int(letters[index].group)].unresolved += change
@@ -91,13 +97,14 @@ extension StoreState {
     }
 
     mutating func recordActivity(_ activity: Activity, on index: Int) {
-        // Letters that a replay handled within the same second share one activity. One for each of 100,000 letters
-        // would take too much memory.
+        // Letters that a replay handled within the same second share one activity, because separate activities for
+        // 100,000 letters would take too much memory.
         let isShared = activities.last.map { $0.canMerge(with: activity) } ?? false
         if !isShared { activities.append(activity) }
         letters[index].history.append(Int32(activities.count - 1))
     }
 
+    /// Expands the entry at `index` into a `LetterLine` without a body.
     func line(_ index: Int) -> LetterLine {
         let entry = letters[index]
         func text(_ handle: Slab.Handle) -> String { String(decoding: texts[handle], as: UTF8.self) }
@@ -123,7 +130,7 @@ extension StoreState {
 
     func isOpen(_ letter: LetterID) -> Bool { letterIndex[letter].map { letters[$0].status == .open } ?? false }
 
-    /// The letters' current array indices. They change when letters expire.
+    /// Returns the letters' current indices in ``letters``, skipping unknown ids. Indices change when letters expire.
     func indices(of ids: some Sequence<LetterID>) -> [Int] { ids.compactMap { letterIndex[$0] } }
 }
 
@@ -131,7 +138,7 @@ extension StoreState {
 struct StringTable: Sendable {
     private var texts: [String] = []
     private var indices: [String: Int32] = [:]
-    /// About how many bytes of memory they take.
+    /// The estimated memory use, in bytes.
     private(set) var size = 0
 
     mutating func intern(_ text: String) -> Int32 {

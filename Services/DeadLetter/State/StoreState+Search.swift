@@ -1,7 +1,7 @@
 import CarameloContract
 
 extension StoreState {
-    /// A selection, prepared for comparing it with many letters.
+    /// A selection whose names have been resolved to indices, so that it can be compared quickly with many letters.
     struct Matcher: Sendable {
         private let ids: Set<LetterID>?
         // Indices into the string table. -1 stands for a name that no letter has.
@@ -54,18 +54,18 @@ extension StoreState {
         }
     }
 
-    /// The result of searching some of the letters.
+    /// The result of scanning a range of letters in memory.
     struct Scan: Sendable {
         let matcher: Matcher
-        /// The letters that match, in the order of the search.
+        /// The letters that match or may match, in the order of the scan.
         var found: [LetterID] = []
-        /// The letters that match only if their body does, with the position from which to fetch it.
+        /// The letters in `found` that match only if their uncached body contains the text, with each body's position.
         var bodiesToCheck: [LetterID: Int] = [:]
         /// The position at which the search continues. `nil` at the end.
         var next: Int?
     }
 
-    /// Searches until `limit` letters match; those whose body must be read are included.
+    /// Scans until `limit` letters are found. Letters whose body has yet to be checked count towards the limit.
     private func scan(_ selection: LetterSelection, _ indices: some Sequence<Int>, limit: Int) -> Scan {
         var scan = Scan(matcher: Matcher(selection, in: self))
         for index in indices {
@@ -81,10 +81,12 @@ extension StoreState {
         return scan
     }
 
+    /// Scans from `position` towards later letters.
     func scan(_ selection: LetterSelection, from position: Int = 0, limit: Int = .max) -> Scan {
         scan(selection, firstIndex(atOrAfter: position)..<letters.count, limit: limit)
     }
 
+    /// Scans from `position` towards earlier letters. If `position` is `nil`, the scan starts at the latest letter.
     func scan(_ selection: LetterSelection, back position: Int?, limit: Int) -> Scan {
         let end = position.map { firstIndex(atOrAfter: $0 + 1) } ?? letters.count
         return scan(selection, (0..<end).reversed(), limit: limit)
@@ -105,10 +107,11 @@ extension StoreState {
         return range.lowerBound
     }
 
-    /// About how many bytes of bodies an operation may have in memory at a time.
+    /// The approximate limit on the total size of the bodies that an operation holds in memory at once.
     private static let maxChunkBytes = 4 << 20
 
-    /// The longest prefix of `ids` whose bodies fit into memory together. It has at least one letter.
+    /// Returns the longest prefix of `ids` whose bodies fit into ``maxChunkBytes``. The first letter is always
+    /// included.
     func chunk(of ids: some Sequence<LetterID>) -> [LetterID] {
         var chunk: [LetterID] = []
         var size = 0

@@ -2,7 +2,8 @@ import CarameloContract
 import CarameloRuntime
 
 extension StoreState {
-    /// The groups of some letters: first those with the most unresolved letters, then those with the most letters.
+    /// Groups the given letters. The groups are sorted by their number of unresolved letters and then by their total
+    /// number of letters, both descending.
     func summary(of ids: [LetterID], now: Timestamp) -> LetterSummary {
         var found: [Int32: LetterGroup] = [:]
         var queues: [Int32: Set<Int32>] = [:]
@@ -26,7 +27,7 @@ extension StoreState {
             queues[entry.group, default: []].insert(entry.queue)
         }
         for (index, queues) in queues { found[index]?.queues = queues.map { names[$0] }.sorted() }
-        // The limit keeps 50 groups within a message.
+        // The errors are truncated so that 50 groups fit into one message.
         for (group, index) in latest { found[group]?.detail = String(line(index).detail.unicodeScalars.prefix(120)) }
         let sorted = found.values.sorted { ($1.unresolved, $1.letters, $0.id) < ($0.unresolved, $0.letters, $1.id) }
         var counts = Dictionary(uniqueKeysWithValues: LetterStatus.allCases.map { ($0.rawValue, 0) })

@@ -3,7 +3,8 @@ import CarameloRuntime
 
 /// The in-memory state of the store: every letter with its status and history, and the replays.
 ///
-/// It is a deterministic function of the log, so all replicas have the same state.
+/// The state is a deterministic function of the log, so all replicas have the same state. A *position* identifies a
+/// record in the log, whereas an *index* refers to one of this type's arrays.
 struct StoreState: Sendable {
     var letters: [Entry] = []
     var letterIndex: [LetterID: Int] = [:]
@@ -17,23 +18,23 @@ struct StoreState: Sendable {
     var bodies = Slab(limit: StoreState.maxCachedBodyBytes)
     var texts = Slab(limit: .max)
 
-    /// The most bytes of small bodies that are cached in memory. Other bodies are fetched from the log.
+    /// The size of the cache for small bodies, in bytes. Other bodies are fetched from the log.
     static let maxCachedBodyBytes = 32 << 20
 
     let generation: LogGeneration
     /// The position after the seal, once a compaction has ended this generation.
     var end: Int?
-    /// Maps the position of a record with several messages, which is that of its last message, to that of its first.
+    /// For each record that spans several messages, maps the position of the last message to the position of the first
+    /// message. The last message's position is the record's position.
     private(set) var starts: [Int: Int] = [:]
-    /// The snapshots that are being read.
     var pendingSnapshots = PendingSnapshots()
 
     init(_ generation: LogGeneration = LogGeneration(after: "")) { self.generation = generation }
 
-    /// The bytes of all records in the stream, with their headers, and including duplicates.
+    /// The total size of the records in the stream, including their headers and duplicates.
     var storedBytes = 0
 
-    /// The estimated memory use in bytes. The cost of a letter and of an activity was measured.
+    /// The estimated memory use, in bytes. The size of 320 bytes was measured for letters and activities.
     var size: Int { (letters.count + activities.count + groups.count) * 320 + names.size + texts.size + bodies.size }
 
     /// Letters with the same kind of error.
@@ -42,9 +43,9 @@ struct StoreState: Sendable {
         let service: String?
         let reason: String
         let signature: String
-        /// The number of its unresolved letters.
+        /// The number of unresolved letters in the group.
         var unresolved = 0
-        /// The letter that arrived while no other one in the group was unresolved.
+        /// The latest letter that arrived while the group had no unresolved letters.
         var openedBy: LetterID
     }
 
@@ -70,7 +71,7 @@ struct StoreState: Sendable {
             case affected, isUndone, size, letter
         }
 
-        /// Whether a replay did the same to another letter at about the same time.
+        /// Whether `other` records the same replay event within a second, so that both letters can share this activity.
         func canMerge(with other: Activity) -> Bool {
             kind == other.kind && id == other.id && !id.isEmpty && (kind == .sent || kind == .replayed)
                 && other.at >= at && other.at.milliseconds - at.milliseconds < 1_000
@@ -79,15 +80,15 @@ struct StoreState: Sendable {
 
     /// The result of applying a record.
     struct Outcome: Sendable {
-        /// How many letters it changed.
+        /// The number of letters that the record changed.
         var affected = 0
-        /// Why it has no effect.
+        /// The reply to send if the record was refused.
         var refusal: CommandReply?
-        /// Set if the record brought a group's first unresolved letter.
+        /// The event to publish if the record added the first unresolved letter of a group.
         var opened: LetterGroupOpened?
-        /// The step that a replay may take now. The replica that appended the record requests it.
+        /// The replay step that may run next. The replica that appended the record triggers the step.
         var next: ReplayStep?
-        /// Whether it brought a letter that was not known.
+        /// Whether the record added a letter that the store did not have.
         var isNew = false
 
         static func refused(_ code: CommandReply.Code, _ detail: String) -> Outcome {
@@ -97,9 +98,9 @@ struct StoreState: Sendable {
 
     /// Applies the next record of the log.
     /// - Parameters:
-    ///   - offset: its position.
-    ///   - start: the position of its first message, if it has several.
-    /// - Returns: its outcome. `nil` for a record behind the seal, which is ignored.
+    ///   - position: the record's position.
+    ///   - start: the position of the record's first message, if the record spans several messages.
+    /// - Returns: the outcome, or `nil` for a record after the seal, which is ignored.
     mutating func apply(_ record: LogRecord, position: Int, start: Int? = nil) -> Outcome? {
         if end != nil, record.kind != .marker { return nil }
         if let start, start != position { starts[position] = start }

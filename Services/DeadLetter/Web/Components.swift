@@ -3,12 +3,12 @@ import CarameloHTML
 import CarameloLanguages
 import CarameloWebPages
 
-/// A number of letters in words.
+/// Formats a number of letters, such as "1 letter" or "3 letters".
 func count(_ letters: Int) -> String { NumberFormat.count(letters, "letter") }
 
 func badge(_ status: String) -> HTML { tag("span", ["class": "badge \(status)"]) { status } }
 
-/// Where a page belongs: the list above it, and the id of what it shows.
+/// Links to the parent list and to the item that the page shows.
 func breadcrumbs(_ list: String, _ path: String, _ id: String) -> HTML {
     tag("p", ["class": "crumbs"]) {
         link(list, path)
@@ -19,7 +19,7 @@ func breadcrumbs(_ list: String, _ path: String, _ id: String) -> HTML {
 
 func letterLink(_ id: String) -> HTML { tag("a", ["href": "/letters/\(id)"]) { tag("code") { id } } }
 
-/// What is wrong with a body; nothing if it is valid.
+/// A list of a body's validation problems. Nothing is rendered for a valid body.
 @HTMLBuilder func list(_ problems: [Problem]) -> HTML {
     if !problems.isEmpty {
         tag("ul", ["class": "problems"]) { for problem in problems { tag("li") { "✘ \(problem.inWords)" } } }
@@ -41,7 +41,7 @@ func letterLink(_ id: String) -> HTML { tag("a", ["href": "/letters/\(id)"]) { t
     }
 }
 
-/// The reason for what somebody does.
+/// The input field for the reason of an action.
 func reasonField(isNeeded: Bool = false, _ reason: String? = nil) -> HTML {
     field(
         "Why", "why", reason, ["required": isNeeded ? "" : nil, "maxlength": "500"],

@@ -2,9 +2,9 @@ import ArgumentParser
 import CarameloContract
 import CarameloWebPages
 
-/// URLs and forms select letters by the same fields.
+/// Converts selections to and from form fields, which URLs and POST forms share.
 extension LetterSelection {
-    /// - Throws: `CommandReply` or `CommandError` for a value that breaks the rules.
+    /// - Throws: `CommandReply` or `CommandError` for an invalid value.
     init(_ form: Form) throws {
         func text(_ name: String) -> String? { (form[name]?.trimmed).flatMap { $0.isEmpty ? nil : $0 } }
         func time(_ name: String) throws(CommandReply) -> Timestamp? {
@@ -28,7 +28,7 @@ extension LetterSelection {
         self = try request.checked().selection
     }
 
-    /// The selection of a form that acts on letters; it must select some.
+    /// Reads the selection of a form that changes letters, and throws if the selection has neither ids nor a filter.
     init(forAction form: Form) throws {
         try self.init(form)
         if !isNarrow { throw CommandReply.wrong("no letter", "is selected") }
@@ -41,8 +41,8 @@ extension LetterSelection {
         ]
     }
 
-    /// The URL of a page that acts on these letters. It names even the default status, because such a page refuses an
-    /// empty selection.
+    /// Returns the URL of a page that acts on these letters. The URL includes even the default status, because such a
+    /// page refuses an empty selection.
     func link(toActOn path: String) -> String {
         var selection = self
         selection.status = effectiveStatus

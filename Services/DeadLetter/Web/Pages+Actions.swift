@@ -4,13 +4,13 @@ import CarameloRuntime
 import CarameloWebPages
 
 extension Pages {
-    /// How many of some letters are open.
+    /// Returns the number of open letters in a selection.
     func openLetters(_ selection: LetterSelection) async throws -> Int {
         let plan = try await api.plan(LetterQuestion(selection.untilNow))
         return plan.letters + plan.unsendable.reduce(0) { $0 + $1.share.letters }
     }
 
-    /// The heading of a page that acts on letters: their number, what will happen, and a link to them.
+    /// The heading of a page that acts on letters: the number of letters, an explanation, and a link to the letters.
     func intro(_ action: String, _ letters: Int, _ selection: LetterSelection, _ explanation: String) -> HTML {
         HTML {
             tag("h1") { letters == 0 ? "Nothing to \(action.lowercased())" : "\(action) \(count(letters))" }
@@ -23,13 +23,14 @@ extension Pages {
         }
     }
 
-    /// A form that acts on letters, which can be cancelled.
+    /// A form that acts on the selected letters, with a Cancel link.
     func form(
         _ context: RequestContext, _ path: String, _ selection: LetterSelection, @HTMLBuilder _ fields: () -> HTML,
         @HTMLBuilder buttons: () -> HTML
     ) -> HTML {
         context.postForm(path) {
-            // Times are fixed, and later letters are left out, so that the action applies to what was shown.
+            // Submit absolute times and exclude later letters, so that the action applies to the letters that were
+            // shown.
             selection.untilNow.form.hiddenFields
             fields()
             actions {
@@ -73,7 +74,7 @@ extension Pages {
         }
     }
 
-    /// Asks whether to undo an action, or the last one of a letter.
+    /// Asks for confirmation before undoing an action, or a letter's last action.
     func planUndo(_ context: RequestContext) throws -> Response {
         let action = context.query["action"]
         let letter = context.query["letter"]

@@ -5,7 +5,7 @@ import CarameloRuntime
 import CarameloWebPages
 
 extension Pages {
-    /// Asks what to change in some letters.
+    /// Shows the form for a bulk edit of the selected letters.
     func planBulkEdit(_ context: RequestContext) async throws -> Response {
         try await bulkEditForm(context, LetterSelection(forAction: context.query), context.query)
     }
@@ -24,7 +24,7 @@ extension Pages {
             return request.dryRun == true
                 ? preview(context, selection, changes) : resultPage(context, selection, changes)
         } catch let refusal as CommandReply where refusal.code == .invalidRequest {
-            // Such as a program that jq can't read.
+            // Show the form again, for example if jq can't parse the program.
             let problem = refusal.problems?.first?.inWords ?? refusal.detail
             return try await bulkEditForm(context, selection, context.form, problem: problem)
         }
@@ -82,7 +82,7 @@ extension Pages {
         }
     }
 
-    /// The fields of the form that say what is changed.
+    /// The names of the form fields that define the edit.
     private static let steps = ["unpack", "jq", "rename", "remove", "set"]
 
     private func preview(_ context: RequestContext, _ selection: LetterSelection, _ plan: BulkEditResult) -> Response {
@@ -150,7 +150,7 @@ extension Form {
         (self[name] ?? "").split(whereSeparator: \.isNewline).map { String($0).trimmed }
     }
 
-    /// Parses a text area with one `field=value` a line.
+    /// Parses a text area with one `field=value` per line.
     func pairs(_ name: String, mayBeEmpty: Bool = true) throws(CommandReply) -> [String: String] {
         guard let pairs = BodyChange.pairs(lines(name), mayBeEmpty: mayBeEmpty) else {
             throw .wrong(name, "must be like field=value")

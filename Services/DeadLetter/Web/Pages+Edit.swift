@@ -4,7 +4,7 @@ import CarameloRuntime
 import CarameloWebPages
 
 extension Pages {
-    /// The form with the body of a letter.
+    /// Shows the form for editing a letter's body.
     func edit(_ context: RequestContext) async throws -> Response {
         let detail = try await detail(context)
         guard let bytes = detail.letter.bytes else { throw CommandReply.wrong("body", "is too large to be edited") }
@@ -87,7 +87,7 @@ extension Pages {
         }
     }
 
-    /// The body as it is being edited, with the fields that were filled in.
+    /// Returns the submitted body, after applying the assignments in the form's `set` field.
     private func bodyWithFields(_ context: RequestContext, _ routingKey: String) throws -> String {
         let text = context.form["body"] ?? ""
         var change = BodyChange()
@@ -102,12 +102,13 @@ extension Pages {
     }
 }
 
-/// A body as the text of a form's field, and back.
+/// Converts a body to the text of a form field, and converts the edited text back to bytes.
 struct EditableBody {
     private let old: [UInt8]
     private let lineEnd: String
     let text: String
-    /// Whether the text has the bytes as digits. Browsers change line ends, and lose some characters.
+    /// Whether the text shows the bytes in hexadecimal. This is necessary for binary data, mixed line endings and
+    /// control characters, because browsers normalize line endings and drop some characters.
     let isHexadecimal: Bool
 
     init(_ old: [UInt8]) {
@@ -122,7 +123,7 @@ struct EditableBody {
         self.text = isHexadecimal ? digits.joined(separator: "\n") : shown
     }
 
-    /// The bytes of a field's text; the old ones if nothing was changed.
+    /// Converts the field's text to a body. Returns the original bytes if the text is unchanged.
     func bytes(_ field: String) throws(CommandReply) -> [UInt8] {
         let field = field.replacing("\r\n", with: "\n")
         if field == text { return old }

@@ -6,6 +6,7 @@ import CarameloRuntime
 import CarameloWebPages
 
 extension Pages {
+    /// The start page, which shows the letters grouped by the kind of error, and the unfinished replays.
     func groups(_ context: RequestContext) async throws -> Response {
         let selection = try LetterSelection(context.query)
         let summary = try await api.summary(LetterQuestion(selection))

@@ -4,7 +4,7 @@ import CarameloRuntime
 import CarameloWebPages
 
 extension Pages {
-    /// Complete letters, as a file of JSON lines.
+    /// Streams the selected letters as a file of JSON lines.
     func export(_ context: RequestContext) throws -> Response {
         let first = LetterQuestion(try LetterSelection(context.query))
         return file(
@@ -20,7 +20,7 @@ extension Pages {
             })
     }
 
-    /// A file to be saved.
+    /// Returns a response that the browser saves as a file.
     func file(_ name: String, _ type: String, _ body: Response.Body) -> Response {
         Response(.ok, ["Content-Disposition": "attachment; filename=\"\(name)\""], type: type, body)
     }
@@ -46,7 +46,7 @@ extension Pages {
 
     /// Imports all letters, or none if a line is not a letter.
     func submitImport(_ context: RequestContext) async throws -> Response {
-        // Split as bytes, since texts may contain other line ends.
+        // Split only at line feeds, because JSON strings may contain other Unicode line separators.
         let lines = (context.form.all("file") + context.form.all("lines")).flatMap { $0.utf8.split(separator: 0x0a) }
         var letters: [ImportedLetter] = []
         for (index, line) in lines.enumerated() where !line.allSatisfy({ $0 <= 0x20 }) {

@@ -6,12 +6,13 @@ import CarameloRuntime
 import CarameloWebPages
 
 extension Pages {
-    /// Everything that is known of the letter that the path names.
-    /// - Parameter largest: a body with more bytes is left out.
+    /// Loads the letter whose id is in the URL's path.
+    /// - Parameter maxSize: the size in bytes above which the body is omitted.
     func detail(_ context: RequestContext, maxSize: Int = 1 << 20) async throws -> LetterDetail {
         try await api.show(LetterQuestion(id: context.id).checked(), maxSize: maxSize)
     }
 
+    /// The page that shows one letter with its body, headers and history.
     func letter(_ context: RequestContext) async throws -> Response {
         let detail = try await detail(context)
         let letter = detail.letter
@@ -45,7 +46,7 @@ extension Pages {
         }
     }
 
-    /// The body as it is, as a file.
+    /// Returns the letter's current body as a download.
     func body(_ context: RequestContext) async throws -> Response {
         let detail = try await detail(context, maxSize: .max)
         return file("\(detail.letter.id).body", "application/octet-stream", .bytes(detail.letter.bytes ?? []))

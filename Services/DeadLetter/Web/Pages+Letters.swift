@@ -8,7 +8,7 @@ import CarameloWebPages
 extension Pages {
     private static let pageSize = 50
 
-    /// Letters, filtered, page by page.
+    /// The paginated list of letters, with a filter form.
     func letters(_ context: RequestContext) async throws -> Response {
         let selection = try LetterSelection(context.query)
         var request = LetterQuestion(selection)
@@ -59,7 +59,7 @@ extension Pages {
         return "the \(shown) latest of \(count(total))"
     }
 
-    /// - Parameter filter: the fields as they were filled in.
+    /// - Parameter filter: the submitted fields, which are shown as the user typed them.
     private func filterForm(_ filter: Form, _ selection: LetterSelection) -> HTML {
         let hasMore = ["queue", "reason", "service", "since", "until"].contains { filter[$0] != nil }
         return tag("form", ["method": "get", "action": "/letters", "class": "filters", "role": "search"]) {

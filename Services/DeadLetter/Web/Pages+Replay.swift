@@ -5,7 +5,7 @@ import CarameloRuntime
 import CarameloWebPages
 
 extension Pages {
-    /// Shows what a replay would do, and asks how to do it.
+    /// Previews a replay, and asks for its pace and limits.
     func planReplay(_ context: RequestContext) async throws -> Response {
         let selection = try LetterSelection(forAction: context.query)
         let plan = try await api.plan(LetterQuestion(selection.untilNow))

@@ -4,10 +4,11 @@ import CarameloLanguages
 import CarameloRuntime
 import CarameloWebPages
 
-/// The web page, which offers what the CLI does. It calls this replica's API directly.
+/// The web interface, which offers the same operations on letters as the CLI. The pages call this replica's
+/// ``LetterAPI`` directly.
 struct Pages: Sendable {
     let api: LetterAPI
-    /// The address of stats' page; `nil` if it is not set.
+    /// The URL of the statistics page, or `nil` if it is not configured.
     let statisticsURL: String?
     private let site: WebSite
     private let client: BookingClient
@@ -63,7 +64,7 @@ struct Pages: Sendable {
 }
 
 extension RequestContext {
-    /// A request in the visitor's name, with the reason from the form.
+    /// Returns a request with the current user as its author, and the reason from the form.
     func letterRequest(_ selection: LetterSelection = LetterSelection()) -> LetterQuestion {
         var request = LetterQuestion(selection)
         request.by = recordedAuthor
@@ -73,6 +74,6 @@ extension RequestContext {
 }
 
 extension LetterQuestion {
-    /// The request, validated by the contract's rules. A form may contain anything.
+    /// Returns the request after validating it against the contract, because a form may contain any values.
     func checked() throws(CommandError) -> LetterQuestion { try LetterQuestion.read(JSON.encode(self)) }
 }

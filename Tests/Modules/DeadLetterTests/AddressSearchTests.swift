@@ -23,7 +23,7 @@ struct AddressSearchTests {
     func spellings(text: String) { #expect(ana.occurs(in: Array(text.utf8))) }
 
     @Test(
-        "leaves out longer addresses",
+        "does not match a longer address",
         arguments: [
             "juliana@example.com", "maria.ana@example.com", "x+ana@example.com", "x_ana@example.com",
             "o'ana@example.com", "mañana@example.com", "ana@example.com.co", "ana@example.community",
@@ -32,7 +32,7 @@ struct AddressSearchTests {
         ])
     func others(text: String) { #expect(!ana.occurs(in: Array(text.utf8))) }
 
-    @Test("finds an address in any packaging, also in one that is too large or cut off")
+    @Test("finds an address in any packaging, even if the packaging is oversized or truncated")
     func packaging() async throws {
         for (text, shouldMatch) in [(Self.json, true), (Self.json.replacing("\"ana@", with: "\"juliana@"), false)] {
             let bytes = Array(text.utf8)
@@ -64,7 +64,7 @@ struct AddressSearchTests {
         #expect(!ana.occurs(in: "mañana@example.com".unicodeScalars.map { UInt8($0.value) }))
     }
 
-    @Test("finds an emptied booking by its whole id, in a packed body or a message id")
+    @Test("finds an erased booking by its whole id, in a packed body or a message id")
     func bookings() async throws {
         let person = PersonMatcher("an.address.that.is.longer.than.the.body@example.com", bookings: ["r.1", "30"])
         let texts = [#"{"requestId": "r.1"}"#: true, #"{"request_id": "r.10", "passenger_age": 30}"#: false]
@@ -79,7 +79,7 @@ struct AddressSearchTests {
         }
     }
 
-    @Test("looks into properties and nested headers")
+    @Test("searches properties and nested headers")
     func headers() {
         var message = AMQPMessage(body: [])
         #expect(!ana.occurs(in: message))
@@ -90,7 +90,7 @@ struct AddressSearchTests {
         #expect(ana.occurs(in: message))
     }
 
-    @Test("knows every version of a letter, and forgets a purged one with the next compaction")
+    @Test("lists every version of a letter, and drops a purged letter at the next compaction")
     func versions() throws {
         let letters = ["first", "second"].map {
             Letter(AMQPMessage(body: Array($0.utf8)), exchange: "", routingKey: "q")
@@ -119,7 +119,7 @@ struct AddressSearchTests {
         #expect(state.letters.map(\.id) == [letters[1].id] && state.activities.isEmpty)
     }
 
-    @Test("cuts the lists of a reply to fit a message, and says so")
+    @Test("truncates the lists of a reply to fit into a message, and names the truncated lists")
     func cut() throws {
         let ids = (1000..<1250).map { String(repeating: "x", count: 60) + "\($0)" }
         let ignored = (10..<40).map { "\($0)" + String(repeating: "\u{1}", count: 64) }
@@ -145,7 +145,7 @@ struct AddressSearchTests {
         ] as [(String, String?)])
     func booking(body: String, requestID: String?) { #expect(LetterAPI.requestID(in: Array(body.utf8)) == requestID) }
 
-    /// The bytes of an expression about `text`.
+    /// Evaluates a Python expression in which `text` is bound, and returns the resulting bytes.
     private func python(_ expression: String, _ text: String) async throws -> [UInt8] {
         let program = """
             import base64, gzip, sys, zlib

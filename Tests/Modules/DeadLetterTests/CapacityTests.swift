@@ -4,7 +4,7 @@ import Testing
 
 @testable import CarameloDeadLetter
 
-/// What counts against the room on the broker's disk.
+/// Tests the accounting of the store's disk space and of the deferral budget.
 @Suite struct CapacityTests {
     private let padded: AMQPMessage = {
         var message = AMQPMessage(body: Array("short".utf8))

@@ -7,11 +7,11 @@ import Testing
 
 @testable import CarameloDeadLetter
 
-@Suite("Taking messages out of their wrappings")
+@Suite("Unpacking message bodies")
 struct UnpackingTests {
     private let request = Array(#"{"request_id":"r-1"}"#.utf8)
 
-    /// What Python's zlib makes of bytes; wbits 31 is gzip, 15 deflate, -15 the same without a header.
+    /// Compresses bytes with Python's zlib. `wbits` is 31 for gzip, 15 for deflate, and -15 for raw deflate.
     private func compressed(_ bytes: [UInt8], _ wbits: Int, times: Int = 1) throws -> [UInt8] {
         let program = """
             import base64, sys, zlib
@@ -37,7 +37,7 @@ struct UnpackingTests {
         }
     }
 
-    @Test("ends at the size of a message, however much there is")
+    @Test("refuses data that decompresses to more than the maximum body size")
     func bomb() throws {
         let largest = [UInt8](repeating: 0x20, count: Contract.maximumBodySize - request.count) + request
         #expect(try Unpacking.unpack(compressed(largest, 31)) == largest)
@@ -45,11 +45,11 @@ struct UnpackingTests {
         #expect(throws: Unpacking.Failure.self) { try Unpacking.unpack(zeros) }
     }
 
-    @Test("leaves other bodies as they are", arguments: ["{}", "text", "", "[1]"])
+    @Test("leaves unpacked bodies unchanged", arguments: ["{}", "text", "", "[1]"])
     func others(text: String) throws { #expect(try Unpacking.unpack(Array(text.utf8)) == Array(text.utf8)) }
 }
 
-@Suite("Programs in jq", .enabled(if: JQ.path != nil, "jq is not installed"))
+@Suite("jq programs", .enabled(if: JQ.path != nil, "jq is not installed"))
 struct JQTests {
     private func run(_ program: String, _ texts: String...) async throws -> [String] {
         try await JQ.$idleTimeout.withValue(.hang) { try await JQ.run(program, on: texts) }.map { result in
@@ -60,7 +60,7 @@ struct JQTests {
         }
     }
 
-    @Test("have one result for each letter, and a mistake in one spoils no other")
+    @Test("produce one result per letter, and an error for one letter does not affect the others")
     func results() async throws {
         #expect(
             try await run(".a += 1 # a comment", #"{"b":"ñ","a":1}"#, #"{"a":2}"#) == [
@@ -74,12 +74,12 @@ struct JQTests {
             try await run("if .a then halt else . end", "{}", #"{"a":1}"#, "{}")[1...].allSatisfy {
                 $0.contains("ended")
             })
-        // A program gets nothing of the letters behind it.
+        // A program can't read the following letters.
         #expect(try await run("input", "{}", "{}").allSatisfy { $0.hasPrefix("✘") })
     }
 
     @Test(
-        "that can't be read are refused with the reason",
+        "are refused if they can't be parsed",
         arguments: [".a +", "import \"a\" as a; .", "include \"a\"; ."])
     func refused(program: String) async throws {
         await #expect(throws: JQ.Failure.self) { try await run(program, "{}") }
@@ -101,7 +101,7 @@ struct JQTests {
     }
 
     @Test(
-        "end at their limits of time, memory and output",
+        "are terminated at the time, memory and output limits",
         arguments: ["def f: f; f", "[range(1e9)]", "\"x\" * 9000000"])
     func expensiveLimits(program: String) async throws {
         let result = try? await run(program, "{}")
@@ -113,7 +113,7 @@ struct JQTests {
 struct HeaderJSONTests {
     private func read(_ json: String) throws -> AMQPTable { HeaderJSON.table(try #require(JSON.value(json))) }
 
-    @Test("are the same when they are read")
+    @Test("survive a round trip")
     func same() throws {
         let table: AMQPTable = [
             "bool": .bool(true), "int": .int(.min), "double": .double(0.5), "text": .text("ñ\""),
@@ -125,9 +125,9 @@ struct HeaderJSONTests {
     }
 
     @Test(
-        "are read in a time that grows no faster than they, and what is too deep is kept as bytes")
+        "are parsed in linear time, even if they are deeply nested")
     func hostile() throws {
-        /// Processor time of this thread, which other work does not add to.
+        /// Measures this thread's CPU time, which concurrent tests do not affect.
         func work(_ json: String, _ check: (AMQPTable) -> Bool) throws -> Double {
             func now() -> Double {
                 var time = timespec()
@@ -146,7 +146,7 @@ struct HeaderJSONTests {
         func wide(_ count: Int) throws -> Double {
             try work("{" + (0..<count).map { #""h\#($0)":1"# }.joined(separator: ",") + "}") { $0.count == count }
         }
-        // Eight times as much takes eight times as long; it would be 64 if each header were looked for among all.
+        // Eight times the input takes eight times as long. A quadratic algorithm would take 64 times as long.
         #expect(try deep(16_000) < 30 * deep(2_000))
         #expect(try wide(32_000) < 30 * wide(4_000))
     }

@@ -6,9 +6,9 @@ import Testing
 
 @testable import CarameloDeadLetter
 
-/// A snapshot in another generation reads back as the same state.
+/// Tests that loading a snapshot in another generation produces the same state.
 @Suite struct CompactionTests {
-    /// A stream and what was read of it.
+    /// An in-memory stream, and the state that was built from it.
     private struct Stream {
         var state: StoreState
         var messages: [Int: AMQPMessage] = [:]
@@ -51,7 +51,7 @@ import Testing
             return other
         }
 
-        /// What people see of letters, and their bodies.
+        /// Describes the letters as operators see them, including their bodies.
         func description(excluding others: Set<LetterID>) throws -> [String] {
             try state.letters.indices.filter { !others.contains(state.letters[$0].id) }.map { number in
                 let entry = state.letters[number]
@@ -64,7 +64,7 @@ import Testing
             }
         }
 
-        /// Everything that can be asked of it.
+        /// Describes the whole observable state.
         func description() throws -> [String] {
             try state.letters.indices.flatMap { number in
                 let entry = state.letters[number]
@@ -104,7 +104,7 @@ import Testing
         return Letter(message, exchange: Exchange.deadLetters, routingKey: "pricing.accepted")
     }
 
-    /// Something that somebody does, or that happens.
+    /// Returns a random operator action, replay event or arriving letter.
     private func randomRecord(_ step: Int, _ state: StoreState, _ random: inout some RandomNumberGenerator) -> LogRecord
     {
         let author = Author(id: "a\(step)", by: "Ana", reason: "because")
@@ -139,7 +139,7 @@ import Testing
             letter(.random(in: 0..<60, using: &random), at: step, body: body), isRedelivered: false)
     }
 
-    @Test("a letter has its login after a compaction by 0.4, whose snapshots lack the login")
+    @Test("a letter keeps its login after a compaction by 0.4, whose snapshots lack the login")
     func login() throws {
         var message = letter(1, at: 0, body: []).message
         message.userID = "shop-7"
@@ -156,10 +156,10 @@ import Testing
         var random = SeededGenerator(seed: seed)
         var stream = Stream(isFormat1: seed.isMultiple(of: 2))
         for step in 0..<200 { stream.write(randomRecord(step, stream.state, &random)) }
-        // What was resolved in the first half expires.
+        // No letter expires in this compaction.
         var other = try stream.compacted(resolvedBefore: .earliest)
         #expect(try other.description() == stream.description())
-        // Goes on where it was.
+        // Remove the seal, so that both streams accept the same further records.
         stream.state.end = nil
         for step in 200..<300 {
             let record = randomRecord(step, stream.state, &random)
@@ -170,14 +170,14 @@ import Testing
             #expect("\(other.write(record) as Any)" == outcome)
         }
         #expect(try other.description() == stream.description())
-        // And from there into a third, which leaves everything behind that is resolved.
+        // A second compaction drops all resolved letters.
         let open = other.state.letters.filter { !$0.status.isResolved }.map(\.id)
         let third = try other.compacted(resolvedBefore: .latest)
         #expect(third.state.letters.map(\.id) == open)
         #expect(try third.description() == other.description())
     }
 
-    @Test("a log that has letters gets those of another one, once", arguments: 61...90)
+    @Test("a migration into a non-empty log adds each missing letter exactly once", arguments: 61...90)
     func expensiveMerge(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         var stream = Stream(isFormat1: seed.isMultiple(of: 2))
@@ -186,7 +186,7 @@ import Testing
         for step in 200..<230 { other.write(randomRecord(step, other.state, &random)) }
         let before = try other.description(excluding: [])
         let known = Set(other.state.letters.map(\.id))
-        // The second is interrupted, by others and for good.
+        // Markers interleave with every copy, and the first two copies stop early.
         for (snapshotID, count) in [("one", 9), ("two", 40), ("three", Int.max), ("four", Int.max)] {
             for record in stream.state.copyOfActivities(stream.state.activities.indices, snapshotID: snapshotID)
                 + stream.state.copyOfReplays(snapshotID: snapshotID)
@@ -222,7 +222,7 @@ import Testing
         #expect(String(decoding: json, as: UTF8.self).contains(#""edits":[{"act":0,"part":1}]"#))
     }
 
-    @Test func behindTheSealNothingCounts() throws {
+    @Test func recordsAfterTheSealAreIgnored() throws {
         var stream = Stream()
         stream.write(.letter(letter(1, at: 1, body: [1]), isRedelivered: false))
         stream.write(.seal(before: .earliest))

@@ -4,7 +4,7 @@ import CarameloContract
 @testable import CarameloDeadLetter
 
 extension LogRecord {
-    /// As releases before format 2 of the store published it.
+    /// The record as a format 1 message, as release 0.1 published it.
     var asReleased: AMQPMessage {
         var stored = message
         // Headers that streams of RabbitMQ 3.10 did not keep, as JSON.

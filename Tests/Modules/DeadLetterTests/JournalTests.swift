@@ -7,20 +7,20 @@ import Testing
 @testable import CarameloDeadLetter
 @testable import CarameloRuntime
 
-/// A stream that is deleted and declared again stands for one that has lost its records in a power loss.
+/// These tests simulate a power loss by deleting a stream and declaring it again.
 @Suite("Journal", .enabled(if: TestEnvironment.hasServers, "\(TestEnvironment.hint)"))
 struct JournalTests {
     @Test("the journal recovers lost records once and in order, until it is trimmed")
     func restores() async throws {
         try await TestSystem.with([], hasBrokerUsers: false) { system in
-            // The store's connections block their thread, which other tests must not need.
+            // The store's connections block, so they get a thread that other tests do not share.
             let thread = ConnectionThread(name: "journal")
             defer { thread.stop() }
             try await Task(executorPreference: thread) { try check(AMQPAddress.list(system.amqpURL)) }.value
         }
     }
 
-    @Test("the log trims its journal every two minutes, down to what has come since the time before")
+    @Test("every two minutes, the log deletes the journal pages that precede its previous trim")
     func trims() async throws {
         try await TestSystem.with([], hasBrokerUsers: false) { system in
             let settings = try Settings { system.environment[$0] }
@@ -56,7 +56,7 @@ struct JournalTests {
         }
     }
 
-    @Test("a long journal is read in windows from RabbitMQ 4 on, by one reader after the other, and keeps its order")
+    @Test("a long journal is read in windows from RabbitMQ 4 on, by one reader at a time, and keeps its order")
     func windows() async throws {
         try await TestSystem.with([], hasBrokerUsers: false) { system in
             let broker = try AMQPAddress.list(system.amqpURL)
@@ -130,7 +130,7 @@ struct JournalTests {
             try connection.waitForConfirms()
             try connection.unsubscribe()
         }
-        // Each reading appends a marker, so the journal will name an offset far beyond the end of the new stream.
+        // Each read appends a probe, so the journal will record an offset far beyond the end of the new stream.
         for _ in 0..<8 { #expect(try restored(isLost: false).isEmpty) }
         try append([1, 2])
         try append([3])
@@ -138,7 +138,7 @@ struct JournalTests {
         #expect(try restored(isLost: true) == [1, 2, 3])
         let mark = try journal.read(on: connection)
         try append([4])
-        // The second time, as for another replica, the mark is gone.
+        // In the second call the mark is already deleted, as it would be for another replica.
         for _ in 0..<2 { _ = try journal.read(deletingUpTo: mark, on: connection) }
         #expect(try restored(isLost: true) == [4])
     }

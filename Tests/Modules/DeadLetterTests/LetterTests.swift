@@ -6,8 +6,10 @@ import Testing
 @testable import CarameloRuntime
 
 @Suite struct LetterTests {
-    /// A message as one of our services gives it up.
-    private func given(_ body: String = "no JSON", id: String? = "m1", failedAt: String = "2026-11-21T10:00:00.123Z")
+    /// Returns a message as a Caramelo service dead-letters it.
+    private func failedMessage(
+        _ body: String = "no JSON", id: String? = "m1", failedAt: String = "2026-11-21T10:00:00.123Z"
+    )
         -> AMQPMessage
     {
         var message = AMQPMessage(body: Array(body.utf8))
@@ -26,8 +28,8 @@ import Testing
         Letter(message, exchange: Exchange.deadLetters, routingKey: "pricing.accepted")
     }
 
-    @Test func whatOurServicesWroteIsRead() {
-        let letter = letter(given())
+    @Test func failureHeadersAreRead() {
+        let letter = letter(failedMessage())
         #expect(letter.line.queue == "pricing.accepted")
         #expect(letter.line.reason == "not_json_object")
         #expect(letter.line.detail == "at byte 0")
@@ -37,20 +39,22 @@ import Testing
         #expect(letter.line.routingKey == "booking.accepted")
     }
 
-    @Test func aLetterIsKnownAgain() {
-        let first = letter(given())
+    @Test func aRepeatedLetterHasTheSameID() {
+        let first = letter(failedMessage())
         #expect(first.line.id.count == 16)
-        // Given up once more, because the first time was not acknowledged.
-        #expect(letter(given(failedAt: "2026-11-21T10:00:07.000Z")).id == first.id)
-        #expect(letter(given("other")).id != first.id)
-        #expect(letter(given(id: "m2")).id != first.id)
-        #expect(letter(given(id: nil)).id != letter(given(id: nil, failedAt: "2026-11-21T10:00:07.000Z")).id)
-        // Stands in stores, and may never change.
+        // The message is dead-lettered again, because the first delivery was not acknowledged.
+        #expect(letter(failedMessage(failedAt: "2026-11-21T10:00:07.000Z")).id == first.id)
+        #expect(letter(failedMessage("other")).id != first.id)
+        #expect(letter(failedMessage(id: "m2")).id != first.id)
+        #expect(
+            letter(failedMessage(id: nil)).id != letter(failedMessage(id: nil, failedAt: "2026-11-21T10:00:07.000Z")).id
+        )
+        // Existing stores contain such ids, so the hash must never change.
         #expect(first.line.id == "fe7fad6907ecc6a6")
     }
 
-    @Test func whatIsStoredIsTheSameLetter() {
-        let first = letter(given())
+    @Test func aStoredLetterIsReadBackUnchanged() {
+        let first = letter(failedMessage())
         let again = Letter(first.stored, exchange: "", routingKey: QueueName.deadLetterStore)
         #expect(again.id == first.id)
         #expect(again.line.queue == first.line.queue)
@@ -60,7 +64,7 @@ import Testing
         #expect(again.stored == first.stored)
     }
 
-    @Test func lettersOfTheBrokerAreTakenAtItsWord() {
+    @Test func lettersFromTheBrokerAreReadFromXDeath() {
         var message = AMQPMessage(body: [0xff])
         message.headers["x-death"] = .array([
             .table([
@@ -95,7 +99,9 @@ import Testing
         ])
     }
 
-    @Test("a sender's own x-death and headers bring a letter into no other queue", arguments: ["", "bookings", "?"])
+    @Test(
+        "forged x-death and failure headers can't attribute a letter to another queue",
+        arguments: ["", "bookings", "?"])
     func forgedOrigin(exchange: String) {
         let forged: AMQPTable = [
             FailureHeader.queue: .text(QueueName.changes), FailureHeader.exchange: .text(""),
@@ -114,7 +120,7 @@ import Testing
         }
     }
 
-    @Test("the headers of retried messages, and of those that our services gave up, are trusted")
+    @Test("the headers of retried messages, and of messages that Caramelo dead-lettered, are trusted")
     func trueOrigin() {
         let ours: AMQPTable = [FailureHeader.attempts: .int(2), FailureHeader.routingKey: .text("booking.request")]
         let delayed = ours.merging(["x-death": death(queue: QueueName.requests, exchange: "")]) { $1 }
@@ -123,17 +129,17 @@ import Testing
         #expect(arrived(ours, key: "elsewhere").trusted.headers == ours)
     }
 
-    @Test("the error says what the sender did to the message, once")
+    @Test("the error describes the body's packaging exactly once")
     func withPackagingHint() {
-        var message = given(#""{\"request_id\": \"r\"}""#)
+        var message = failedMessage(#""{\"request_id\": \"r\"}""#)
         message.headers[FailureHeader.routingKey] = .text("booking.request")
         let letter = letter(message).withPackagingHint
         #expect(letter.line.detail == "at byte 0; the body is JSON within a JSON text: it was encoded twice")
         #expect(letter.withPackagingHint.line.detail == letter.line.detail && letter.id == self.letter(message).id)
-        #expect(self.letter(given()).withPackagingHint.line.detail == "at byte 0")
+        #expect(self.letter(failedMessage()).withPackagingHint.line.detail == "at byte 0")
     }
 
-    @Test func nonsenseInHeadersDoesNoHarm() {
+    @Test func invalidHeadersAreIgnored() {
         var message = AMQPMessage(body: [1, 2])
         message.headers = [
             FailureHeader.attempts: .text("x"), FailureHeader.failedAt: .int(3), FailureHeader.queue: .void,
@@ -144,23 +150,23 @@ import Testing
         #expect(letter.line.queue == "by hand")
         #expect(letter.line.reason == "unknown")
         #expect(letter.line.attempts == 0)
-        // It would be delivered there as well.
+        // With this header, the broker would also deliver the letter to that queue.
         #expect(letter.stored.headers["CC"] == nil)
         let again = Letter(letter.stored, exchange: "", routingKey: QueueName.deadLetterStore)
         #expect(again.message.headers["caramelo-cc"] == .array([.text("booking-intake.requests")]))
         #expect(again.stored == letter.stored)
     }
 
-    @Test func equalLettersWithoutAnIdAreToldApart() {
-        let message = given(id: nil)
+    @Test func equalLettersWithoutAMessageIDGetDifferentIDs() {
+        let message = failedMessage(id: nil)
         let first = Letter(message, exchange: Exchange.deadLetters, routingKey: "q")
         let second = first.withRandomID
         #expect(first.id != second.id && second.line.at == first.line.at)
         #expect(Letter(second.stored, exchange: "", routingKey: "").id == second.id)
     }
 
-    @Test func whatIsNotPublishedAgainIsKept() {
-        var message = given()
+    @Test func expirationAndUserIDAreKeptInHeaders() {
+        var message = failedMessage()
         message.expiration = "5000"
         message.userID = "upstream"
         let stored = letter(message).stored

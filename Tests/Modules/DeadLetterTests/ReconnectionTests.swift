@@ -81,7 +81,7 @@ struct ReconnectionTests {
         _ = try await log.append(LogRecord(.marker))
     }
 
-    /// The store's connections block their thread, which other tests must not need.
+    /// Runs `body` on a separate thread, because the store's connections block.
     private func blocking<T: Sendable>(
         _ broker: [AMQPAddress], _ body: @escaping @Sendable (StoreConnection) throws -> T
     ) async throws -> T {

@@ -7,9 +7,9 @@ import Testing
 
 @testable import CarameloDeadLetter
 
-/// Records as the stream stores them.
+/// Tests the encoding of log records as stream messages.
 @Suite struct RecordTests {
-    /// A message with everything that AMQP has, and more than a stream would keep.
+    /// Returns a message with every AMQP property and header type, including types that streams do not preserve.
     private func message(_ body: [UInt8]) -> AMQPMessage {
         var message = AMQPMessage(body: body)
         message.contentType = "text/plain"
@@ -38,13 +38,13 @@ import Testing
     }
 
     @Test(
-        "a message is the same when it is read, whatever it is like and however large",
+        "a message of any size survives a round trip with all its properties and headers",
         arguments: [0, 1, 130_000, 700_000])
     func whole(size: Int) throws {
         let record = LogRecord(
             kind: .letter, id: "r", message: message([UInt8](repeating: 0xfe, count: size)), isRedelivered: true)
         let stored = EncodedRecord(record).messages
-        // No broker has anything to convert, nor refuses one for its size.
+        // The stored messages have nothing that a broker would convert, and are small enough for every broker.
         #expect(stored.allSatisfy { $0 == AMQPMessage(body: $0.body) && $0.body.count < 130_000 })
         var reader = RecordAssembler()
         let found = try #require(read(stored, &reader).first)
@@ -60,17 +60,17 @@ import Testing
         var reader = RecordAssembler()
         var found: [LogRecord] = []
         for number in entries[0].indices {
-            // The first one's writer dies.
+            // The first record's writer dies after two pieces.
             for entry in entries.dropFirst(number < 2 ? 0 : 1) { found += read([entry[number]], &reader, at: number) }
         }
         #expect(found.map(\.id) == ["1", "2"])
         #expect(found.map(\.message.body.count) == [300_000, 300_000])
-        // Nor does one count that goes on after a long time, or of which the reading began in the middle.
+        // A record is also dropped if it continues after a long gap, or if its first piece was not read.
         #expect(read(Array(entries[0][2...]), &reader, at: 20_000).isEmpty)
         #expect(read(Array(entries[1][1...]), &reader, at: 20_000).isEmpty)
     }
 
-    @Test func whatIsNotKnownIsIgnored() {
+    @Test func unknownAndTruncatedRecordsAreIgnored() {
         var reader = RecordAssembler()
         var unknown = AMQPMessage()
         unknown.headers["caramelo-record"] = .text("of the future")
@@ -100,14 +100,14 @@ import Testing
     }
 }
 
-/// The store as releases with format 1 have written it, and as brokers of both kinds deliver that.
+/// Tests the reading of stores that were written in format 1, as RabbitMQ 3 and 4 deliver them.
 @Suite struct ReleasedStoreTests {
     private func lines(_ file: String) throws -> [String] {
         let text = try String(contentsOf: projectFile("Tests/Fixtures/DeadLetters/" + file), encoding: .utf8)
         return text.split(separator: "\n").map(String.init)
     }
 
-    @Test("it has the same letters after an upgrade of the broker", arguments: ["3.10.8", "4.0.5"])
+    @Test("a format 1 store has the same letters after an upgrade of the broker", arguments: ["3.10.8", "4.0.5"])
     func released(version: String) throws {
         var state = StoreState()
         var reader = RecordAssembler()
@@ -148,7 +148,7 @@ import Testing
             for kind in ["begun", "complete"] { registry.apply(entry(kind, generation, isOld: true)) }
         }
         #expect(registry.current == second)
-        // A release that could not read these.
+        // An earlier release can't read these entries, and starts a new log.
         let other = LogGeneration(after: "")
         for kind in ["begun", "complete"] { registry.apply(entry(kind, other, isOld: false)) }
         #expect(registry.current == other)

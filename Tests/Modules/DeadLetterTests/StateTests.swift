@@ -7,7 +7,7 @@ import Testing
 
 /// The state is a function of the log, so these tests write logs.
 @Suite struct StateTests {
-    /// A log being written and read.
+    /// An in-memory log, and the state that its records produce.
     private struct TestLog {
         var state = StoreState()
         var offset = 0
@@ -73,7 +73,7 @@ import Testing
         #expect(letters.map { log.status($0.id) } == [.open, .open, .open])
     }
 
-    @Test func aDiscardedLetterThatFailsAnewIsOpen() throws {
+    @Test func aDiscardedLetterThatFailsAgainIsReopened() throws {
         var log = TestLog()
         try log.write(.letter(letter(1), isRedelivered: false))
         try log.write(.action(.discard, author("d"), body: pack([letter(1)])))
@@ -141,7 +141,7 @@ import Testing
         #expect(log.state.sendableCount(of: log.state.replays[0], limit: 1_000) == 2)
         #expect(log.state.sendableCount(of: log.state.replays[0], limit: 1) == 1)
         #expect(log.state.sendableCount(of: log.state.replays[0], limit: 0) == 0)
-        // Letters that are not open any more are passed over, not counted.
+        // Letters that are no longer open are skipped and not counted.
         try log.write(.action(.discard, author("d"), body: LetterID.pack(Array(ids.prefix(3)))))
         #expect(log.state.sendableCount(of: log.state.replays[0], limit: 1_000) == 1)
         try log.write(.action(.discard, author("d2"), body: LetterID.pack(ids)))
@@ -174,7 +174,7 @@ import Testing
         #expect(log.state.replays[0].report.state == .finished)
     }
 
-    @Test func ofTwoCopiesThatWereSentTheOneThatTookEffectCounts() throws {
+    @Test func aSuccessOverridesTheFailureOfADuplicate() throws {
         var log = TestLog()
         try log.write(.letter(letter(1), isRedelivered: false))
         try log.write(replayRecord("r", [letter(1)], maxFailures: 5))
@@ -198,19 +198,19 @@ import Testing
         for letter in letters { try log.write(.letter(letter, isRedelivered: false)) }
         try log.write(replayRecord("r", letters))
         try log.write(.step(.init(replay: "r", number: 0), count: 1))
-        // Meanwhile something else was sent.
+        // The timeout is ignored, because its step has run meanwhile.
         #expect(try log.write(lost(before: 0)).affected == 0)
         try log.write(.replayed(letters[0].line.id, in: "r"))
         try log.write(.step(.init(replay: "r", number: 1), count: 3))
         #expect(try log.write(lost(before: 2)).affected == 3)
-        // Another replica finds the same.
+        // Another replica detects the same timeout.
         #expect(try log.write(lost(before: 2)).affected == 0)
         #expect(letters.map { log.status($0.id) } == [.replayed, .open, .open, .open])
         #expect(log.state.replays[0].report.state == .stopped)
         #expect(log.state.replays[0].report.note == "3 had no result: silence")
         #expect(log.state.history(1).last?.reason == "silence")
         #expect(log.state.groups[0].unresolved == 3)
-        // They were only late.
+        // The results arrive after the timeout.
         try log.write(.replayed(letters[1].line.id, in: "r"))
         try log.write(.letter(letter(2, replay: "r", at: 9), isRedelivered: false))
         #expect(letters.map { log.status($0.id) } == [.replayed, .replayed, .open, .open])
@@ -258,12 +258,12 @@ import Testing
         #expect(letters.map { log.status($0.id) } == [nil, .open, .open, .open])
         #expect(log.state.history(1).map(\.kind) == ["edited"])
         #expect(log.state.scan(LetterSelection()).found.count == 3)
-        // What was done with others is still known, and can be undone.
+        // The actions on the remaining letters are kept, and can be undone.
         #expect(try log.write(.action(.undo, author("u"), [LogRecord.Field.action: .text("e")])).affected == 1)
         #expect(try log.write(.action(.undo, author("v"), [LogRecord.Field.action: .text("d")])).refusal != nil)
     }
 
-    @Test func selectionsFindWhatTheySay() throws {
+    @Test func eachFilterSelectsTheMatchingLetters() throws {
         var log = TestLog()
         for number in 0..<20 {
             let detail = number < 5 ? "flight AV\(number)00 is full" : "no answer"
