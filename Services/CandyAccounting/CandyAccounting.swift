@@ -44,8 +44,8 @@ struct Candies: Sendable {
     let perChild: Int
     let cost: Int
     let currency: CandyCurrency
-    private let given = Counter(label: "caramelo.candies")
-    private let spent = Counter(label: "caramelo.candies.cost.cents")
+    private let candyCounter = Counter(label: "caramelo.candies")
+    private let costCounter = Counter(label: "caramelo.candies.cost.cents")
 
     init(maximumAge: Int, perChild: Int, cost: Int, currency: CandyCurrency) {
         self.maximumAge = maximumAge
@@ -71,8 +71,8 @@ struct Candies: Sendable {
             if let refusal = try currency.refusal(of: [outcome]) { return refusal }
             guard let accounted = candies(of: outcome) else { return .done() }
             if !delivery.isRepeat {
-                given.increment(by: accounted.count)
-                spent.increment(by: accounted.cost)
+                candyCounter.increment(by: accounted.count)
+                costCounter.increment(by: accounted.cost)
             }
             return .done([.event(accounted, causedBy: delivery)])
         }
@@ -82,7 +82,7 @@ struct Candies: Sendable {
     func complete(_ received: Received<FiguresCheckpoint>) throws -> Disposition {
         var checkpoint = received.message
         // stats would request the candies that are waiting again and again.
-        guard try currency.learn(from: checkpoint) else { return .done() }
+        guard try currency.recordCurrency(of: checkpoint) else { return .done() }
         checkpoint.candyMaxAge = maximumAge
         return .done([.between(services: RoutingKey.figuresCheckpoint, checkpoint, causedBy: received.delivery)])
     }

@@ -11,7 +11,7 @@ final class CandyCurrency: Sendable {
 
     private let mismatch: CurrencyMismatch
     /// The currency of the latest checkpoint.
-    private let installation = Locked<Currency?>(nil)
+    private let installationCurrency = Locked<Currency?>(nil)
     private let hasRefused = Atomic(false)
 
     init(_ mismatch: CurrencyMismatch) { self.mismatch = mismatch }
@@ -20,8 +20,8 @@ final class CandyCurrency: Sendable {
 
     /// - Returns: whether the checkpoint has this replica's currency.
     /// - Throws: as ``checkSetting()`` once a booking was refused, because the next replica needs the checkpoints too.
-    func learn(from checkpoint: FiguresCheckpoint) throws -> Bool {
-        installation.withLock { $0 = Currency(known: checkpoint.currency) }
+    func recordCurrency(of checkpoint: FiguresCheckpoint) throws -> Bool {
+        installationCurrency.withLock { $0 = Currency(known: checkpoint.currency) }
         if mismatch.check(checkpoint.currency) { return true }
         // An old checkpoint may come from a database that has been replaced, and must not block the newer checkpoints.
         let isRecent = checkpoint.madeAt > Timestamp.now.advanced(bySeconds: -60)
@@ -32,7 +32,7 @@ final class CandyCurrency: Sendable {
     /// Fails like an unavailable server, so that the replica stops consuming if another replica can take over. Setting
     /// messages aside is not enough, because the broker keeps choosing the consumer with the highest priority.
     func checkSetting() throws {
-        guard let found = installation.withLock({ $0 }), found != own else { return }
+        guard let found = installationCurrency.withLock({ $0 }), found != own else { return }
         let problem = WrongCurrency(description: CurrencyMismatch.describe(own: own, installation: found))
         throw DependencyUnavailable("the cost of candies", problem)
     }
@@ -43,7 +43,7 @@ final class CandyCurrency: Sendable {
         guard let foreign else { return nil }
         hasRefused.store(true, ordering: .relaxed)
         // Only a checkpoint shows whether the setting or the message is wrong.
-        guard let found = installation.withLock({ $0 }) else { return .setAside }
+        guard let found = installationCurrency.withLock({ $0 }) else { return .setAside }
         try checkSetting()
         let detail = "the booking \(foreign.bookingNumber) is not in the installation's currency, \(found)"
         return Disposition(failure: Unreadable(.unexpectedFields, detail))

@@ -56,11 +56,11 @@ package final class Collector: Sendable {
     /// Starts a collector.
     /// - Parameter manner: `silent`, `rejecting`, `busy` or `locked`, as `collector.py` explains. Without it all spans
     ///   are accepted.
-    package init(_ manner: String? = nil) async throws {
+    package init(_ mode: String? = nil) async throws {
         let output = URL(filePath: TestEnvironment.folder).appending(path: "collector-\(UUID()).jsonl")
         let input = Pipe()
         let process = try ChildProgram(
-            Self.command + (manner.map { [$0] } ?? []), input: input.fileHandleForReading,
+            Self.command + (mode.map { [$0] } ?? []), input: input.fileHandleForReading,
             output: try openLog(output.path), errors: try openLog(TestEnvironment.folder + "/collectors.log"))
         try await eventually("a collector that listens") {
             if !process.isRunning { throw TestFailure("it has ended") }

@@ -6,7 +6,7 @@ package actor Gate {
     private static let shared = Gate()
     @TaskLocal private static var isPassed = false
 
-    private var freePlaces = 3
+    private var freeSlots = 3
     private var waiting: [CheckedContinuation<Void, Never>] = []
 
     /// Runs a test when it is its turn, and notes in `times.log` how long it took from then.
@@ -25,15 +25,15 @@ package actor Gate {
     }
 
     private func enter(isFirst: Bool) async {
-        if freePlaces > 0 {
-            freePlaces -= 1
+        if freeSlots > 0 {
+            freeSlots -= 1
         } else {
             await withCheckedContinuation { waiting.insert($0, at: isFirst ? 0 : waiting.count) }
         }
     }
 
-    private func leave(_ note: String) {
-        if waiting.isEmpty { freePlaces += 1 } else { waiting.removeFirst().resume() }
-        try? openLog(TestEnvironment.folder + "/times.log").write(contentsOf: Data(note.utf8))
+    private func leave(_ line: String) {
+        if waiting.isEmpty { freeSlots += 1 } else { waiting.removeFirst().resume() }
+        try? openLog(TestEnvironment.folder + "/times.log").write(contentsOf: Data(line.utf8))
     }
 }

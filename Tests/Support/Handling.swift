@@ -85,7 +85,7 @@ package final class RecordingBroker: BackgroundBroker {
 
     package func publish(_ messages: [OutgoingMessage]) async {
         published.withLock { $0 += messages }
-        for message in messages { await message.next?() }
+        for message in messages { await message.afterConfirm?() }
     }
 
     package func waiting(in queue: String) -> Int? { backlogs[queue] ?? 0 }

@@ -58,7 +58,7 @@ struct DependencyWatch: Sendable {
 
     /// Whether the probe's result matters to a subscription.
     private func needsProbe(_ consumer: Consumer) -> Bool {
-        plan.probe != nil || consumer.workload.isWithdrawn || consumer.workload.stall() >= Self.stallLimit
+        plan.probe != nil || consumer.workload.isWithdrawn || consumer.workload.timeWithoutProgress() >= Self.stallLimit
     }
 
     private func withdraw(_ consumer: Consumer, because problem: String) async {
@@ -95,7 +95,7 @@ extension ConsumeRole {
             guard try counts(on: &connection)?.consumers ?? 0 > 1 else { return nil }
         }
         let held = subscription.usesFairQueuing ? workload.batches.joined() + buffer.all : []
-        let readAhead = held.filter { $0.epoch == machine.generation && $0.place <= machine.acks.low }
+        let readAhead = held.filter { $0.generation == machine.generation && $0.position <= machine.acks.lowWaterMark }
         try withdraw(on: &connection)
         return readAhead
     }

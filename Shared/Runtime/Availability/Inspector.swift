@@ -33,9 +33,9 @@ final class Inspector: Sendable {
 
     /// The current counts of a queue; `nil` if they are unknown.
     @discardableResult
-    func look(at queue: String) async -> QueueCounts? {
+    func queueCounts(of queue: String) async -> QueueCounts? {
         let counts = await connection.perform { [topology] _, connection throws(AMQPError) in
-            try topology.look(at: queue, on: &connection)
+            try topology.queueCounts(of: queue, on: &connection)
         }
         guard let counts = counts ?? nil else { return nil }
         latest.withLock { $0[queue] = (counts, .now) }
@@ -44,12 +44,14 @@ final class Inspector: Sendable {
 
     /// The counts of all queues. The most outdated counts are refreshed first, so that repeated surveys of a slow broker
     /// complete each other.
-    func survey(within timeout: Duration) async -> [ServiceHealth.Queue] {
+    func allQueueCounts(within timeout: Duration) async -> [ServiceHealth.Queue] {
         let queues = topology.reportedQueues
         let expiry = ContinuousClock.now - Self.maxAge
         let before = latest.withLock { $0 }
         let order = queues.sorted { before[$0]?.at ?? expiry < before[$1]?.at ?? expiry }
-        try? await withTimeout(timeout) { for queue in order where !Task.isCancelled { await self.look(at: queue) } }
+        try? await withTimeout(timeout) {
+            for queue in order where !Task.isCancelled { await self.queueCounts(of: queue) }
+        }
         let known = latest.withLock { $0 }.filter { $0.value.at > expiry && topology.missing.queue($0.key) == nil }
         return queues.map {
             ServiceHealth.Queue($0, messages: known[$0]?.counts.messages, consumers: known[$0]?.counts.consumers)

@@ -19,7 +19,7 @@ package struct ServerProbe: Sendable {
 ///
 /// It counts the caller's rounds, not seconds. So a process that was frozen does not blame the server.
 final class Prober: Sendable {
-    enum Finding: Equatable {
+    enum Status: Equatable {
         case unknown
         case available
         case unavailable(String)
@@ -29,13 +29,13 @@ final class Prober: Sendable {
         var isRunning = false
         var roundsSinceStart = Int.max / 2
         /// Rounds since the start of the first check that has not passed; `nil` if the last one has.
-        var roundsInDoubt: Int?
+        var roundsWithoutSuccess: Int?
         var hasPassed = false
         var error: String?
     }
 
     /// For how many rounds checks must fail or be silent before the server counts as unavailable.
-    static let patience = 3
+    static let failureThreshold = 3
 
     private let check: @Sendable () async throws -> Void
     private let interval: Int
@@ -49,30 +49,33 @@ final class Prober: Sendable {
 
     /// Starts a check if one is due, without waiting for it.
     /// - Returns: what the checks have shown so far.
-    func round() -> Finding {
-        let (finding, isDue) = state.withLock { state in
+    func round() -> Status {
+        let (status, isDue) = state.withLock { state in
             state.roundsSinceStart += 1
-            state.roundsInDoubt? += 1
-            let finding: Finding =
-                switch state.roundsInDoubt {
+            state.roundsWithoutSuccess? += 1
+            let status: Status =
+                switch state.roundsWithoutSuccess {
                 case nil: state.hasPassed ? .available : .unknown
-                case let rounds?: rounds < Self.patience ? .unknown : .unavailable(state.error ?? "it does not answer")
+                case let rounds?:
+                    rounds < Self.failureThreshold ? .unknown : .unavailable(state.error ?? "it does not answer")
                 }
             let isDue = !state.isRunning && state.roundsSinceStart >= interval
             if isDue {
                 state.isRunning = true
                 state.roundsSinceStart = 0
-                state.roundsInDoubt = state.roundsInDoubt ?? 0
+                state.roundsWithoutSuccess = state.roundsWithoutSuccess ?? 0
             }
-            return (finding, isDue)
+            return (status, isDue)
         }
         // Not a child task: a driver's call can't be cancelled, and must not be waited for.
         if isDue { Task { await runCheck() } }
-        return finding
+        return status
     }
 
     /// Forgets what was found, when no round will follow for a while.
-    func reset() { state.withLock { $0 = State(isRunning: $0.isRunning, roundsInDoubt: $0.isRunning ? 0 : nil) } }
+    func reset() {
+        state.withLock { $0 = State(isRunning: $0.isRunning, roundsWithoutSuccess: $0.isRunning ? 0 : nil) }
+    }
 
     /// Whether a check is in progress.
     var isRunning: Bool { state.withLock { $0.isRunning } }
@@ -84,7 +87,7 @@ final class Prober: Sendable {
             state.isRunning = false
             state.error = problem
             state.hasPassed = problem == nil
-            state.roundsInDoubt = problem == nil ? nil : state.roundsInDoubt ?? 0
+            state.roundsWithoutSuccess = problem == nil ? nil : state.roundsWithoutSuccess ?? 0
         }
     }
 }

@@ -15,9 +15,9 @@ final class Workload: Sendable {
     private let state = Locked(State())
 
     /// From this many failures of one message on, health reports them. The third comes 6 s after the first.
-    private static let persistentFailures = 3
+    private static let minReportedFailures = 3
     /// A message that was set aside has returned after this time.
-    private static let setAsidePause = Duration.seconds(5)
+    private static let maxSetAsideGap = Duration.seconds(5)
 
     /// Records the start of a batch, which must not be empty.
     func begin(_ batch: [Delivery]) { state.withLock { $0.batches.append((.now, batch)) } }
@@ -37,7 +37,7 @@ final class Workload: Sendable {
     var isActive: Bool { state.withLock { !$0.batches.isEmpty || $0.lastEnd.map { .now - $0 < .seconds(40) } == true } }
 
     /// For how long batches have been in progress without one ending.
-    func stall(now: ContinuousClock.Instant = .now) -> Duration {
+    func timeWithoutProgress(now: ContinuousClock.Instant = .now) -> Duration {
         state.withLock { state in state.batches.first.map { now - max($0.start, state.lastEnd ?? $0.start) } ?? .zero }
     }
 
@@ -46,29 +46,29 @@ final class Workload: Sendable {
     ///   - failures: how often the message has failed, this time included.
     ///   - delay: the time until its next attempt, which any replica may make.
     func recordFailure(_ error: String, failures: Int, retryingIn delay: Duration) {
-        guard failures >= Self.persistentFailures else { return }
+        guard failures >= Self.minReportedFailures else { return }
         let until = ContinuousClock.now + delay + .seconds(3)
         state.withLock { $0.failure = (String(error.prefix(300)), max(until, $0.failure?.until ?? until)) }
     }
 
     /// Records that a message was set aside. If that goes on, health reports a stall.
     func recordSetAside(now: ContinuousClock.Instant = .now) {
-        state.withLock { $0.setAside = min(Self.ongoing($0.setAside, at: now) ?? now, now)...now }
+        state.withLock { $0.setAside = min(Self.startIfOngoing($0.setAside, at: now) ?? now, now)...now }
     }
 
     /// The start of a period that has not ended.
-    private static func ongoing(
+    private static func startIfOngoing(
         _ period: ClosedRange<ContinuousClock.Instant>?, at now: ContinuousClock.Instant
     ) -> ContinuousClock.Instant? {
-        period.flatMap { now - $0.upperBound < setAsidePause ? $0.lowerBound : nil }
+        period.flatMap { now - $0.upperBound < maxSetAsideGap ? $0.lowerBound : nil }
     }
 
     /// What keeps the subscription from making progress; `nil` if nothing does.
-    func obstacle(of subscription: Subscription, now: ContinuousClock.Instant = .now) -> ServiceHealth.Stall? {
+    func stall(of subscription: Subscription, now: ContinuousClock.Instant = .now) -> ServiceHealth.Stall? {
         let (oldest, failure, setAside) = state.withLock { ($0.batches.first?.start, $0.failure, $0.setAside) }
         // A batch delays the acknowledgement of all later ones. A single slow message, such as a mail, does not.
-        let busy = subscription.batchLimit == 1 ? stall(now: now) : now - (oldest ?? now)
-        let wait = max(busy, now - (Self.ongoing(setAside, at: now) ?? now))
+        let busy = subscription.batchLimit == 1 ? timeWithoutProgress(now: now) : now - (oldest ?? now)
+        let wait = max(busy, now - (Self.startIfOngoing(setAside, at: now) ?? now))
         if wait >= .seconds(ServiceHealth.stallSeconds), !isWithdrawn {
             return ServiceHealth.Stall(subscription.queue, seconds: Int(wait.components.seconds))
         }

@@ -73,7 +73,7 @@ package struct BackgroundJob: Sendable {
         }
         // Cancelling a wait for the signal would end its stream, so the timer rings the signal instead.
         let timer = Task.after(delay, clock: clock) { signal.ring() }
-        for await _ in signal.rings { break }
+        for await _ in signal.wakeups { break }
         timer.cancel()
     }
 }

@@ -44,7 +44,9 @@ extension BrokerAccess {
                 warnAboutHiddenQueues()
             }
             for queue in consumers.map(\.queue) where Topology.isGuarded(queue) {
-                guard await inspector.look(at: QueueName.quarantine(of: queue))?.messages ?? 0 > 0 else { continue }
+                guard await inspector.queueCounts(of: QueueName.quarantine(of: queue))?.messages ?? 0 > 0 else {
+                    continue
+                }
                 quarantine.wake()
                 break
             }

@@ -1,12 +1,12 @@
 /// Wakes one task. Rings are not counted: several before a wait end it once.
 package struct Signal: Sendable {
-    package let rings: AsyncStream<Void>
+    package let wakeups: AsyncStream<Void>
     private let continuation: AsyncStream<Void>.Continuation
 
-    package init() { (rings, continuation) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1)) }
+    package init() { (wakeups, continuation) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1)) }
 
     package func ring() { continuation.yield() }
 
-    /// Ends ``rings``, after a ring that nobody has heard yet.
+    /// Ends ``wakeups``, after a ring that nobody has heard yet.
     func finish() { continuation.finish() }
 }

@@ -12,7 +12,7 @@ struct AdaptivePrefetch {
     /// The prefetch of the broker's consumer.
     private(set) var size: UInt16
     /// Since when growth has been waiting for the held messages, and the low mark of the acknowledgements at that time.
-    private var wait: (since: ContinuousClock.Instant, low: Int)?
+    private var wait: (since: ContinuousClock.Instant, lowWaterMark: Int)?
     /// The most unacknowledged messages in the current period.
     private var peak = 0
     private var periodStart: ContinuousClock.Instant
@@ -31,7 +31,7 @@ struct AdaptivePrefetch {
     func isWaiting(at now: ContinuousClock.Instant) -> Bool? { wait.map { now - $0.since < Self.period } }
 
     mutating func record(_ acks: AckTracker, now: ContinuousClock.Instant) {
-        if isWaiting(at: now) == false, wait?.low != acks.low { wait = nil }
+        if isWaiting(at: now) == false, wait?.lowWaterMark != acks.lowWaterMark { wait = nil }
         peak = max(peak, acks.count)
         if now - periodStart >= Self.period { (isOversized, peak, periodStart) = (fitsSmallerSize, acks.count, now) }
         isOversized = isOversized && fitsSmallerSize
@@ -41,10 +41,10 @@ struct AdaptivePrefetch {
 
     /// Grows by a step, or waits for the held messages. Call this only if the prefetch is used up.
     /// - Returns: whether the size has changed.
-    mutating func grow(upTo limit: Int, low: Int, areAllHandled: Bool, now: ContinuousClock.Instant) -> Bool {
+    mutating func grow(upTo limit: Int, lowWaterMark: Int, areAllHandled: Bool, now: ContinuousClock.Instant) -> Bool {
         let larger = min(Int(size) * Self.step, limit)
         guard larger > size else { return false }
-        wait = areAllHandled ? nil : wait ?? (now, low)
+        wait = areAllHandled ? nil : wait ?? (now, lowWaterMark)
         if areAllHandled { (size, periodStart) = (UInt16(larger), now) }
         return areAllHandled
     }

@@ -68,13 +68,13 @@ struct ConsumeRole: ConnectionRole {
         let now = arrived.first?.arrival ?? .now
         let events = delivery.events
         let term = machine.term?.number
-        for (place, event) in zip((machine.acks.high + 1)..., events) {
+        for (position, event) in zip((machine.acks.lastPosition + 1)..., events) {
             arrived.append(
-                Delivery(event, from: queue, epoch: machine.generation, place: place, term: term, arrival: now))
+                Delivery(event, from: queue, epoch: machine.generation, position: position, term: term, arrival: now))
         }
         return machine.delivered(
             tag: delivery.tag, events: events.count, bytes: delivery.message.body.count,
-            isRedelivered: delivery.isRedelivered, isSuspect: arrived.last?.returns ?? 0 >= Quarantine.maxReturns,
+            isRedelivered: delivery.isRedelivered, isSuspect: arrived.last?.requeueCount ?? 0 >= Quarantine.maxRequeues,
             at: now)
     }
 
@@ -126,7 +126,9 @@ struct ConsumeRole: ConnectionRole {
     }
 
     private mutating func readAhead(on connection: inout AMQPConnection) throws(AMQPError) {
-        guard subscription.usesFairQueuing, buffer.hasRoom, workload.stall() < Self.maxStall else { return }
+        guard subscription.usesFairQueuing, buffer.hasRoom, workload.timeWithoutProgress() < Self.maxStall else {
+            return
+        }
         try perform(machine.readAhead(), on: &connection)
     }
 
@@ -141,7 +143,7 @@ struct ConsumeRole: ConnectionRole {
 
     /// The counts of the queue; `nil` if they are unknown.
     mutating func counts(on connection: inout AMQPConnection) throws(AMQPError) -> QueueCounts? {
-        let counts = try topology.look(at: queue, on: &connection)
+        let counts = try topology.queueCounts(of: queue, on: &connection)
         if let counts { machine.counted(counts) }
         return counts
     }

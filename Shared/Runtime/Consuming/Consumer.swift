@@ -40,7 +40,7 @@ struct Consumer: Sendable {
             }
         }
         await cancelQueries()
-        await requeueRest()
+        await requeueRemaining()
         await withdraw()
         try? await lease?.storeRelease()
         await connection.stop()
@@ -67,10 +67,10 @@ struct Consumer: Sendable {
     }
 
     /// Publishes copies of the messages that ``DeliveryBuffer/close()`` has kept.
-    private func requeueRest() async {
-        let rest = buffer.takeRest()
-        let copies = rest.filter { !subscription.isQuery || $0.isFreshQuery }
-            .map { Quarantine.isDue($0) ? $0.quarantined(starts: 1) : $0.forOwnQueue }
-        if !copies.isEmpty, (try? await publisher.publish(copies)) != nil { _ = buffer.finish(rest) }
+    private func requeueRemaining() async {
+        let remaining = buffer.takeRemaining()
+        let copies = remaining.filter { !subscription.isQuery || $0.isFreshQuery }
+            .map { Quarantine.isNeeded(for: $0) ? $0.quarantined(starts: 1) : $0.forOwnQueue }
+        if !copies.isEmpty, (try? await publisher.publish(copies)) != nil { _ = buffer.finish(remaining) }
     }
 }

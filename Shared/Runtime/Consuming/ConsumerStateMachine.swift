@@ -140,16 +140,18 @@ struct ConsumerStateMachine {
     /// Workers have handled these deliveries. Deliveries of a closed channel are ignored.
     mutating func handled(_ finished: [Delivery], at now: Instant) -> [Action] {
         var actions: [Action] = []
-        if let tag = acks.finish(places(of: finished)) { actions.append(.acknowledge(tag: tag, multiple: true)) }
+        if let tag = acks.finish(positions(of: finished)) { actions.append(.acknowledge(tag: tag, multiple: true)) }
         // A stuck batch keeps the prefetch from growing, and must not stop the other workers.
         if options.acknowledgesOutOfOrder || prefetch.isWaiting(at: now) == false {
-            for tag in acks.takeOvertakers() { actions.append(.acknowledge(tag: tag, multiple: false)) }
+            for tag in acks.takeDoneOutOfOrder() { actions.append(.acknowledge(tag: tag, multiple: false)) }
         }
         if case .handlingSuspect(let suspects) = state, acks.isEmpty { actions.append(fetch(suspects: suspects)) }
         return actions
     }
 
-    private func places(of finished: [Delivery]) -> [Int] { finished.filter { $0.epoch == generation }.map(\.place) }
+    private func positions(of finished: [Delivery]) -> [Int] {
+        finished.filter { $0.generation == generation }.map(\.position)
+    }
 
     // MARK: Prefetch
 
@@ -168,11 +170,13 @@ struct ConsumerStateMachine {
     mutating func adaptPrefetch(finished: [Delivery], isShuttingDown: Bool, at now: Instant) -> [Action] {
         guard state == .consuming, !isShuttingDown else { return [] }
         prefetch.record(acks, now: now)
-        if prefetch.isOversized { return acks.isEmpty(after: places(of: finished)) ? [.closeChannel] : [] }
+        if prefetch.isOversized { return acks.isEmpty(after: positions(of: finished)) ? [.closeChannel] : [] }
         guard acks.count >= prefetch.size, !finished.isEmpty, prefetch.size < prefetchLimit else { return [] }
-        let limit = min(Int(prefetchLimit), Self.maxBytes / max(1, acks.largest))
-        let areAllHandled = acks.isEmpty(after: places(of: finished))
-        guard prefetch.grow(upTo: limit, low: acks.low, areAllHandled: areAllHandled, now: now) else { return [] }
+        let limit = min(Int(prefetchLimit), Self.maxBytes / max(1, acks.largestSize))
+        let areAllHandled = acks.isEmpty(after: positions(of: finished))
+        guard prefetch.grow(upTo: limit, lowWaterMark: acks.lowWaterMark, areAllHandled: areAllHandled, now: now) else {
+            return []
+        }
         return [.cancel, .subscribe(prefetch: prefetch.size, priority: options.priority)]
     }
 
@@ -183,9 +187,9 @@ struct ConsumerStateMachine {
     /// - Returns: whether the limit has changed. Otherwise a new connection would receive the same messages again.
     private mutating func reducePrefetchLimit() -> Bool {
         guard acks.size > Self.maxBytes, acks.count > 1 else { return false }
-        let fitting = UInt16(clamping: max(1, Self.maxBytes / acks.largest))
-        guard fitting < prefetchLimit else { return false }
-        prefetchLimit = fitting
+        let safeLimit = UInt16(clamping: max(1, Self.maxBytes / acks.largestSize))
+        guard safeLimit < prefetchLimit else { return false }
+        prefetchLimit = safeLimit
         return true
     }
 
@@ -254,6 +258,6 @@ extension ConsumerStateMachine {
     /// Whether deliveries are withheld from the workers, because the first batch of a term is incomplete.
     func isCollectingFirstBatch(at now: Instant) -> Bool {
         guard let term else { return false }
-        return acks.high < term.firstBatchSize && now - subscribedAt < LeaseTerm.firstBatchTimeout
+        return acks.lastPosition < term.firstBatchSize && now - subscribedAt < LeaseTerm.firstBatchTimeout
     }
 }

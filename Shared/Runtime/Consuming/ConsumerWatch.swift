@@ -13,7 +13,7 @@ actor ConsumerWatch {
     private let broker: BrokerAccess
     private var lastCheck: ContinuousClock.Instant?
     /// How many consecutive checks have found a fault. The third makes it a stall.
-    private var strikes = 0
+    private var consecutiveFaults = 0
 
     init(_ consumer: Consumer, _ broker: BrokerAccess) {
         self.consumer = consumer
@@ -24,21 +24,24 @@ actor ConsumerWatch {
 
     private func check() async {
         let isDue = lastCheck.map { .now - $0 >= .seconds(30) } ?? true
-        guard consumer.workload.isActive || isDue || strikes > 1 || consumer.buffer.waiting ?? 0 > 0 else { return }
+        guard consumer.workload.isActive || isDue || consecutiveFaults > 1 || consumer.buffer.readyInQueue ?? 0 > 0
+        else { return }
         let fault = consumer.buffer.isOpen ? await findFault() : nil
         lastCheck = fault == .phantom ? nil : .now
-        strikes = fault == nil ? 0 : strikes + 1
-        broker.health.reportStall(of: consumer.queue, .consumer, strikes > 2 ? fault?.rawValue : nil, age: .seconds(10))
+        consecutiveFaults = fault == nil ? 0 : consecutiveFaults + 1
+        broker.health.reportStall(
+            of: consumer.queue, .consumer, consecutiveFaults > 2 ? fault?.rawValue : nil, age: .seconds(10))
         if fault == .phantom {
             await consumer.connection.end(because: AMQPError(.connectionLost, Fault.phantom.rawValue))
         }
     }
 
     private func findFault() async -> Fault? {
-        guard let counts = await broker.inspector.look(at: consumer.queue), AMQPConnection.isFromLeader(counts) else {
+        guard let counts = await broker.inspector.queueCounts(of: consumer.queue), AMQPConnection.isFromLeader(counts)
+        else {
             return .noLeader
         }
-        consumer.buffer.recordWaiting(counts.messages)
+        consumer.buffer.recordReadyInQueue(counts.messages)
         return await consumer.connection.perform { role, connection throws(AMQPError) -> Fault? in
             if role.machine.checkForPhantom(readyMessages: counts.messages, at: .now) { return .phantom }
             if let term = role.machine.term, counts.consumers > term.lostConsumers + 1 { return .shared }

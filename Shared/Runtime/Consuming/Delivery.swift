@@ -19,16 +19,16 @@ import Tracing
     /// Whether it may have been handled before: it was redelivered, retried or replayed.
     package let isRepeat: Bool
     /// How often it was requeued without an acknowledgement, for any reason. The broker's count may have been reset.
-    let returns: Int
+    let requeueCount: Int
     /// How often its handling has started in quarantine, this time included; 0 outside of quarantine.
     let starts: Int
     /// The id of the replay that sent it back from the dead letters; `nil` for other messages.
-    let replay: String?
+    let replayID: String?
     /// The ``ConsumerStateMachine/generation`` of the channel that delivered it.
-    let epoch: Int
+    let generation: Int
     /// Its position among this channel's deliveries, counting each event of a bundle. Without bundles it equals the
     /// delivery tag.
-    let place: Int
+    let position: Int
     /// The term of the ``ConsumerLease`` in which it was delivered; `nil` for a queue without a lease.
     package let term: Int?
     let arrival: ContinuousClock.Instant
@@ -37,13 +37,13 @@ import Tracing
 
     /// A delivery from the broker to the consumer of `queue`.
     package init(
-        _ delivery: AMQPDelivery, from queue: String, epoch: Int, place: Int? = nil, term: Int? = nil,
+        _ delivery: AMQPDelivery, from queue: String, epoch generation: Int, position: Int? = nil, term: Int? = nil,
         arrival: ContinuousClock.Instant = .now
     ) {
         self.queue = queue
-        self.epoch = epoch
+        self.generation = generation
         self.term = term
-        self.place = place ?? Int(delivery.tag)
+        self.position = position ?? Int(delivery.tag)
         let isRenewed = delivery.message.headers[FailureHeader.renewed] != nil && !Topology.isGuarded(queue)
         self.delivery = isRenewed ? delivery.changed { $0.headers[FailureHeader.renewed] = nil } : delivery
         isRedelivered = delivery.isRedelivered || isRenewed
@@ -55,32 +55,32 @@ import Tracing
         exchange = headers[FailureHeader.exchange]?.text ?? delivery.exchange
         routingKey = headers[FailureHeader.routingKey]?.text ?? delivery.routingKey
         starts = headers[FailureHeader.starts].count
-        replay = headers[FailureHeader.replay]?.text.flatMap { Topology.isGuarded(queue) ? $0 : nil }
+        replayID = headers[FailureHeader.replay]?.text.flatMap { Topology.isGuarded(queue) ? $0 : nil }
         let count = delivery.message.headers["x-delivery-count"]?.int ?? 1
-        returns = delivery.isRedelivered ? max(1, count) : 0
-        isRepeat = isRedelivered || attempts > 0 || starts > 0 || replay != nil
+        requeueCount = delivery.isRedelivered ? max(1, count) : 0
+        isRepeat = isRedelivered || attempts > 0 || starts > 0 || replayID != nil
     }
 
-    private init(_ before: Delivery, isRepeat: Bool, span: TracedSpan?, as other: AMQPDelivery? = nil) {
-        queue = before.queue
-        exchange = before.exchange
-        routingKey = before.routingKey
-        delivery = other ?? before.delivery
-        isRedelivered = before.isRedelivered
-        attempts = before.attempts
+    private init(_ original: Delivery, isRepeat: Bool, span: TracedSpan?, as other: AMQPDelivery? = nil) {
+        queue = original.queue
+        exchange = original.exchange
+        routingKey = original.routingKey
+        delivery = other ?? original.delivery
+        isRedelivered = original.isRedelivered
+        attempts = original.attempts
         self.isRepeat = isRepeat
         self.span = span
-        returns = before.returns
-        starts = before.starts
-        replay = before.replay
-        epoch = before.epoch
-        place = before.place
-        term = before.term
-        arrival = before.arrival
+        requeueCount = original.requeueCount
+        starts = original.starts
+        replayID = original.replayID
+        generation = original.generation
+        position = original.position
+        term = original.term
+        arrival = original.arrival
     }
 
     /// The same message, marked as a repeat: the failed handler may have stored its effect.
-    var again: Delivery { Delivery(self, isRepeat: true, span: span) }
+    var asRepeat: Delivery { Delivery(self, isRepeat: true, span: span) }
     /// The same message with the span of its handling.
     func traced(by span: TracedSpan) -> Delivery { Delivery(self, isRepeat: isRepeat, span: span) }
     /// The same message without its `reply_to`.
@@ -94,7 +94,7 @@ import Tracing
     /// The delivery tag, which all events of a bundle share.
     var tag: UInt64 { delivery.tag }
     /// Identifies it within its batch.
-    package var id: Int { place }
+    package var id: Int { position }
     /// The time since it arrived in this process. The broker closes the channel after 30 minutes.
     package var wait: Duration { .now - arrival }
     package var body: [UInt8] { delivery.message.body }
@@ -123,7 +123,7 @@ import Tracing
     /// The W3C trace context for the messages that it causes. This is its handling span if it is traced, otherwise the
     /// context that it arrived with, if valid.
     package var traceparent: AMQPValue? {
-        if let place = span?.context.place { return .text(place.traceparent) }
+        if let context = span?.context.traceContext { return .text(context.traceparent) }
         guard let value = message.headers["traceparent"], let text = value.text, text.utf8.count <= 128 else {
             return nil
         }

@@ -4,7 +4,7 @@ import CarameloLocking
 final class DeliveryBuffer: Sendable {
     private struct State {
         var deliveries: WaitingDeliveries
-        var waiting: [CheckedContinuation<Void, Never>] = []
+        var idleWorkers: [CheckedContinuation<Void, Never>] = []
         var isClosed = false
         /// The prefetch; `nil` while the queue is not consumed.
         var prefetch: Int?
@@ -13,10 +13,10 @@ final class DeliveryBuffer: Sendable {
         /// How many messages `finished` stands for; a bundle counts once.
         var finishedMessages = 0
         /// The message taken last.
-        var last: Delivery?
+        var lastTaken: Delivery?
         /// How many messages were ready in the queue at the last check.
-        var waitingThere: Int?
-        var retriesReturn: ContinuousClock.Instant?
+        var readyInQueue: Int?
+        var retriesDueAt: ContinuousClock.Instant?
     }
     private let state: Locked<State>
     private let usesFairQueuing: Bool
@@ -35,7 +35,7 @@ final class DeliveryBuffer: Sendable {
         let task = state.withLock { state -> CheckedContinuation<Void, Never>? in
             guard !state.isClosed || usesFairQueuing else { return nil }
             state.deliveries.append(deliveries)
-            return state.waiting.popLast()
+            return state.idleWorkers.popLast()
         }
         task?.resume()
     }
@@ -46,8 +46,8 @@ final class DeliveryBuffer: Sendable {
         while true {
             let (batch, isClosed, next) = state.withLock { state in
                 let batch = state.isClosed ? [] : state.deliveries.take(limit)
-                state.last = batch.last ?? state.last
-                return (batch, state.isClosed, state.deliveries.isEmpty ? nil : state.waiting.popLast())
+                state.lastTaken = batch.last ?? state.lastTaken
+                return (batch, state.isClosed, state.deliveries.isEmpty ? nil : state.idleWorkers.popLast())
             }
             next?.resume()
             if !batch.isEmpty { return batch }
@@ -55,7 +55,7 @@ final class DeliveryBuffer: Sendable {
             await withCheckedContinuation { continuation in
                 let isWaiting = state.withLock { state in
                     guard state.deliveries.isEmpty, !state.isClosed else { return false }
-                    state.waiting.append(continuation)
+                    state.idleWorkers.append(continuation)
                     return true
                 }
                 if !isWaiting { continuation.resume() }
@@ -64,7 +64,7 @@ final class DeliveryBuffer: Sendable {
     }
 
     /// Takes the messages that ``close()`` has kept.
-    func takeRest() -> [Delivery] { state.withLock { $0.deliveries.takeAll() } }
+    func takeRemaining() -> [Delivery] { state.withLock { $0.deliveries.takeAll() } }
 
     /// Marks messages as handled.
     /// - Returns: whether they should be acknowledged now: otherwise the prefetch is soon used up.
@@ -103,7 +103,7 @@ final class DeliveryBuffer: Sendable {
             _ = state.deliveries.takeAll()
             state.prefetch = nil
             state.consumerID = nil
-            state.waitingThere = nil
+            state.readyInQueue = nil
         }
     }
 
@@ -112,13 +112,13 @@ final class DeliveryBuffer: Sendable {
     func close() {
         let tasks = state.withLock { state in
             state.isClosed = true
-            let begun = state.last
+            let lastTaken = state.lastTaken
             let kept = state.deliveries.takeAll().filter {
-                usesFairQueuing || $0.tag == begun?.tag && $0.epoch == begun?.epoch
+                usesFairQueuing || $0.tag == lastTaken?.tag && $0.generation == lastTaken?.generation
             }
             state.deliveries.append(kept)
-            defer { state.waiting = [] }
-            return state.waiting
+            defer { state.idleWorkers = [] }
+            return state.idleWorkers
         }
         for task in tasks { task.resume() }
     }
@@ -145,17 +145,17 @@ final class DeliveryBuffer: Sendable {
     /// The message that is handled next.
     var first: Delivery? { state.withLock { $0.deliveries.first } }
     /// How many messages were ready in the queue at the last check; `nil` before the first.
-    var waiting: Int? { state.withLock { $0.waitingThere } }
+    var readyInQueue: Int? { state.withLock { $0.readyInQueue } }
 
     /// When the last of the messages that this process has sent to a retry queue is back.
-    var retriesReturn: ContinuousClock.Instant? { state.withLock { $0.retriesReturn } }
+    var retriesDueAt: ContinuousClock.Instant? { state.withLock { $0.retriesDueAt } }
 
     /// Notes that a message goes to a retry queue. The broker gets 5 s more to move it back.
     func recordRetry(after milliseconds: Int) {
         let time = ContinuousClock.now + .milliseconds(milliseconds) + .seconds(5)
-        state.withLock { $0.retriesReturn = max(time, $0.retriesReturn ?? time) }
+        state.withLock { $0.retriesDueAt = max(time, $0.retriesDueAt ?? time) }
     }
 
     /// Stores how many messages are ready in the queue.
-    func recordWaiting(_ count: Int) { state.withLock { $0.waitingThere = count } }
+    func recordReadyInQueue(_ count: Int) { state.withLock { $0.readyInQueue = count } }
 }

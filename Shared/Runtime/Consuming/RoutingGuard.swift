@@ -16,10 +16,10 @@ extension ServiceContext {
             // A command of an ordered queue waits in the service's store, where it keeps its position.
             return subscription.lease == nil ? delivery.deferredAsUnknown(on: retrySchedule, logger: logger) : nil
         }
-        let welcome = zip(batch, refusals).compactMap { $1 == nil ? $0 : nil }
-        guard welcome.count < batch.count else { return try await subscription.handle(batch) }
-        var rest = welcome.isEmpty ? [] : try await subscription.handle(welcome)[...]
-        return refusals.map { $0 ?? rest.popFirst() ?? .unhandled }
+        let accepted = zip(batch, refusals).compactMap { $1 == nil ? $0 : nil }
+        guard accepted.count < batch.count else { return try await subscription.handle(batch) }
+        var remaining = accepted.isEmpty ? [] : try await subscription.handle(accepted)[...]
+        return refusals.map { $0 ?? remaining.popFirst() ?? .unhandled }
     }
 }
 

@@ -12,10 +12,10 @@ actor SingleConsumer {
     private var startingTerm: Int?
     private var releasedTerm: LeaseTerm?
     /// The number of deliveries when the fingerprints were last deleted.
-    private var settledDeliveries: Int?
+    private var deliveriesAtLastCleanup: Int?
 
     /// AMQP does not confirm an acknowledgement. It counts as stored if the leader still replies this much later.
-    private static let settlingTime = Duration.milliseconds(400)
+    private static let ackStorageDelay = Duration.milliseconds(400)
 
     init(_ consumer: Consumer, lease: any ConsumerLease, service: ServiceContext) {
         self.consumer = consumer
@@ -31,7 +31,7 @@ actor SingleConsumer {
             BackgroundJob("lease renewal of \(queue)", every: TakeoverRule.renewalInterval) { try await self.renew() },
             BackgroundJob("lease of \(queue)", retryDelay: .milliseconds(500)) { [consumer] in
                 guard (try? await consumer.connection.ready()) != nil, !consumer.buffer.isClosed else { return .never }
-                return .after(try await consumer.buffer.isOpen ? self.settle() : self.standBy())
+                return .after(try await consumer.buffer.isOpen ? self.deleteFingerprintsIfIdle() : self.standBy())
             },
         ]
     }
@@ -44,18 +44,18 @@ actor SingleConsumer {
     }
 
     /// Deletes the fingerprints of an idle queue, so that an equal new command is not taken for a redelivery.
-    private func settle() async throws -> Duration {
+    private func deleteFingerprintsIfIdle() async throws -> Duration {
         service.health.reportStall(of: queue, .lease, nil)
-        guard settledDeliveries == nil || consumer.workload.isActive,
-            let idle = await consumer.connection.idleState(unless: settledDeliveries)
+        guard deliveriesAtLastCleanup == nil || consumer.workload.isActive,
+            let idle = await consumer.connection.idleState(unless: deliveriesAtLastCleanup)
         else {
             return .milliseconds(500)
         }
         let fingerprints = try await lease.fingerprints(of: queue)
-        try await Task.sleep(for: Self.settlingTime)
+        try await Task.sleep(for: Self.ackStorageDelay)
         guard let later = await consumer.connection.idleState(unless: nil), later == idle else { return .zero }
         try await lease.forget(fingerprints, of: queue, term: idle.term)
-        settledDeliveries = idle.deliveries
+        deliveriesAtLastCleanup = idle.deliveries
         return .zero
     }
 
@@ -102,7 +102,7 @@ actor SingleConsumer {
                 role.machine.leaseAcquired(term, isWithdrawn: role.workload.isWithdrawn, at: .now), on: &connection)
         }
         rule = TakeoverRule(failoverTime: lease.failoverTime)
-        settledDeliveries = nil
+        deliveriesAtLastCleanup = nil
         service.logger.log(
             level: term.lostConsumers > 0 ? .warning : .debug, "lease acquired",
             metadata: ["queue": "\(queue)", "term": "\(number)", "lost_consumers": "\(term.lostConsumers)"])

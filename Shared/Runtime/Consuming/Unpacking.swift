@@ -13,7 +13,7 @@ package enum Unpacking {
 
     /// The packaging that libraries add to every message. Other packaging is the sender's own, and is removed only on
     /// request.
-    private static let usual: Set<Packaging> = [
+    private static let libraryPackaging: Set<Packaging> = [
         .gzip, .deflate, .text, .massTransit, .cloudEvents, .nodeBuffer, .nestJS, .celery,
     ]
 
@@ -22,7 +22,7 @@ package enum Unpacking {
     static func command(in body: [UInt8]) -> [UInt8]? {
         // Encoded as a list of numbers, each byte takes up to four.
         guard body.count <= 5 * Contract.maximumBodySize else { return nil }
-        let contents = try? unpack(body, only: usual)
+        let contents = try? unpack(body, only: libraryPackaging)
         return contents == body ? nil : contents
     }
 
@@ -34,7 +34,9 @@ package enum Unpacking {
     ) throws(Failure) -> [UInt8] {
         var body = AMQPValueSection.contents(of: body) ?? body
         for _ in 0..<maxLayers {
-            guard let layer = Packaging.layer(of: body), kinds.contains(layer.kind) else { return bare(body) ?? body }
+            guard let layer = Packaging.layer(of: body), kinds.contains(layer.kind) else {
+                return inflateRaw(body) ?? body
+            }
             if let contents = layer.contents {
                 body = contents
             } else {
@@ -53,7 +55,7 @@ package enum Unpacking {
         description: "the unpacked message is larger than \(Contract.maximumBodySize) bytes")
 
     /// Decompresses raw deflate, which has no header to recognise it by.
-    private static func bare(_ body: [UInt8]) -> [UInt8]? {
+    private static func inflateRaw(_ body: [UInt8]) -> [UInt8]? {
         guard !body.isEmpty, String(validating: body, as: UTF8.self) == nil,
             let contents = try? inflate(body, windowBits: -15), (try? JSON.object(contents)) != nil
         else { return nil }

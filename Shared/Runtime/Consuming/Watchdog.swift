@@ -21,15 +21,15 @@ final class Watchdog: Sendable {
     func job(limit: Duration, _ service: ServiceContext) -> BackgroundJob {
         BackgroundJob("watchdog", every: min(limit / 4, .seconds(5))) {
             let oldest = self.starts.withLock { $0.values.min() }
-            if let oldest, ContinuousClock.now - oldest > limit { service.giveUp("a handler hangs") }
+            if let oldest, ContinuousClock.now - oldest > limit { service.exitForRestart("a handler hangs") }
         }
     }
 }
 
 extension ServiceContext {
     /// Ends the process with status 70, for the supervisor to restart it.
-    func giveUp(_ why: String) -> Never {
-        logger.critical("exiting so that the service is restarted: \(why)")
+    func exitForRestart(_ reason: String) -> Never {
+        logger.critical("exiting so that the service is restarted: \(reason)")
         _exit(70)
     }
 }

@@ -19,10 +19,10 @@ struct Worker: Sendable {
     /// replica. Then they are requeued, because the broker closes a channel that holds a message for 30 minutes.
     private static let maxHoldTime = Duration.seconds(180)
     /// The same for a queue with a lease, which no other replica can consume meanwhile.
-    private static let maxHoldTimeOfLease = Duration.seconds(2)
+    private static let maxHoldTimeWithLease = Duration.seconds(2)
 
     /// Ends a batch whose messages are back in their queue.
-    private struct GivenBack: Error {}
+    private struct BatchRequeued: Error {}
 
     /// Handles batches until the buffer is closed.
     func run() async {
@@ -33,17 +33,17 @@ struct Worker: Sendable {
                 try await process(batch)
                 // Otherwise a backlog of queries would become a backlog of replies, where nobody takes turns.
                 if subscription.usesFairQueuing { try await broker.replier.waitForRoom() }
-                if subscription.rest > .zero, batch.count < subscription.batchLimit {
-                    try await Task.sleep(until: start + subscription.rest, clock: .continuous)
+                if subscription.minBatchInterval > .zero, batch.count < subscription.batchLimit {
+                    try await Task.sleep(until: start + subscription.minBatchInterval, clock: .continuous)
                 }
             } catch is CancellationError {
                 // A partly handled bundle is redelivered whole.
-                if !subscription.isQuery { _ = buffer.takeRest() }
+                if !subscription.isQuery { _ = buffer.takeRemaining() }
                 return
-            } catch is GivenBack {
+            } catch is BatchRequeued {
                 continue
             } catch {
-                await giveBack(batch, after: error)
+                await requeue(batch, after: error)
             }
         }
     }
@@ -56,13 +56,13 @@ struct Worker: Sendable {
             CrashPoints.pass(.received)
             // Messages that may crash the process go to quarantine first. With a lease they keep their place.
             let hasQuarantine = !subscription.isQuery && subscription.lease == nil
-            let suspects = hasQuarantine ? batch.filter { $0.returns >= Quarantine.maxReturns } : []
+            let suspects = hasQuarantine ? batch.filter { $0.requeueCount >= Quarantine.maxRequeues } : []
             if !suspects.isEmpty {
                 try await consumer.publisher.publish(broker.quarantine.admit(suspects))
                 finish(suspects)
                 telemetry.handled(suspects.count, within: ContinuousClock.now - start)
             }
-            let batch = suspects.isEmpty ? batch : batch.filter { $0.returns < Quarantine.maxReturns }
+            let batch = suspects.isEmpty ? batch : batch.filter { $0.requeueCount < Quarantine.maxRequeues }
             if batch.isEmpty { return }
             var fresh = subscription.isQuery ? batch.filter(\.isFreshQuery) : batch
             var trace = service.tracer.map { BatchTrace(fresh, from: subscription.queue, $0) }
@@ -71,10 +71,9 @@ struct Worker: Sendable {
             CrashPoints.pass(.stored)
             var messages: [OutgoingMessage] = []
             for (index, (delivery, disposition)) in zip(fresh, dispositions).enumerated() {
-                let next = service.consequences(
-                    of: disposition, for: delivery, broker.replier, isQuery: subscription.isQuery)
-                noteReturn(of: delivery, after: disposition)
-                messages += trace?.conclude(index, disposition, next) ?? next
+                let outgoing = service.apply(disposition, to: delivery, broker.replier, isQuery: subscription.isQuery)
+                recordRetry(of: delivery, after: disposition)
+                messages += trace?.conclude(index, disposition, outgoing) ?? outgoing
             }
             if !messages.isEmpty { try await consumer.publisher.publish(messages) }
             CrashPoints.pass(.confirmed)
@@ -82,12 +81,12 @@ struct Worker: Sendable {
             finish(batch)
             telemetry.handled(batch.count, within: ContinuousClock.now - start)
             trace?.end()
-            for message in messages { await message.next?() }
+            for message in messages { await message.afterConfirm?() }
         }
     }
 
     /// Records a message that will return from a retry queue. Until then its queue does not count as drained.
-    private func noteReturn(of delivery: Delivery, after disposition: Disposition) {
+    private func recordRetry(of delivery: Delivery, after disposition: Disposition) {
         if case .setAside = disposition {
             buffer.recordRetry(after: service.retrySchedule.delays[0].milliseconds)
             workload.recordSetAside()
@@ -113,7 +112,7 @@ struct Worker: Sendable {
         var batch = deliveries
         var attempt = 0
         while true {
-            if workload.isWithdrawn { throw GivenBack() }
+            if workload.isWithdrawn { throw BatchRequeued() }
             do {
                 let dispositions = try await broker.watchdog.time { try await service.handle(batch, by: subscription) }
                 service.health.report(subscription.queue, nil)
@@ -121,7 +120,7 @@ struct Worker: Sendable {
             } catch let unavailable as DependencyUnavailable {
                 service.health.report(subscription.queue, unavailable.description)
                 service.logger.warning("waiting for \(unavailable.name)", metadata: ["error": "\(unavailable.reason)"])
-                let limit = subscription.lease == nil ? Self.maxHoldTime : Self.maxHoldTimeOfLease
+                let limit = subscription.lease == nil ? Self.maxHoldTime : Self.maxHoldTimeWithLease
                 if ContinuousClock.now - start > limit { throw unavailable }
                 try await cancelWhenGracefulShutdown { [attempt] in
                     try await Task.sleep(for: min(Backoff.delay(attempt), .seconds(5)))
@@ -132,7 +131,7 @@ struct Worker: Sendable {
                     service.health.report(subscription.queue, nil)
                     return batch.map { _ in .done() }
                 }
-                batch = batch.map(\.again)
+                batch = batch.map(\.asRepeat)
             } catch let error as CancellationError {
                 throw error
             } catch {
@@ -140,7 +139,7 @@ struct Worker: Sendable {
                 if subscription.lease != nil { throw error }
                 if batch.count == 1 { return [Disposition(failure: error)] }
                 var dispositions: [Disposition] = []
-                for delivery in batch { dispositions += try await handle([delivery.again]) }
+                for delivery in batch { dispositions += try await handle([delivery.asRepeat]) }
                 return dispositions
             }
         }
@@ -148,10 +147,10 @@ struct Worker: Sendable {
 
     /// Requeues the subscription's messages. ``DependencyWatch`` resumes when the dependency is available again. A lease
     /// is taken over by a replica that can work, perhaps this one.
-    private func giveBack(_ batch: [Delivery], after error: any Error) async {
+    private func requeue(_ batch: [Delivery], after error: any Error) async {
         service.logger.warning("messages given back", metadata: ["queue": "\(consumer.queue)", "error": "\(error)"])
         guard let term = batch[0].term else { return await consumer.withdraw() }
-        workload.recordFailure("\(error)", failures: batch[0].returns + 1, retryingIn: .seconds(5))
+        workload.recordFailure("\(error)", failures: batch[0].requeueCount + 1, retryingIn: .seconds(5))
         service.health.report(consumer.queue, nil)
         await consumer.connection.end(term: term)
     }
@@ -159,5 +158,5 @@ struct Worker: Sendable {
 
 extension Delivery {
     /// Whether a query is still worth handling: its sender still waits, and it is not suspected of crashing consumers.
-    var isFreshQuery: Bool { wait < .milliseconds(Topology.queryTimeToLive) && returns < Quarantine.maxReturns }
+    var isFreshQuery: Bool { wait < .milliseconds(Topology.queryTimeToLive) && requeueCount < Quarantine.maxRequeues }
 }

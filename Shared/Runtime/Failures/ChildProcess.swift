@@ -12,16 +12,16 @@ enum ChildProcess {
     /// ends when this process dies. If the task is cancelled, the child gets SIGTERM, and SIGKILL ten seconds later.
     /// - Returns: the exit status, or minus the signal that ended the child.
     static func run(name: String) async -> Int32 {
-        guard let lifeline = try? FileDescriptor.pipe() else { return notStarted }
+        guard let stdinPipe = try? FileDescriptor.pipe() else { return notStarted }
         defer {
-            try? lifeline.readEnd.close()
-            try? lifeline.writeEnd.close()
+            try? stdinPipe.readEnd.close()
+            try? stdinPipe.writeEnd.close()
         }
         var options = PlatformOptions()
         options.teardownSequence = [.gracefulShutDown(allowedDurationToNextStep: .seconds(10))]
         let result = try? await Subprocess.run(
             .path("/proc/self/exe"), arguments: Arguments(executablePathOverride: name, remainingValues: []),
-            platformOptions: options, input: .fileDescriptor(lifeline.readEnd, closeAfterSpawningProcess: false),
+            platformOptions: options, input: .fileDescriptor(stdinPipe.readEnd, closeAfterSpawningProcess: false),
             output: .currentStandardOutput, error: .currentStandardError)
         return switch result?.terminationStatus {
         case .exited(let status): status

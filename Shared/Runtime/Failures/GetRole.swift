@@ -7,7 +7,7 @@ struct GetRole: ConnectionRole {
     /// A fetched message, and the number of the connection that delivered it.
     struct Fetched: Sendable {
         let delivery: AMQPDelivery
-        let epoch: Int
+        let generation: Int
         /// Its message id. Every message in quarantine has one.
         var id: String { delivery.message.messageID ?? "" }
     }
@@ -19,7 +19,7 @@ struct GetRole: ConnectionRole {
         init(_ continuation: CheckedContinuation<Fetched?, Never>) { self.continuation = continuation }
 
         /// Resumes the task, unless that has been done.
-        func answer(_ fetched: Fetched?) {
+        func resume(_ fetched: Fetched?) {
             continuation?.resume(returning: fetched)
             continuation = nil
         }
@@ -27,7 +27,7 @@ struct GetRole: ConnectionRole {
 
     private let topology: TopologyDeclaration
     private var pending: PendingGet?
-    private var epoch = 0
+    private var generation = 0
 
     init(topology: TopologyDeclaration) { self.topology = topology }
 
@@ -36,9 +36,9 @@ struct GetRole: ConnectionRole {
         try topology.prepare(&connection)
     }
 
-    mutating func ask(_ queue: String, _ pending: PendingGet, on connection: inout AMQPConnection) throws(AMQPError) {
+    mutating func fetch(_ queue: String, _ pending: PendingGet, on connection: inout AMQPConnection) throws(AMQPError) {
         if let part = topology.missing.queue(queue) {
-            pending.answer(nil)
+            pending.resume(nil)
             return try topology.refresh(part, on: &connection)
         }
         self.pending = pending
@@ -47,8 +47,8 @@ struct GetRole: ConnectionRole {
 
     mutating func receive(_ incoming: AMQPIncoming, on connection: inout AMQPConnection) throws(AMQPError) {
         switch incoming {
-        case .delivery(let delivery): pending?.answer(Fetched(delivery: delivery, epoch: epoch))
-        case .empty: pending?.answer(nil)
+        case .delivery(let delivery): pending?.resume(Fetched(delivery: delivery, generation: generation))
+        case .empty: pending?.resume(nil)
         case .confirmed, .refused, .returned, .consumerCancelled, .blocked, .unblocked: break
         }
     }
@@ -56,14 +56,14 @@ struct GetRole: ConnectionRole {
     /// Acknowledges a message.
     /// - Returns: whether the connection that delivered it is still open.
     func acknowledge(_ fetched: Fetched, on connection: inout AMQPConnection) throws(AMQPError) -> Bool {
-        guard fetched.epoch == epoch else { return false }
+        guard fetched.generation == generation else { return false }
         try connection.acknowledge(fetched.delivery.tag, multiple: false, channel: Self.channel)
         return true
     }
 
     mutating func lose(_: AMQPError?) {
-        epoch += 1
-        pending?.answer(nil)
+        generation += 1
+        pending?.resume(nil)
     }
 }
 
@@ -72,10 +72,10 @@ extension BrokerConnection<GetRole> {
     func get(_ queue: String) async -> GetRole.Fetched? {
         await withCheckedContinuation { continuation in
             let pending = GetRole.PendingGet(continuation)
-            let isAsked: Void? = perform { role, connection throws(AMQPError) in
-                try role.ask(queue, pending, on: &connection)
+            let wasSent: Void? = perform { role, connection throws(AMQPError) in
+                try role.fetch(queue, pending, on: &connection)
             }
-            if isAsked == nil { pending.answer(nil) }
+            if wasSent == nil { pending.resume(nil) }
         }
     }
 }

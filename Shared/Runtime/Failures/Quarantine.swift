@@ -11,25 +11,25 @@ import Metrics
 /// after several returns. From then on its *starts* are counted, each recorded before the handling starts.
 final class Quarantine: Sendable {
     /// How often a message must return unacknowledged before it is moved.
-    static let maxReturns = 3
+    static let maxRequeues = 3
 
     private let service: ServiceContext
-    private let alarm: AsyncStream<Void>
-    private let bell: AsyncStream<Void>.Continuation
+    private let wakeups: AsyncStream<Void>
+    private let wakeupContinuation: AsyncStream<Void>.Continuation
     /// How often it was woken, and how many of these a finished child process has served.
-    private let wakes = Locked((all: 0, served: 0))
+    private let wakeupCounts = Locked((requested: 0, served: 0))
 
     /// Whether the child process runs, or is about to.
-    var isActive: Bool { wakes.withLock { $0.served < $0.all } }
+    var isActive: Bool { wakeupCounts.withLock { $0.served < $0.requested } }
 
     init(service: ServiceContext) {
         self.service = service
-        (alarm, bell) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
+        (wakeups, wakeupContinuation) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     }
 
     /// Whether to move a message instead of handling it.
-    static func isDue(_ delivery: Delivery) -> Bool {
-        delivery.returns >= maxReturns && Topology.isGuarded(delivery.queue)
+    static func isNeeded(for delivery: Delivery) -> Bool {
+        delivery.requeueCount >= maxRequeues && Topology.isGuarded(delivery.queue)
     }
 
     /// Returns what to publish in place of messages that have returned often: a copy for the quarantine, or for queues
@@ -37,12 +37,12 @@ final class Quarantine: Sendable {
     func admit(_ deliveries: [Delivery]) -> [OutgoingMessage] {
         guard Topology.isGuarded(deliveries[0].queue) else {
             service.logger.info(
-                "republishing messages that were requeued at least \(Self.maxReturns) times",
+                "republishing messages that were requeued at least \(Self.maxRequeues) times",
                 metadata: ["queue": "\(deliveries[0].queue)", "count": "\(deliveries.count)"])
             return deliveries.map(\.renewed)
         }
         service.logger.warning(
-            "quarantining messages that were requeued at least \(Self.maxReturns) times",
+            "quarantining messages that were requeued at least \(Self.maxRequeues) times",
             metadata: ["queue": "\(deliveries[0].queue)", "count": "\(deliveries.count)"])
         service.telemetry.quarantined(deliveries[0].queue, deliveries.count)
         wake()
@@ -51,15 +51,15 @@ final class Quarantine: Sendable {
 
     /// Called when messages may wait in quarantine.
     func wake() {
-        wakes.withLock { $0.all += 1 }
-        bell.yield()
+        wakeupCounts.withLock { $0.requested += 1 }
+        wakeupContinuation.yield()
     }
 
     /// Runs the child process whenever messages wait, until the task is cancelled.
     func run() async {
-        for await _ in alarm {
-            let served = wakes.withLock { $0.all }
-            defer { wakes.withLock { $0.served = served } }
+        for await _ in wakeups {
+            let served = wakeupCounts.withLock { $0.requested }
+            defer { wakeupCounts.withLock { $0.served = served } }
             while !Task.isCancelled {
                 let status = await ChildProcess.run(name: QuarantineWorker.processName(of: service.name))
                 if status == 0 { break }
@@ -79,9 +79,9 @@ extension Delivery {
     ///     handling starts.
     ///   - delay: a delay before it.
     func quarantined(starts: Int, after delay: RetrySchedule.Delay? = nil) -> OutgoingMessage {
-        var next = copy
-        next.headers[FailureHeader.starts] = .int(Int64(starts))
+        var outgoing = copyForRepublishing
+        outgoing.headers[FailureHeader.starts] = .int(Int64(starts))
         return OutgoingMessage(
-            to: delay?.name ?? "", routingKey: QueueName.quarantine(of: queue), message: next.fitting)
+            to: delay?.name ?? "", routingKey: QueueName.quarantine(of: queue), message: outgoing.trimmedToFrame)
     }
 }

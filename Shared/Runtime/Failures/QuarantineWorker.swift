@@ -21,7 +21,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
     /// that are safe in one queue (see ``AMQPConnection/get(_:channel:)``).
     private static let maxBatchSize = 3
     /// How many batches of one queue are handled before the other queues have their turn.
-    private static let maxBatchesInTurn = 20
+    private static let maxConsecutiveBatches = 20
     /// How long the process waits for further messages before it ends.
     private static let idleTimeout = Duration.seconds(20)
 
@@ -43,10 +43,10 @@ struct QuarantineWorker: Service, CustomStringConvertible {
     }
 
     /// The name in the process list. The child process also recognises its role by it.
-    static func processName(of service: String) -> String { service + nameEnd }
+    static func processName(of service: String) -> String { service + nameSuffix }
     /// Whether this is such a child process.
-    static var isThisProcess: Bool { CommandLine.arguments.first?.hasSuffix(nameEnd) == true }
-    private static let nameEnd = " (quarantine)"
+    static var isThisProcess: Bool { CommandLine.arguments.first?.hasSuffix(nameSuffix) == true }
+    private static let nameSuffix = " (quarantine)"
 
     /// Handles messages until the quarantine stays empty, the service shuts down, or the parent process ends.
     func run() async {
@@ -81,12 +81,12 @@ struct QuarantineWorker: Service, CustomStringConvertible {
         let isStopping = Atomic(false)
         await withGracefulShutdownHandler {
             // Ids of the messages that this process held when it lost its connection. They did not crash it.
-            var survived: Set<String> = []
+            var heldAtDisconnect: Set<String> = []
             var lastFound = ContinuousClock.now
             while !isStopping.load(ordering: .relaxed), ContinuousClock.now - lastFound < Self.idleTimeout {
                 for subscription in subscriptions {
-                    for _ in 0..<Self.maxBatchesInTurn where !isStopping.load(ordering: .relaxed) {
-                        guard await handleNext(of: subscription, &survived) else { break }
+                    for _ in 0..<Self.maxConsecutiveBatches where !isStopping.load(ordering: .relaxed) {
+                        guard await handleNext(of: subscription, &heldAtDisconnect) else { break }
                         lastFound = .now
                     }
                 }
@@ -99,41 +99,44 @@ struct QuarantineWorker: Service, CustomStringConvertible {
 
     /// Handles several messages at their first start, or one at a later start.
     /// - Returns: whether there was a message.
-    private func handleNext(of subscription: Subscription, _ survived: inout Set<String>) async -> Bool {
-        var begun: [GetRole.Fetched] = []
+    private func handleNext(of subscription: Subscription, _ heldAtDisconnect: inout Set<String>) async -> Bool {
+        var batch: [GetRole.Fetched] = []
         var isAlone = false
         var hasFound = false
-        while !isAlone, begun.count < min(Self.maxBatchSize, subscription.batchLimit),
-            let fetched = await take(subscription)
+        while !isAlone, batch.count < min(Self.maxBatchSize, subscription.batchLimit),
+            let fetched = await fetch(subscription)
         {
             hasFound = true
-            let delivery = Delivery(fetched.delivery, from: subscription.queue, epoch: fetched.epoch)
-            if delivery.returns > 0, survived.remove(fetched.id) == nil {
-                await settle([fetched], [startAgain(delivery)], &survived)
-            } else if delivery.starts > 1, !begun.isEmpty {
+            let delivery = Delivery(fetched.delivery, from: subscription.queue, epoch: fetched.generation)
+            if delivery.requeueCount > 0, heldAtDisconnect.remove(fetched.id) == nil {
+                await publishAndAcknowledge([fetched], [nextStartOrDeadLetter(delivery)], &heldAtDisconnect)
+            } else if delivery.starts > 1, !batch.isEmpty {
                 // It must not be handled together with others: put it at the end of the queue unchanged.
-                await settle([fetched], [delivery.quarantined(starts: delivery.starts)], &survived)
+                await publishAndAcknowledge(
+                    [fetched], [delivery.quarantined(starts: delivery.starts)], &heldAtDisconnect)
                 break
             } else {
                 isAlone = delivery.starts > 1
-                begun.append(fetched)
+                batch.append(fetched)
             }
         }
-        if begun.isEmpty { return hasFound }
+        if batch.isEmpty { return hasFound }
         // Delivery tags begin again with each connection, so the messages are numbered here.
-        let deliveries = begun.enumerated().map { place, fetched in
-            Delivery(fetched.delivery, from: subscription.queue, epoch: fetched.epoch, place: place)
+        let deliveries = batch.enumerated().map { position, fetched in
+            Delivery(fetched.delivery, from: subscription.queue, epoch: fetched.generation, position: position)
         }
         await CrashPoints.within(QueueName.quarantine(of: subscription.queue), deliveries) {
             CrashPoints.pass(.received)
             let messages = await handle(deliveries, subscription)
             CrashPoints.pass(.stored)
-            if await settle(begun, messages, &survived) { for message in messages { await message.next?() } }
+            if await publishAndAcknowledge(batch, messages, &heldAtDisconnect) {
+                for message in messages { await message.afterConfirm?() }
+            }
         }
         return true
     }
 
-    private func take(_ subscription: Subscription) async -> GetRole.Fetched? {
+    private func fetch(_ subscription: Subscription) async -> GetRole.Fetched? {
         guard (try? await connection.ready()) != nil else { return nil }
         return await connection.get(QueueName.quarantine(of: subscription.queue))
     }
@@ -141,32 +144,32 @@ struct QuarantineWorker: Service, CustomStringConvertible {
     /// Publishes the messages' consequences, then acknowledges the messages.
     /// - Returns: whether publishing succeeded.
     @discardableResult
-    private func settle(
-        _ settled: [GetRole.Fetched], _ messages: [OutgoingMessage], _ survived: inout Set<String>
+    private func publishAndAcknowledge(
+        _ batch: [GetRole.Fetched], _ messages: [OutgoingMessage], _ heldAtDisconnect: inout Set<String>
     ) async -> Bool {
         guard (try? await publisher.publish(messages)) != nil else { return false }
         CrashPoints.pass(.confirmed)
         let areAcknowledged = await connection.perform { role, connection throws(AMQPError) in
-            for fetched in settled {
+            for fetched in batch {
                 guard try role.acknowledge(fetched, on: &connection) else { return false }
             }
             return true
         }
-        if areAcknowledged != true { survived.formUnion(settled.map(\.id)) }
+        if areAcknowledged != true { heldAtDisconnect.formUnion(batch.map(\.id)) }
         CrashPoints.pass(.acked)
         return true
     }
 
     /// The next step for a message whose handling started and did not end: the process crashed, hung, or lost its
     /// connection.
-    private func startAgain(_ delivery: Delivery) -> OutgoingMessage {
+    private func nextStartOrDeadLetter(_ delivery: Delivery) -> OutgoingMessage {
         guard delivery.starts < Self.maxStarts else {
             let detail = """
                 the consumer crashed, hung or lost its connection \(delivery.starts) times in quarantine, after \
-                \(Quarantine.maxReturns) returns to its queue
+                \(Quarantine.maxRequeues) returns to its queue
                 """
             let disposition = Disposition.deadLetter(reason: DeadLetterReason.killedConsumer, detail: detail)
-            return service.consequences(of: disposition, for: delivery, replier)[0]
+            return service.apply(disposition, to: delivery, replier)[0]
         }
         let delay = service.retrySchedule.delays[min(max(delivery.starts, 1), service.retrySchedule.delays.count) - 1]
         return delivery.quarantined(starts: delivery.starts + 1, after: delay)
@@ -176,10 +179,10 @@ struct QuarantineWorker: Service, CustomStringConvertible {
     /// quarantine unchanged, and the start does not count.
     private func handle(_ deliveries: [Delivery], _ subscription: Subscription) async -> [OutgoingMessage] {
         do {
-            let dispositions = try await unlessStopped {
+            let dispositions = try await withShutdownDeadline {
                 try await watchdog.time { try await service.handle(deliveries, by: subscription) }
             }
-            return zip(deliveries, dispositions).flatMap { service.consequences(of: $1, for: $0, replier) }
+            return zip(deliveries, dispositions).flatMap { service.apply($1, to: $0, replier) }
         } catch let unavailable as DependencyUnavailable {
             service.logger.warning("waiting for \(unavailable.name)", metadata: ["error": "\(unavailable.reason)"])
             return deliveries.map { $0.quarantined(starts: $0.starts, after: service.retrySchedule.delays[0]) }
@@ -187,7 +190,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
             return deliveries.map { $0.quarantined(starts: $0.starts, after: service.retrySchedule.delays[0]) }
         } catch {
             if deliveries.count == 1 {
-                return service.consequences(of: Disposition(failure: error), for: deliveries[0], replier)
+                return service.apply(Disposition(failure: error), to: deliveries[0], replier)
             }
             var messages: [OutgoingMessage] = []
             for delivery in deliveries { messages += await handle([delivery], subscription) }
@@ -198,18 +201,18 @@ struct QuarantineWorker: Service, CustomStringConvertible {
     /// Waits for `body`, but for at most 6 s after shutdown begins: a statement may hang, and the shutdown has a
     /// deadline.
     /// - Throws: what `body` throws; `CancellationError` on timeout.
-    private func unlessStopped(_ body: @escaping @Sendable () async throws -> [Disposition]) async throws
+    private func withShutdownDeadline(_ body: @escaping @Sendable () async throws -> [Disposition]) async throws
         -> [Disposition]
     {
-        let (results, feed) = AsyncStream<Result<[Disposition], any Error>>.makeStream()
+        let (results, continuation) = AsyncStream<Result<[Disposition], any Error>>.makeStream()
         let timer = Task {
             try await gracefulShutdown()
             try await Task.sleep(for: .seconds(6))
-            feed.yield(.failure(CancellationError()))
+            continuation.yield(.failure(CancellationError()))
         }
         defer { timer.cancel() }
         Task {
-            do { feed.yield(.success(try await body())) } catch { feed.yield(.failure(error)) }
+            do { continuation.yield(.success(try await body())) } catch { continuation.yield(.failure(error)) }
         }
         for await result in results { return try result.get() }
         throw CancellationError()

@@ -23,13 +23,13 @@ extension Disposition {
     /// many types, so their JSON is edited.
     func ignoring(_ names: [String], in kind: Route.Kind) -> Disposition {
         guard !names.isEmpty, case .done(let messages, let replies) = self else { return self }
-        return .done(messages, replies: replies.map { $0.ignoring(names, isAnswer: kind == .query) })
+        return .done(messages, replies: replies.map { $0.ignoring(names, isQueryReply: kind == .query) })
     }
 }
 
 extension Reply {
-    fileprivate func ignoring(_ names: [String], isAnswer: Bool) -> Reply {
-        guard let object = try? JSON.object(body, limit: .max), object["ok"]?.bool ?? isAnswer,
+    fileprivate func ignoring(_ names: [String], isQueryReply: Bool) -> Reply {
+        guard let object = try? JSON.object(body, limit: .max), object["ok"]?.bool ?? isQueryReply,
             var draft = try? JSON.Draft(body)
         else { return self }
         let earlier = object["ignored"]?.array?.compactMap(\.string) ?? []

@@ -14,22 +14,22 @@ struct Router: Sendable {
         let areStored = batch.map(isStored)
         let matches = zip(batch, areStored).map { $1 ? nil : match($0) }
         var dispositions = [Disposition?](repeating: nil, count: batch.count)
-        for (number, handler) in handlers.enumerated() where handler.isForBatches {
-            let places = batch.indices.filter { matches[$0]?.handler == number }
-            let results = try await handler.handle(places.map { (batch[$0], matches[$0]?.publisher) }, logins)
-            for (place, disposition) in zip(places, results) { dispositions[place] = disposition }
+        for (handlerIndex, handler) in handlers.enumerated() where handler.isForBatches {
+            let indices = batch.indices.filter { matches[$0]?.handler == handlerIndex }
+            let results = try await handler.handle(indices.map { (batch[$0], matches[$0]?.publisher) }, logins)
+            for (index, disposition) in zip(indices, results) { dispositions[index] = disposition }
         }
-        for (place, delivery) in batch.enumerated() where dispositions[place] == nil && !areStored[place] {
-            guard let match = matches[place] else {
-                dispositions[place] = .unknown(delivery)
+        for (index, delivery) in batch.enumerated() where dispositions[index] == nil && !areStored[index] {
+            guard let match = matches[index] else {
+                dispositions[index] = .unknown(delivery)
                 continue
             }
-            dispositions[place] = try await handlers[match.handler].handle([(delivery, match.publisher)], logins).first
+            dispositions[index] = try await handlers[match.handler].handle([(delivery, match.publisher)], logins).first
         }
-        let places = batch.indices.filter { areStored[$0] }
-        if let store, !places.isEmpty {
-            for (place, disposition) in zip(places, try await store.append(places.map { batch[$0] })) {
-                dispositions[place] = disposition
+        let indices = batch.indices.filter { areStored[$0] }
+        if let store, !indices.isEmpty {
+            for (index, disposition) in zip(indices, try await store.append(indices.map { batch[$0] })) {
+                dispositions[index] = disposition
             }
         }
         return dispositions.map { $0 ?? .unhandled }
@@ -73,12 +73,12 @@ extension Subscription {
             handlers: handlers.filter { $0.route.leads(to: queue) }, store: store, storedKeys: Set(stored.map(\.key)),
             logins: logins)
         // Workers that share a thread gain nothing from overlapping, so their batches keep the order of arrival.
-        let turns: Turns? = if case .ownPublisher = thread { Turns() } else { nil }
+        let serialQueue: SerialQueue? = if case .ownPublisher = thread { SerialQueue() } else { nil }
         self.init(
             queue, batchLimit: batchLimit, workers: workers, prefetch: prefetch, thread: thread, begin: begin
         ) { batch in
-            guard let turns else { return try await router.handle(batch) }
-            return try await turns.take { try await router.handle(batch) }
+            guard let serialQueue else { return try await router.handle(batch) }
+            return try await serialQueue.run { try await router.handle(batch) }
         }
     }
 

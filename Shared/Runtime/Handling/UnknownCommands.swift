@@ -31,8 +31,10 @@ extension Delivery {
         let waited = abs(now.milliseconds - (since ?? now).milliseconds)
         guard !isReplay, waited < schedule.unknownCommandMilliseconds else { return .unknown(self) }
         if since == nil { logAsUnknown(to: logger) }
-        let next = since == nil ? failed(Self.unknownError) : copy
-        return .done([OutgoingMessage(to: schedule.unknownCommandDelay.name, routingKey: queue, message: next.fitting)])
+        let outgoing = since == nil ? copyRecordingFailure(Self.unknownError) : copyForRepublishing
+        return .done([
+            OutgoingMessage(to: schedule.unknownCommandDelay.name, routingKey: queue, message: outgoing.trimmedToFrame)
+        ])
     }
 
     /// Logs that the command has begun to wait.

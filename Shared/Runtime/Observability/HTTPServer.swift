@@ -14,18 +14,18 @@ final class HTTPServer: Service {
     struct Limits {
         /// The maximum number of requests that are handled at a time; further ones get status 503, except for probes.
         /// As many connections may wait for their clients; a further one closes the one that has waited longest.
-        var count = 256
+        var maxRequests = 256
         /// How long a connection may stay open without sending a complete request or reading its response.
-        var silence = TimeAmount.seconds(30)
+        var idleTimeout = TimeAmount.seconds(30)
     }
 
     private let service: ServiceContext
     private let limits: Limits
     private let opened: @Sendable (_ port: Int) -> Void
-    private let answer: @Sendable (Request) async -> Response
+    private let respond: @Sendable (Request) async -> Response
     private let connections: OpenConnections
     /// How many requests are being answered. Shutdown waits for them.
-    private let answered = Locked(0)
+    private let responsesInProgress = Locked(0)
 
     /// These are always answered, or visitors could make Kubernetes restart the service or stop an update.
     private static let probes = ["/livez", "/readyz"]
@@ -33,13 +33,13 @@ final class HTTPServer: Service {
     /// - Parameter opened: called when it listens.
     init(
         _ service: ServiceContext, limits: Limits, opened: @escaping @Sendable (_ port: Int) -> Void,
-        answer: @escaping @Sendable (Request) async -> Response
+        respond: @escaping @Sendable (Request) async -> Response
     ) {
         self.service = service
         self.limits = limits
         self.opened = opened
-        self.answer = answer
-        connections = OpenConnections(limit: limits.count)
+        self.respond = respond
+        connections = OpenConnections(limit: limits.maxRequests)
     }
 
     /// Listens until shutdown, then finishes the responses in progress.
@@ -50,7 +50,7 @@ final class HTTPServer: Service {
             .childChannelOption(.allowRemoteHalfClosure, value: true)
             // The kernel closes a connection whose client reads nothing for this many milliseconds.
             .childChannelOption(
-                .tcpOption(.init(rawValue: TCP_USER_TIMEOUT)), value: .init(limits.silence.nanoseconds / 1_000_000)
+                .tcpOption(.init(rawValue: TCP_USER_TIMEOUT)), value: .init(limits.idleTimeout.nanoseconds / 1_000_000)
             )
             .childChannelInitializer { channel in channel.eventLoop.makeCompletedFuture { try self.accept(channel) } }
         let listener = try await ListeningAddress.bind(service.settings.httpHost, port: service.settings.httpPort) {
@@ -59,7 +59,7 @@ final class HTTPServer: Service {
         opened(listener.localAddress?.port ?? 0)
         try? await gracefulShutdown()
         try? await listener.close()
-        while answered.withLock({ $0 > 0 }), (try? await Task.sleep(for: .milliseconds(10))) != nil {}
+        while responsesInProgress.withLock({ $0 > 0 }), (try? await Task.sleep(for: .milliseconds(10))) != nil {}
     }
 
     private func accept(_ channel: any Channel) throws {
@@ -77,36 +77,36 @@ final class HTTPServer: Service {
         Task {
             // An error closes the connection, which tells the client that the response is incomplete.
             try? await connection.executeThenClose { parts, _ in
-                try await serve(Request(parts, on: channel, among: connections, timeout: limits.silence))
+                try await serve(Request(parts, on: channel, among: connections, timeout: limits.idleTimeout))
             }
             connections.remove(channel)
         }
     }
 
     private func serve(_ request: Request) async throws {
-        let isReadable = try await request.readHead()
-        let isOneTooMany = connections.markBusy(request.channel) > limits.count
-        answered.withLock { $0 += 1 }
+        let isValid = try await request.readHead()
+        let exceedsLimit = connections.markBusy(request.channel) > limits.maxRequests
+        responsesInProgress.withLock { $0 += 1 }
         do {
-            defer { answered.withLock { $0 -= 1 } }
+            defer { responsesInProgress.withLock { $0 -= 1 } }
             let response =
-                if !isReadable {
+                if !isValid {
                     Response(.badRequest, text: "the request is not valid HTTP, or its headers are too large\n")
                 } else if let refusal = request.head.refusal {
                     refusal
-                } else if isOneTooMany, !Self.probes.contains(request.path) {
+                } else if exceedsLimit, !Self.probes.contains(request.path) {
                     Response(
                         .serviceUnavailable, ["Retry-After": "5"],
-                        text: "more than \(limits.count) requests are being handled\n")
+                        text: "more than \(limits.maxRequests) requests are being handled\n")
                 } else {
-                    await answer(request)
+                    await respond(request)
                 }
-            try await response.send(on: request.channel, by: service.name, answering: request.head)
+            try await response.send(on: request.channel, by: service.name, inResponseTo: request.head)
         }
         connections.markIdle(request.channel)
         // Close only the output. Closing a socket with unread bytes would lose the response for a client that is still
         // sending.
         try await request.channel.close(mode: .output)
-        try await request.skipRest()
+        try await request.discardUntilClosed()
     }
 }

@@ -85,7 +85,7 @@ package final class Health: Sendable {
     }
 
     private func stall(of subscription: Subscription, _ workload: Workload) -> ServiceHealth.Stall? {
-        if !subscription.isQuery, let obstacle = workload.obstacle(of: subscription) { return obstacle }
+        if !subscription.isQuery, let stall = workload.stall(of: subscription) { return stall }
         let reports = reportedStalls.withLock { $0[subscription.queue] }
         guard let entry = Observer.allCases.compactMap({ reports?[$0] }).first else { return nil }
         let seconds = Int((.now - entry.since) / .seconds(1))

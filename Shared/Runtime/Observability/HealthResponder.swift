@@ -15,7 +15,7 @@ private struct HealthResponder: Sendable {
     private static let minProblemAge = Duration.seconds(2)
 
     func handle(_ query: Received<HealthQuery>) async -> Disposition {
-        async let queues = lookAtQueues()
+        async let queues = queueCounts()
         var health = await checked()
         health.queues = await queues
         health.currency = service.settings.currency.code
@@ -51,9 +51,9 @@ private struct HealthResponder: Sendable {
         return health
     }
 
-    private func lookAtQueues() async -> [ServiceHealth.Queue] {
+    private func queueCounts() async -> [ServiceHealth.Queue] {
         guard reporter.hasServer, let broker = service.broker.access.withLock({ $0 }) else { return [] }
-        return await broker.inspector.survey(within: Self.timeout)
+        return await broker.inspector.allQueueCounts(within: Self.timeout)
     }
 }
 

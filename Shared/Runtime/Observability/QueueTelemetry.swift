@@ -18,7 +18,7 @@ final class QueueTelemetry: Sendable {
         let queue = [("queue", queue)]
         registry.observe("caramelo.in_flight", dimensions: queue) { Double(workload.batches.joined().count) }
         registry.observe("caramelo.oldest_message_age_seconds", dimensions: queue) { [self] in oldestAge }
-        registry.observe("caramelo.waiting_messages", dimensions: queue) { buffer.waiting.map(Double.init) }
+        registry.observe("caramelo.waiting_messages", dimensions: queue) { buffer.readyInQueue.map(Double.init) }
     }
 
     /// Counts handled messages, and records how long that took.
@@ -37,14 +37,14 @@ final class QueueTelemetry: Sendable {
 
 extension Delivery {
     /// No message is older than this; such a timestamp is wrong.
-    private static let oldest = 366 * 86_400.0
+    private static let maxPlausibleAge = 366 * 86_400.0
 
     /// Seconds since the message was published, by the publisher's clock. If the timestamp is implausible or the
     /// message was delayed on purpose, seconds since it arrived here.
     var age: Double {
-        let here = Double((ContinuousClock.now - arrival).nanoseconds) / 1e9
-        guard attempts == 0, replay == nil, let timestamp = message.timestamp else { return here }
+        let sinceArrival = Double((ContinuousClock.now - arrival).nanoseconds) / 1e9
+        guard attempts == 0, replayID == nil, let timestamp = message.timestamp else { return sinceArrival }
         let age = Double(Timestamp.now.milliseconds) / 1_000 - Double(timestamp)
-        return age >= here && age < Self.oldest ? age : here
+        return age >= sinceArrival && age < Self.maxPlausibleAge ? age : sinceArrival
     }
 }

@@ -11,7 +11,7 @@ package final class Request {
     private let timeout: TimeAmount
 
     /// The timeout for a body restarts after this many bytes.
-    private static let portion = 256 << 10
+    private static let timeoutStep = 256 << 10
 
     /// - Parameter timeout: the timeout for the head, and for each portion of the body.
     init(
@@ -68,7 +68,7 @@ package final class Request {
             channel.writeAndFlush(HTTPServerResponsePart.head(interim), promise: nil)
         }
         var bytes = [UInt8]()
-        var timer = closeLater()
+        var timer = scheduleClose()
         connections.markIdle(channel)
         defer {
             timer.cancel()
@@ -76,12 +76,12 @@ package final class Request {
         }
         while let part = try? await parts.next() {
             guard case .body(let piece) = part else { return bytes }
-            let portions = bytes.count / Self.portion
+            let steps = bytes.count / Self.timeoutStep
             bytes += piece.readableBytesView
             if bytes.count > limit { return nil }
-            if bytes.count / Self.portion > portions {
+            if bytes.count / Self.timeoutStep > steps {
                 timer.cancel()
-                timer = closeLater()
+                timer = scheduleClose()
                 connections.markIdle(channel)
             }
         }
@@ -91,7 +91,7 @@ package final class Request {
     /// Waits for the request line and headers.
     /// - Returns: whether they are valid.
     func readHead() async throws -> Bool {
-        let timer = closeLater()
+        let timer = scheduleClose()
         defer { timer.cancel() }
         do {
             guard case .head(let first) = try await parts.next() else { throw ChannelError.eof }
@@ -101,13 +101,13 @@ package final class Request {
     }
 
     /// Reads until the client closes the connection.
-    func skipRest() async throws {
-        let timer = closeLater()
+    func discardUntilClosed() async throws {
+        let timer = scheduleClose()
         defer { timer.cancel() }
         while try await parts.next() != nil {}
     }
 
-    private func closeLater() -> Scheduled<Void> {
+    private func scheduleClose() -> Scheduled<Void> {
         channel.eventLoop.scheduleTask(in: timeout) { [channel] in channel.close(promise: nil) }
     }
 }

@@ -49,7 +49,7 @@ package struct Response: Sendable {
     }
 
     /// Sends it in the form that the request's version and method need. For HEAD no piece is made.
-    func send(on channel: any Channel, by server: String, answering request: HTTPRequestHead) async throws {
+    func send(on channel: any Channel, by server: String, inResponseTo request: HTTPRequestHead) async throws {
         func write(_ part: HTTPServerResponsePart) async throws { try await channel.writeAndFlush(part) }
         let hasBody = request.method != .HEAD
         var all = HTTPHeaders(headers + [("Connection", "close"), ("Server", server), ("Date", Self.date)])

@@ -45,13 +45,13 @@ struct StartupResponder: Sendable {
         let problem = service.health.problems().first { $0.part == "service" }
         health.dependencies = [ServiceHealth.Dependency("startup", problem: problem?.error)]
         for queue in topology.reportedQueues {
-            let seen = await queries.perform { _, connection throws(AMQPError) in
-                try topology.look(at: queue, on: &connection)
+            let counts = await queries.perform { _, connection throws(AMQPError) in
+                try topology.queueCounts(of: queue, on: &connection)
             }
-            health.queues.append(ServiceHealth.Queue(queue, messages: seen??.messages, consumers: seen??.consumers))
+            health.queues.append(ServiceHealth.Queue(queue, messages: counts??.messages, consumers: counts??.consumers))
         }
         let delivery = Delivery(
-            query, from: QueueName.health(of: reporter), epoch: 0, place: 0, term: nil, arrival: .now)
+            query, from: QueueName.health(of: reporter), epoch: 0, position: 0, term: nil, arrival: .now)
         let allowed = Reply.to(delivery, health, asked: reporter.routingKey)
             .filter { !topology.topology.owns(queue: $0.address) }
         _ = try? await replies.publish(allowed.map { $0.publication(by: service.name) })

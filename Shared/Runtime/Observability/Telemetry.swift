@@ -16,8 +16,8 @@ package struct Telemetry: Sendable {
 
     /// Counts a failed attempt. Attempts beyond the usual retry schedule are counted separately: such messages fail
     /// every ten minutes for days, and would hide other problems.
-    func retried(_ queue: String, attempt: Int, of usual: Int) {
-        if attempt > usual {
+    func retried(_ queue: String, attempt: Int, of scheduleLength: Int) {
+        if attempt > scheduleLength {
             Counter(label: "caramelo.put_off.messages", dimensions: [("queue", queue)]).increment()
             return
         }
@@ -36,8 +36,8 @@ package struct Telemetry: Sendable {
             .increment()
     }
 
-    func replyDropped(_ why: String) {
-        Counter(label: "caramelo.dropped.replies", dimensions: [("why", why)]).increment()
+    func replyDropped(_ reason: String) {
+        Counter(label: "caramelo.dropped.replies", dimensions: [("why", reason)]).increment()
     }
 
     func reconnected(_ connection: String) {

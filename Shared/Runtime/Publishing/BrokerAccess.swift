@@ -30,7 +30,7 @@ package struct BrokerAccess: BackgroundBroker {
 
     package func publish(_ messages: [OutgoingMessage]) async throws(CancellationError) {
         try await publisher.publish(messages)
-        for message in messages { await message.next?() }
+        for message in messages { await message.afterConfirm?() }
     }
 
     /// Publishes events once, on a new connection, so that a listener's queue delays nothing else.
@@ -49,12 +49,14 @@ package struct BrokerAccess: BackgroundBroker {
     }
 
     package func waiting(in queue: String) async -> Int? {
-        guard let seen = await inspector.look(at: queue), AMQPConnection.isFromLeader(seen) else { return nil }
-        return seen.messages
+        guard let counts = await inspector.queueCounts(of: queue), AMQPConnection.isFromLeader(counts) else {
+            return nil
+        }
+        return counts.messages
     }
 
     package func hasRoom(in queue: String, limit: Int) async -> Bool {
-        await inspector.look(at: queue).map { $0.messages < limit } ?? false
+        await inspector.queueCounts(of: queue).map { $0.messages < limit } ?? false
     }
 
     package func isIdle(_ queue: String) async -> Bool { await waiting(in: queue) == 0 }

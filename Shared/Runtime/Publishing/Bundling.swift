@@ -12,7 +12,7 @@ extension OutgoingMessage {
         // A single event needs no bundle.
         let messages =
             events.count == 1
-            ? [events[0].messageForUs]
+            ? [events[0].internalMessage]
             : Bundle.encode(events.map(Bundle.Part.init)).map { body in
                 AMQPMessage(
                     json: body, type: event, id: MessageID.random(),
@@ -29,7 +29,7 @@ extension Bundle.Part {
         self.init(
             messageID: event.message.messageID, correlationID: event.message.correlationID,
             traceparent: event.message.headers["traceparent"]?.text,
-            tracestate: event.message.headers["tracestate"]?.text, body: event.bodyForUs)
+            tracestate: event.message.headers["tracestate"]?.text, body: event.internalBody)
     }
 }
 

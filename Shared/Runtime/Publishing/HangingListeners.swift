@@ -41,17 +41,17 @@ final class HangingListeners: Sendable {
         guard var known = state.withLock({ $0.hanging.isEmpty ? nil : $0.hanging.union($0.responsive) }) else {
             return messages
         }
-        let trials = messages.indices.filter { messages[$0].isForListeners && known.insert(messages[$0].kind).inserted }
+        let probes = messages.indices.filter { messages[$0].isForListeners && known.insert(messages[$0].kind).inserted }
             .prefix(ChannelPoolRole.maxRoundSize)
-        let confirmed = await publishSeparately(trials.map { messages[$0] }, service)
-        let done = Set(confirmed.map { trials[$0] })
+        let confirmed = await publishSeparately(probes.map { messages[$0] }, service)
+        let done = Set(confirmed.map { probes[$0] })
         return messages.indices.filter { !done.contains($0) }.flatMap { index in
-            detour(of: messages[index], service) ?? [messages[index]]
+            fallback(of: messages[index], service) ?? [messages[index]]
         }
     }
 
     /// What to publish instead of an event; `nil` unless its kind hangs.
-    func detour(of event: Publication, _ service: ServiceContext) -> [Publication]? {
+    func fallback(of event: Publication, _ service: ServiceContext) -> [Publication]? {
         let needsSender: Bool? = state.withLock { state in
             guard state.hanging.contains(event.kind) else { return nil }
             if state.copies.count < Self.maxCopies { state.copies.append(event) }
@@ -61,7 +61,7 @@ final class HangingListeners: Sendable {
         guard let needsSender else { return nil }
         if needsSender { Task.detached { await self.sendCopies(service) } }
         service.refusals.record(event, logger: service.logger)
-        return event.detour
+        return event.fallback
     }
 
     private func sendCopies(_ service: ServiceContext) async {

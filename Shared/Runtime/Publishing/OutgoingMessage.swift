@@ -11,9 +11,9 @@ package final class OutgoingMessage: Sendable {
     /// Whether our own services get it in a bundle, too.
     let isBundled: Bool
     /// The body for our own services.
-    let bodyForUs: [UInt8]
+    let internalBody: [UInt8]
     /// Runs once the broker has confirmed all messages of the batch.
-    package let next: (@Sendable () async -> Void)?
+    package let afterConfirm: (@Sendable () async -> Void)?
     package let message: AMQPMessage
 
     /// A body size that no broker is likely to refuse: RabbitMQ 4 accepts 16 MiB by default, earlier versions 128 MiB.
@@ -25,37 +25,37 @@ package final class OutgoingMessage: Sendable {
     }
 
     private init(
-        to exchange: String, _ routingKey: String, isMandatory: Bool, isBundled: Bool, bodyForUs: [UInt8]? = nil,
-        next: (@Sendable () async -> Void)? = nil, _ message: consuming AMQPMessage
+        to exchange: String, _ routingKey: String, isMandatory: Bool, isBundled: Bool, internalBody: [UInt8]? = nil,
+        afterConfirm: (@Sendable () async -> Void)? = nil, _ message: consuming AMQPMessage
     ) {
         self.exchange = exchange
         self.routingKey = routingKey
         self.isMandatory = isMandatory
         self.isBundled = isBundled
-        if let bodyForUs { self.bodyForUs = bodyForUs } else { self.bodyForUs = message.body }
-        self.next = next
+        if let internalBody { self.internalBody = internalBody } else { self.internalBody = message.body }
+        self.afterConfirm = afterConfirm
         self.message = message
     }
 
     /// The same with another message.
     func with(_ message: AMQPMessage) -> OutgoingMessage {
         OutgoingMessage(
-            to: exchange, routingKey, isMandatory: isMandatory, isBundled: isBundled, bodyForUs: bodyForUs,
-            next: next, message)
+            to: exchange, routingKey, isMandatory: isMandatory, isBundled: isBundled, internalBody: internalBody,
+            afterConfirm: afterConfirm, message)
     }
 
-    /// The same message, with `next` to run once the broker has confirmed the whole batch. `next` is lost if the
+    /// The same message, with `afterConfirm` to run once the broker has confirmed the whole batch. `afterConfirm` is lost if the
     /// process dies first.
-    package func then(_ next: @escaping @Sendable () async -> Void) -> OutgoingMessage {
+    package func then(_ afterConfirm: @escaping @Sendable () async -> Void) -> OutgoingMessage {
         OutgoingMessage(
-            to: exchange, routingKey, isMandatory: isMandatory, isBundled: isBundled, bodyForUs: bodyForUs,
-            next: next, message)
+            to: exchange, routingKey, isMandatory: isMandatory, isBundled: isBundled, internalBody: internalBody,
+            afterConfirm: afterConfirm, message)
     }
 
     /// The message for our own services.
-    var messageForUs: AMQPMessage {
+    var internalMessage: AMQPMessage {
         var message = message
-        message.body = bodyForUs
+        message.body = internalBody
         return message
     }
 
@@ -90,12 +90,12 @@ package final class OutgoingMessage: Sendable {
         if let traceparent = cause?.traceparent { message.headers["traceparent"] = traceparent }
         return OutgoingMessage(
             to: exchange, event.event, isMandatory: false, isBundled: isForUs,
-            bodyForUs: eventForUs.map { JSON.encode($0) }, message)
+            internalBody: eventForUs.map { JSON.encode($0) }, message)
     }
 
     /// The same event for our own services only, as a bundle of one.
     package var onlyForUs: OutgoingMessage {
-        OutgoingMessage(to: Exchange.eventBundles, routingKey: RoutingKey.bundled(routingKey), message: messageForUs)
+        OutgoingMessage(to: Exchange.eventBundles, routingKey: RoutingKey.bundled(routingKey), message: internalMessage)
     }
 }
 

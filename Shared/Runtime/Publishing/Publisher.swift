@@ -28,15 +28,17 @@ package struct Publisher: Sendable {
         let start = ContinuousClock.now
         let plan = subscribers.plan(messages, by: service.name)
         let bundles = OutgoingMessage.bundles(of: messages).map { $0.publication(by: service.name) }
-        let quiet = Locked<Set<SubscriberTracker.Kind>>([])
+        let unrouted = Locked<Set<SubscriberTracker.Kind>>([])
         for round in Self.rounds(events: plan.first, bundles: bundles) {
             try await publish(round) { message in
                 guard let kind = plan.kind(ofProbe: message) else { return false }
-                quiet.withLock { _ = $0.insert(kind) }
+                unrouted.withLock { _ = $0.insert(kind) }
                 return true
             }
         }
-        let rest = subscribers.conclude(plan, quiet: quiet.withLock { $0 }).map { $0.publication(by: service.name) }
+        let rest = subscribers.conclude(plan, unrouted: unrouted.withLock { $0 }).map {
+            $0.publication(by: service.name)
+        }
         if !rest.isEmpty { try await publish(rest) }
         service.telemetry.published(plan.first.count + bundles.count + rest.count, within: ContinuousClock.now - start)
     }
@@ -47,7 +49,8 @@ package struct Publisher: Sendable {
     private static func rounds(events: [Publication], bundles: [Publication]) -> [[Publication]] {
         var rest = events + bundles
         let awaited = events.firstIndex { Topology.isAwaited(exchange: $0.exchange) }
-        guard events.count <= fewEvents, rest.count > 1, let first = awaited ?? (bundles.isEmpty ? nil : events.count)
+        guard events.count <= maxEventsForSplit, rest.count > 1,
+            let first = awaited ?? (bundles.isEmpty ? nil : events.count)
         else {
             return [rest]
         }
@@ -55,13 +58,13 @@ package struct Publisher: Sendable {
     }
 
     /// The number of events that one message usually causes.
-    private static let fewEvents = 4
+    private static let maxEventsForSplit = 4
 
     /// - Parameter isExpected: whether the return of a message is expected, and so not an error.
     private func publish(
         _ publications: [Publication], isExpected: @Sendable (Publication) -> Bool = { _ in false }
     ) async throws(CancellationError) {
-        let detours = Locked<[Publication]>([])
+        let fallbacks = Locked<[Publication]>([])
         let problem = PublishingProblem(service.health)
         defer { problem.clear() }
         do {
@@ -72,23 +75,23 @@ package struct Publisher: Sendable {
             } recover: { unconfirmed, round in
                 let unconfirmed = unconfirmed.filter { !($0.reason.isReturn && isExpected($0.message)) }
                 if let returned = unconfirmed.first(where: { $0.reason.isReturn }) {
-                    try await declareAgain(after: returned.message, "\(returned.reason)")
+                    try await redeclareTopology(after: returned.message, "\(returned.reason)")
                 }
-                let again = unconfirmed.flatMap { message, reason -> [Publication] in
-                    if let detour = detour(of: message, after: reason, inRound: round) {
-                        detours.withLock { $0 += detour }
+                let toRepeat = unconfirmed.flatMap { message, reason -> [Publication] in
+                    if let fallback = fallback(of: message, after: reason, inRound: round) {
+                        fallbacks.withLock { $0 += fallback }
                         return []
                     }
                     // Two connections were lost while publishing it, so it may be larger than the broker accepts.
                     return (round > 0 && reason.isLoss ? message.parts : nil) ?? [message]
                 }
-                if round > 0, !again.isEmpty, let first = unconfirmed.first {
+                if round > 0, !toRepeat.isEmpty, let first = unconfirmed.first {
                     problem.report(first.reason, of: first.message)
                 }
-                return try await waitForTopology(of: again, problem)
+                return try await waitForTopology(of: toRepeat, problem)
             }
         } catch { throw CancellationError() }
-        let rest = detours.withLock { $0 }
+        let rest = fallbacks.withLock { $0 }
         if rest.isEmpty { return }
         try await publish(rest)
         await connection.perform { role, connection throws(AMQPError) in try role.renewChannel(on: &connection) }
@@ -115,7 +118,8 @@ package struct Publisher: Sendable {
 
     /// Records a refusal. A message whose confirm times out on a second connection counts as refused, too.
     /// - Returns: the messages to publish instead; `nil` to publish the same message again.
-    private func detour(of message: Publication, after reason: Unconfirmed.Reason, inRound round: Int) -> [Publication]?
+    private func fallback(of message: Publication, after reason: Unconfirmed.Reason, inRound round: Int)
+        -> [Publication]?
     {
         switch reason {
         case .refused: break
@@ -124,20 +128,20 @@ package struct Publisher: Sendable {
             let hangs = error?.code == .timedOut && round > 0
             if message.isForListeners {
                 if hangs { service.hangingListeners.recordTimeout(of: message) }
-                return service.hangingListeners.detour(of: message, service)
+                return service.hangingListeners.fallback(of: message, service)
             }
-            guard hangs, message.detour != nil else { return nil }
+            guard hangs, message.fallback != nil else { return nil }
         }
         service.refusals.record(message, logger: service.logger)
-        return message.detour
+        return message.fallback
     }
 
     /// A returned message means that a binding is missing.
-    private func declareAgain(after message: Publication, _ why: String) async throws {
+    private func redeclareTopology(after message: Publication, _ reason: String) async throws {
         let topology = service.topology
         service.logger.error(
             "unroutable: \(topology.topology.isOperators ? "a binding is missing" : "redeclaring the topology")",
-            metadata: ["exchange": "\(message.exchange)", "routing_key": "\(message.routingKey)", "error": "\(why)"])
+            metadata: ["exchange": "\(message.exchange)", "routing_key": "\(message.routingKey)", "error": "\(reason)"])
         try await Task.sleep(for: TopologyDeclaration.redeclareDelay)
         await connection.perform { _, connection throws(AMQPError) in
             try topology.declare(on: &connection, channel: PublishingRole.channel)

@@ -40,7 +40,7 @@ final class RefusalLog: Sendable {
         guard times.values.contains(where: Self.isRecent) else { return messages }
         return messages.flatMap { message in
             let wasRefused = Self.isRecent(times[Kind(exchange: message.exchange, routingKey: message.routingKey)])
-            return (wasRefused && !message.isForListeners ? message.detour : nil) ?? [message]
+            return (wasRefused && !message.isForListeners ? message.fallback : nil) ?? [message]
         }
     }
 

@@ -52,7 +52,7 @@ package final class Replier: Sendable {
 
     /// Waits while many replies are queued for responsive recipients.
     func waitForRoom() async throws {
-        while waiting.withLock({ $0.isCrowded() }) { try await Task.sleep(for: .milliseconds(1)) }
+        while waiting.withLock({ $0.isBacklogged() }) { try await Task.sleep(for: .milliseconds(1)) }
     }
 
     /// Closes the connections once the queued replies are sent.
@@ -75,9 +75,9 @@ package final class Replier: Sendable {
     private func publish(
         _ batch: [Publication], to address: String, on connection: BrokerConnection<ChannelPoolRole>
     ) async {
-        var rest = batch
+        var remaining = batch
         var mayRepeat = true
-        while !rest.isEmpty, let unconfirmed = try? await connection.publish(rest) {
+        while !remaining.isEmpty, let unconfirmed = try? await connection.publish(remaining) {
             var loss: AMQPError?
             for case .lost(let error?) in unconfirmed.map(\.reason) { loss = error }
             // Only a missing permission is the service's problem. Other failures may be caused by the address.
@@ -88,13 +88,13 @@ package final class Replier: Sendable {
             for failure in unconfirmed where !(failure.reason.isLoss && repeats) {
                 drop(to: address, loss?.description ?? failure.reason.description)
             }
-            rest = repeats ? unconfirmed.filter(\.reason.isLoss).map { rest[$0.index] } : []
+            remaining = repeats ? unconfirmed.filter(\.reason.isLoss).map { remaining[$0.index] } : []
             if loss != nil { mayRepeat = false }
         }
     }
 
-    private func drop(to address: String, _ why: String) {
+    private func drop(to address: String, _ reason: String) {
         service.telemetry.replyDropped("address")
-        service.logger.info("reply dropped", metadata: ["reply_to": "\(address)", "error": "\(why)"])
+        service.logger.info("reply dropped", metadata: ["reply_to": "\(address)", "error": "\(reason)"])
     }
 }

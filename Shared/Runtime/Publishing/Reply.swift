@@ -15,8 +15,8 @@ package struct Reply: Sendable {
 
     /// The reply to a message; none if it has no `reply_to`.
     /// - Parameter asked: the query's original routing key, if it was forwarded under another.
-    package static func to(_ query: Delivery, _ answer: some Encodable, asked: String? = nil) -> [Reply] {
-        to(query, json: JSON.encode(answer), refusal: (answer as? CommandReply)?.rawCode, asked: asked)
+    package static func to(_ query: Delivery, _ body: some Encodable, asked: String? = nil) -> [Reply] {
+        to(query, json: JSON.encode(body), refusal: (body as? CommandReply)?.rawCode, asked: asked)
     }
 
     /// The same for a body that is already encoded, or that is encoded only if there is a `reply_to`.

@@ -91,14 +91,14 @@ final class SubscriberTracker: Sendable {
     /// Records which kinds have no subscriber.
     /// - Parameter quiet: the kinds whose probes were returned.
     /// - Returns: the held-back events that must be published after all.
-    func conclude(_ plan: Plan, quiet: Set<Kind>) -> [OutgoingMessage] {
+    func conclude(_ plan: Plan, unrouted: Set<Kind>) -> [OutgoingMessage] {
         if plan.probes.isEmpty { return [] }
         unbound.withLock { unbound in
             unbound.subtract(plan.probes.keys)
             if unbound.count > Self.maxUnboundKinds { unbound = [] }
-            unbound.formUnion(quiet)
+            unbound.formUnion(unrouted)
         }
-        if quiet.isSuperset(of: plan.waitingKinds) { return [] }
-        return plan.waiting.filter { !quiet.contains(Kind(exchange: $0.exchange, routingKey: $0.routingKey)) }
+        if unrouted.isSuperset(of: plan.waitingKinds) { return [] }
+        return plan.waiting.filter { !unrouted.contains(Kind(exchange: $0.exchange, routingKey: $0.routingKey)) }
     }
 }

@@ -19,9 +19,10 @@ struct WaitingReplies {
     private var bytes = 0
 
     /// Whether so much waits for responsive recipients that no more queries should be handled for now.
-    func isCrowded(at now: ContinuousClock.Instant = .now) -> Bool {
-        let moving = backlogs.values.filter { now - $0.batchStart < Self.stallTime }
-        return moving.reduce(0) { $0 + $1.replies.count } >= 256 || moving.reduce(0) { $0 + $1.bytes } >= 256 << 10
+    func isBacklogged(at now: ContinuousClock.Instant = .now) -> Bool {
+        let responsive = backlogs.values.filter { now - $0.batchStart < Self.stallTime }
+        return responsive.reduce(0) { $0 + $1.replies.count } >= 256
+            || responsive.reduce(0) { $0 + $1.bytes } >= 256 << 10
     }
 
     /// When the latest unfinished batch began; `nil` if all replies have been sent.

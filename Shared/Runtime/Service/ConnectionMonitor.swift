@@ -50,22 +50,22 @@ final class ConnectionMonitor: Sendable {
         }
     }
 
-    func note(_ event: ConnectionEvent) {
+    func record(_ event: ConnectionEvent) {
         switch event {
         case .connected(let node):
             state.withLock { $0 = (true, nil, "") }
-            let isNews = kind == .essential || isFirstConsumer
-            logger.log(level: isNews ? .info : .debug, "connected", metadata: ["broker": "\(node.authority)"])
+            let isSignificant = kind == .essential || isFirstConsumer
+            logger.log(level: isSignificant ? .info : .debug, "connected", metadata: ["broker": "\(node.authority)"])
         case .ready:
             health.report(name, nil)
             if case .consumer(let queue, _) = kind { health.reportStall(of: queue, .connection, nil) }
-        case .lost(let error): noteFailure(error)
+        case .lost(let error): recordFailure(error)
         case .blocked(let reason) where kind == .essential:
             logger.warning("the broker is blocked by an alarm", metadata: ["reason": "\(reason)"])
-            noteAlarm(reason)
+            recordAlarm(reason)
         case .unblocked where kind == .essential:
             logger.info("the broker's alarm has cleared")
-            noteAlarm(nil)
+            recordAlarm(nil)
         case .stopped where kind == .auxiliary: health.report(name, nil)
         case .blocked, .unblocked, .stopped: break
         }
@@ -73,7 +73,7 @@ final class ConnectionMonitor: Sendable {
 
     private var isFirstConsumer: Bool { if case .consumer(_, true) = kind { true } else { false } }
 
-    private func noteFailure(_ error: AMQPError) {
+    private func recordFailure(_ error: AMQPError) {
         let before = state.withLock { state in
             defer { state = (false, state.failingSince ?? .now, error.description) }
             return state
@@ -81,7 +81,7 @@ final class ConnectionMonitor: Sendable {
         switch kind {
         case .essential:
             health.report(name, error.description)
-            noteAlarm(nil)
+            recordAlarm(nil)
             telemetry.reconnected(name)
         case .auxiliary:
             if !before.isOpen { health.report(name, error.description) }
@@ -92,11 +92,11 @@ final class ConnectionMonitor: Sendable {
             if isFirst { telemetry.reconnected("consume") }
         }
         // A replica has many connections, so only some of them log each attempt.
-        let isNews = kind == .essential || isFirstConsumer || error.description != before.error
-        logger.log(level: isNews ? .warning : .debug, "no connection", metadata: ["error": "\(error)"])
+        let isSignificant = kind == .essential || isFirstConsumer || error.description != before.error
+        logger.log(level: isSignificant ? .warning : .debug, "no connection", metadata: ["error": "\(error)"])
     }
 
-    private func noteAlarm(_ reason: String?) {
+    private func recordAlarm(_ reason: String?) {
         health.report("\(name) blocked", reason.map { "the broker has an alarm: \($0)" })
         telemetry.blocked(name, reason != nil)
     }

@@ -47,7 +47,7 @@ package enum CrashPoints {
         /// Marks that a batch has reached a gap, where another task has finished the work on it.
         static func pass(_ gap: Gap, _ queue: String, _ batch: [Delivery], generation: Int) {
             if folder == nil { return }
-            let current = batch.filter { $0.epoch == generation }
+            let current = batch.filter { $0.generation == generation }
             for key in Set(current.map(\.routingKey)) { pass("\(gap.rawValue):\(queue):\(key)") }
         }
 

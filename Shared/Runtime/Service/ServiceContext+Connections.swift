@@ -30,7 +30,7 @@ extension ServiceContext: ConnectionFactory {
         observer: @escaping @Sendable (ConnectionEvent) -> Void = { _ in }
     ) -> BrokerConnection<Role> {
         BrokerConnection(monitor.name, to: settings.broker, role: role, thread: thread, maxBackoff: Self.maxBackoff) {
-            monitor.note($0)
+            monitor.record($0)
             observer($0)
         }
     }

@@ -43,8 +43,8 @@ package struct ServiceContext: Sendable {
         topology = TopologyDeclaration(
             Topology(retrySchedule: retrySchedule, isOperators: settings.checksTopology), missing: missing)
         // The main process has logged this already.
-        for wrong in tracing.ignored where !QuarantineWorker.isThisProcess {
-            logger.warning("invalid tracing setting", metadata: ["setting": "\(wrong)"])
+        for problem in tracing.ignored where !QuarantineWorker.isThisProcess {
+            logger.warning("invalid tracing setting", metadata: ["setting": "\(problem)"])
         }
         // The child process traces nothing itself: messages keep the context that they came with.
         let collector = QuarantineWorker.isThisProcess ? nil : tracing.collector
@@ -119,7 +119,7 @@ package func runService(
         let plan = try plan(context)
         if !context.isChild {
             Gauge(label: "caramelo.version", dimensions: [("version", Contract.version)]).record(1)
-            if !DeepHeaders.areReadable { context.health.warn("librabbitmq", unguardedLibrary) }
+            if !DeepHeaders.areReadable { context.health.warn("librabbitmq", unsafeLibraryWarning) }
         }
         // Don't consume before the operations port is open: a service whose port is taken must end.
         let (opening, opened) = AsyncStream<Void>.makeStream()
@@ -133,14 +133,14 @@ package func runService(
                     successTerminationBehavior: .gracefullyShutdownGroup)
             ]
             : (context.tracer.map { [.init(service: $0.exporter)] } ?? []) + [
-                .init(service: Operations.server(context, pages: plan.pages, opened: opened)),
+                .init(service: OperationsPort.server(context, pages: plan.pages, opened: opened)),
                 .init(service: Consumers(plan: plan, service: context, after: opening)),
             ]
-        var quiet = context.logger
-        quiet.logLevel = .error
+        var groupLogger = context.logger
+        groupLogger.logLevel = .error
         do {
             let group = ServiceGroupConfiguration(
-                services: services, gracefulShutdownSignals: [.sigterm, .sigint], logger: quiet)
+                services: services, gracefulShutdownSignals: [.sigterm, .sigint], logger: groupLogger)
             try await ServiceGroup(configuration: group).run()
         } catch {
             // Only the operations port can fail: the consumers don't throw.
@@ -150,21 +150,21 @@ package func runService(
         context.logger.info("stopped")
         // Use `_exit`, here and elsewhere: `exit` runs the libraries' clean-up while other threads still use them.
         _exit(0)
-    } catch let wrong as ConfigurationError {
-        complain("\(name): \(wrong)")
+    } catch let problem as ConfigurationError {
+        printError("\(name): \(problem)")
         _exit(78)
     } catch {
-        complain("\(name): \(error)")
+        printError("\(name): \(error)")
         _exit(1)
     }
 }
 
-private let unguardedLibrary = """
+private let unsafeLibraryWarning = """
     one message with deeply nested headers can stop a queue, because this librabbitmq is linked with \
     -Bsymbolic-functions, as on Ubuntu: use Debian's build of the library, or the container image
     """
 
-private func complain(_ line: String) {
+private func printError(_ line: String) {
     // A setting may contain line breaks; the message stays on one line.
     let line = String(line.map { $0.isNewline || $0 == "\0" ? " " : $0 })
     Array((line + "\n").utf8).withUnsafeBytes { _ = write(STDERR_FILENO, $0.baseAddress, $0.count) }

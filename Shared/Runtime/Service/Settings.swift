@@ -82,16 +82,16 @@ package struct Settings: Sendable {
     }
 
     /// The text of a variable, or its default where it is not set or empty.
-    package func text(_ variable: String, default standard: String) -> String {
-        Self.read(environment, variable) ?? standard
+    package func text(_ variable: String, default defaultValue: String) -> String {
+        Self.read(environment, variable) ?? defaultValue
     }
 
     /// The integer of a variable, or its default where it is not set or empty.
     /// - Throws: ``ConfigurationError`` if it is not an integer within `range`.
     package func integer(
-        _ variable: String, default standard: Int, in range: ClosedRange<Int>
+        _ variable: String, default defaultValue: Int, in range: ClosedRange<Int>
     ) throws(ConfigurationError) -> Int {
-        try Self.integer(Self.read(environment, variable), variable, standard, range)
+        try Self.integer(Self.read(environment, variable), variable, defaultValue, range)
     }
 
     /// The time within which the broker requeues the messages of a lost node's consumers: `BROKER_FAILOVER_SECONDS`.
@@ -102,8 +102,8 @@ package struct Settings: Sendable {
 
     /// Whether a variable is `1` rather than `0`; its default where it is not set or empty.
     /// - Throws: ``ConfigurationError`` if it is neither.
-    package func flag(_ variable: String, default standard: Bool) throws(ConfigurationError) -> Bool {
-        guard Self.read(environment, variable) != nil else { return standard }
+    package func flag(_ variable: String, default defaultValue: Bool) throws(ConfigurationError) -> Bool {
+        guard Self.read(environment, variable) != nil else { return defaultValue }
         return try Self.choice(environment, variable, ["0", "1"]) == 1
     }
 
@@ -163,9 +163,9 @@ package struct Settings: Sendable {
     }
 
     private static func integer(
-        _ text: String?, _ variable: String, _ standard: Int, _ range: ClosedRange<Int>
+        _ text: String?, _ variable: String, _ defaultValue: Int, _ range: ClosedRange<Int>
     ) throws(ConfigurationError) -> Int {
-        guard let text else { return standard }
+        guard let text else { return defaultValue }
         guard !text.hasPrefix("+"), let value = Int(text), range.contains(value) else {
             throw ConfigurationError(
                 variable, "'\(text)' is not an integer from \(range.lowerBound) to \(range.upperBound)")

@@ -6,7 +6,7 @@ import Glibc
 /// and after an outage, when the broker is busiest.
 final class SharedDeclaration: Sendable {
     /// When the broker last replied to the running declaration, and when a declaration last finished.
-    private let times = Locked<(answered: ContinuousClock.Instant?, ended: ContinuousClock.Instant?)>((nil, nil))
+    private let times = Locked<(lastReply: ContinuousClock.Instant?, ended: ContinuousClock.Instant?)>((nil, nil))
 
     /// How long a declaration also counts for connections that open after it.
     private static let validity = Duration.seconds(1)
@@ -27,19 +27,19 @@ final class SharedDeclaration: Sendable {
             let isDone = times.withLock { times -> Bool? in
                 let now = now()
                 if let ended = times.ended, now - ended < Self.validity { return true }
-                if let answered = times.answered, now - answered < Self.replyTimeout, now < end { return nil }
-                times.answered = now
+                if let lastReply = times.lastReply, now - lastReply < Self.replyTimeout, now < end { return nil }
+                times.lastReply = now
                 return false
             }
             if isDone == true { return }
             if isDone == false { break }
             pause()
         }
-        defer { times.withLock { $0.answered = nil } }
+        defer { times.withLock { $0.lastReply = nil } }
         try declare()
         times.withLock { $0.ended = now() }
     }
 
     /// Tells the waiting connections that the broker is replying, however slowly.
-    func noteReply() { times.withLock { if $0.answered != nil { $0.answered = now() } } }
+    func recordReply() { times.withLock { if $0.lastReply != nil { $0.lastReply = now() } } }
 }

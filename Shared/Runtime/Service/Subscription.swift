@@ -26,7 +26,7 @@ package struct Subscription: Sendable {
     /// How many batches are handled at a time. While one waits for its confirms, the next is handled.
     let workers: Int
     /// The minimum interval between batches. It does not apply after a full batch.
-    let rest: Duration
+    let minBatchInterval: Duration
     /// Where its handler works.
     let thread: HandlerThread
     /// Whether its messages are queries: dropped when too old, never retried, never dead letters.
@@ -68,17 +68,18 @@ package struct Subscription: Sendable {
         handle: @escaping @Sendable ([Delivery]) async throws -> [Disposition]
     ) {
         self.queue = queue
-        self.rest = rest
+        self.minBatchInterval = rest
         self.thread = thread
         isQuery = Topology.isForQueries(queue)
         self.begin = begin
         self.handle = handle
-        let ahead = batchLimit == 1 ? workers : 2 * workers * batchLimit
-        let usual = Topology.isBundled(queue) ? max(workers, ahead / Bundle.mostParts) : ahead
-        let most = UInt16(prefetch ?? usual)
-        minPrefetch = prefetch == nil && batchLimit > 1 ? min(most, AdaptivePrefetch.defaultMinimum) : most
+        let eventsAhead = batchLimit == 1 ? workers : 2 * workers * batchLimit
+        let defaultPrefetch = Topology.isBundled(queue) ? max(workers, eventsAhead / Bundle.mostParts) : eventsAhead
+        let maxPrefetch = UInt16(prefetch ?? defaultPrefetch)
+        minPrefetch =
+            prefetch == nil && batchLimit > 1 ? min(maxPrefetch, AdaptivePrefetch.defaultMinimum) : maxPrefetch
         // The prefetch of queries is fixed, because they are read ahead instead.
-        self.prefetch = isQuery ? minPrefetch : most
+        self.prefetch = isQuery ? minPrefetch : maxPrefetch
         self.workers = workers
         let hasCommands = RouteTable.all.contains { $0.kind == .command && $0.leads(to: queue) }
         usesFairQueuing = isQuery && !hasCommands && minPrefetch > workers

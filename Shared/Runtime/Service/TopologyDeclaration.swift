@@ -56,7 +56,7 @@ package struct TopologyDeclaration: Sendable {
     /// - Throws: ``AMQPError`` if the connection fails, or something exists with other arguments (406). Arguments are
     ///   not compared in a check.
     package func declare(on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
-        if topology.isOperators { return try look(on: &connection) }
+        if topology.isOperators { return try checkAll(on: &connection) }
         for part in parts { try declare(part, on: &connection, channel: channel) }
     }
 
@@ -66,7 +66,7 @@ package struct TopologyDeclaration: Sendable {
         try shared.once { () throws(AMQPError) in try declare(on: &connection, channel: channel) }
     }
 
-    /// Prepares a new connection for ``look(at:on:)`` and ``refresh(_:on:)``.
+    /// Prepares a new connection for ``queueCounts(of:on:)`` and ``refresh(_:on:)``.
     /// - Parameter declares: whether to declare the whole topology, too.
     func prepare(_ connection: inout AMQPConnection, declares: Bool = true) throws(AMQPError) {
         try connection.openChannel(Self.channel)
@@ -85,7 +85,7 @@ package struct TopologyDeclaration: Sendable {
 
     /// Checks all parts that the user may see. From RabbitMQ 4.2.7 and 4.3.1 on these are only the ones on which the
     /// user has a permission.
-    private func look(on connection: inout AMQPConnection) throws(AMQPError) {
+    private func checkAll(on connection: inout AMQPConnection) throws(AMQPError) {
         var refused: Set<String> = []
         try connection.openChannel(Self.checkChannel)
         for part in parts where !refused.contains(part.name) {
@@ -133,7 +133,7 @@ package struct TopologyDeclaration: Sendable {
     private func declare(
         _ part: Part, on connection: inout AMQPConnection, channel: UInt16, isRepeated: Bool = false
     ) throws(AMQPError) {
-        defer { shared.noteReply() }
+        defer { shared.recordReply() }
         let isPassive = topology.isOperators || isRepeated
         switch part {
         case .exchange(let exchange):
@@ -156,7 +156,7 @@ package struct TopologyDeclaration: Sendable {
     /// Returns a queue's numbers of ready messages and of consumers. Returns `nil` if the queue is not ours, its leader
     /// does not reply, the user may not inspect it, or the operator has not declared it.
     /// - Throws: 404 if the queue was deleted and the next connection will declare it again.
-    func look(at queue: String, on connection: inout AMQPConnection) throws(AMQPError) -> QueueCounts? {
+    func queueCounts(of queue: String, on connection: inout AMQPConnection) throws(AMQPError) -> QueueCounts? {
         guard let declared = topology.queues.first(where: { $0.name == queue }), !isHidden(queue),
             missing.queue(queue) == nil
         else { return nil }

@@ -11,8 +11,8 @@ extension BrokerAccess: StoreBroker {
         var trace = service.tracer.map { BatchTrace(dispositions.map(\.0), from: source, $0) }
         var messages: [OutgoingMessage] = []
         for (index, (delivery, disposition)) in dispositions.enumerated() {
-            let next = service.consequences(of: disposition, for: delivery, replier)
-            messages += trace?.conclude(index, disposition, next) ?? next
+            let outgoing = service.apply(disposition, to: delivery, replier)
+            messages += trace?.conclude(index, disposition, outgoing) ?? outgoing
         }
         try await publish(messages)
         trace?.confirm()
@@ -28,18 +28,19 @@ extension BrokerAccess: StoreBroker {
     package func consumerID(of queue: String) -> String? { consumer(of: queue)?.buffer.consumerID }
 
     package func consumers(of queue: String) async -> Int? {
-        await inspector.look(at: queue).flatMap { $0.consumers > 0 ? $0.consumers : nil }
+        await inspector.queueCounts(of: queue).flatMap { $0.consumers > 0 ? $0.consumers : nil }
     }
 
     package func consumers(ofEmpty queue: String) async -> Int? {
         await auxiliary.perform { role, connection throws(AMQPError) in
             let quarantine = QueueName.quarantine(of: queue)
-            guard let seen = try role.topology.look(at: queue, on: &connection), seen.messages == 0, seen.consumers > 0,
-                try role.topology.look(at: quarantine, on: &connection)?.messages == 0
+            guard let counts = try role.topology.queueCounts(of: queue, on: &connection), counts.messages == 0,
+                counts.consumers > 0,
+                try role.topology.queueCounts(of: quarantine, on: &connection)?.messages == 0
             else { return nil }
             // The fetch also proves that the counts are from a node of the cluster's majority.
             try connection.expectEmpty(quarantine, channel: TopologyDeclaration.channel)
-            return seen.consumers
+            return counts.consumers
         } ?? nil
     }
 
@@ -50,7 +51,7 @@ extension BrokerAccess: StoreBroker {
         let deadline = ContinuousClock.now + Self.flushTimeout
         while let now = await connection.progress, now.since == start.since, .now < deadline {
             // A message that was moved to the quarantine is handled when the child process has ended.
-            if now.acks.low >= start.acks.high { return quarantine.isActive ? nil : .now - now.since }
+            if now.acks.lowWaterMark >= start.acks.lastPosition { return quarantine.isActive ? nil : .now - now.since }
             guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return nil }
         }
         return nil
@@ -65,7 +66,7 @@ extension BrokerConnection<ConsumeRole> {
     fileprivate var progress: (since: ContinuousClock.Instant, acks: AckTracker)? {
         perform { role, _ in
             let start = role.machine.subscribedAt
-            return role.machine.isSubscribed ? (max(start, role.buffer.retriesReturn ?? start), role.machine.acks) : nil
+            return role.machine.isSubscribed ? (max(start, role.buffer.retriesDueAt ?? start), role.machine.acks) : nil
         } ?? nil
     }
 

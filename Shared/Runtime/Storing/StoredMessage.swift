@@ -20,7 +20,7 @@ package struct StoredMessage: Sendable {
 
     /// - Parameter error: the error of an attempt that has just failed.
     package init(_ delivery: Delivery, failedWith error: String? = nil) {
-        var message = (error.map(delivery.failed) ?? delivery.copy).fitting
+        var message = (error.map(delivery.copyRecordingFailure) ?? delivery.copyForRepublishing).trimmedToFrame
         if let traceparent = delivery.traceparent { message.headers["traceparent"] = traceparent }
         message.fitProperties()
         // Properties that came from the broker, and were fitted, can be encoded.
@@ -37,7 +37,7 @@ package struct StoredMessage: Sendable {
         let delivery = AMQPDelivery(
             channel: 0, tag: 0, isRedelivered: isRepeat, exchange: "", routingKey: "",
             message: message ?? AMQPMessage(body: body))
-        return Delivery(delivery, from: queue, epoch: 0, place: id)
+        return Delivery(delivery, from: queue, epoch: 0, position: id)
     }
 }
 
@@ -46,11 +46,11 @@ extension Delivery {
     package var fingerprint: Int {
         let texts = [
             routingKey, message.messageID, message.correlationID, message.replyTo, message.timestamp.map(String.init),
-            login, message.appID, replay, String(attempts),
+            login, message.appID, replayID, String(attempts),
         ]
         return Int(truncatingIfNeeded: ContentHash(of: texts.map { Array(($0 ?? "").utf8) } + [body]).bits)
     }
 
     /// Whether it is a replayed dead letter, which gets no retries.
-    package var isReplay: Bool { replay != nil }
+    package var isReplay: Bool { replayID != nil }
 }

@@ -5,7 +5,7 @@ import Tracing
 /// causes. A batch of several messages also has a span for the shared work, linked to theirs.
 struct BatchTrace {
     private let tracer: MessageTracer
-    private let work: TracedSpan?
+    private let batchSpan: TracedSpan?
     private let processing: [(delivery: Delivery, span: TracedSpan)]
     private var publishing: [TracedSpan] = []
     private let start = DefaultTracerClock.now
@@ -21,13 +21,13 @@ struct BatchTrace {
             if span.isRecording { span.attributes = Self.attributes(of: delivery, from: queue) }
             return (delivery.traced(by: span), span)
         }
-        work = batch.count > 1 ? tracer.startSpan("work \(queue)", context: .topLevel, at: start) : nil
-        guard let work, work.isRecording else { return }
-        work.attributes = [
+        batchSpan = batch.count > 1 ? tracer.startSpan("work \(queue)", context: .topLevel, at: start) : nil
+        guard let batchSpan, batchSpan.isRecording else { return }
+        batchSpan.attributes = [
             "messaging.system": "rabbitmq", "messaging.destination.name": .string(queue),
             "messaging.batch.message_count": .int64(Int64(batch.count)),
         ]
-        for (_, span) in processing where span.isRecording { work.addLink(span) }
+        for (_, span) in processing where span.isRecording { batchSpan.addLink(span) }
     }
 
     /// The messages with their spans.
@@ -40,7 +40,7 @@ struct BatchTrace {
         let span = processing[index].span
         guard span.isRecording else { return messages }
         switch disposition {
-        case .done: return messages.map { published($0, because: span) }
+        case .done: return messages.map { withPublishSpan($0, parent: span) }
         // The original message, which keeps its publisher's context.
         case .requeue, .setAside: break
         case .stored: break
@@ -51,8 +51,8 @@ struct BatchTrace {
         return messages
     }
 
-    private mutating func published(_ outgoing: OutgoingMessage, because cause: TracedSpan) -> OutgoingMessage {
-        let span = tracer.startSpan("publish \(outgoing.routingKey)", context: cause.context, ofKind: .producer)
+    private mutating func withPublishSpan(_ outgoing: OutgoingMessage, parent: TracedSpan) -> OutgoingMessage {
+        let span = tracer.startSpan("publish \(outgoing.routingKey)", context: parent.context, ofKind: .producer)
         span.attributes = [
             "messaging.system": "rabbitmq", "messaging.operation.name": "publish", "messaging.operation.type": "send",
             "messaging.destination.name": .string("\(outgoing.exchange):\(outgoing.routingKey)"),
@@ -76,7 +76,7 @@ struct BatchTrace {
     func end() {
         let now = DefaultTracerClock.now
         for (_, span) in processing { span.end(at: now) }
-        work?.end(at: now)
+        batchSpan?.end(at: now)
     }
 
     private static func attributes(of delivery: Delivery, from queue: String) -> SpanAttributes {

@@ -15,9 +15,9 @@ struct Collector: Sendable {
     var headers: [(String, String)] = []
 
     /// The result of a request.
-    enum Answer: Equatable {
+    enum ExportResult: Equatable {
         /// The collector has accepted the spans, except the given number; the text is its message.
-        case taken(rejected: Int, String)
+        case accepted(rejected: Int, String)
         /// The collector will never accept them, for the given reason.
         case refused(String)
         /// The collector is unavailable for now; it may ask for a pause.
@@ -30,7 +30,7 @@ struct Collector: Sendable {
     private static let maxRetryAfter = 3_600
 
     /// Sends a request, with a timeout of about `limit`.
-    func post(_ request: [UInt8], within limit: Duration) async -> Answer {
+    func post(_ request: [UInt8], within limit: Duration) async -> ExportResult {
         do {
             return try await withTimeout(limit) { try await post(request) }
         } catch is TimedOut {
@@ -41,7 +41,7 @@ struct Collector: Sendable {
     }
 
     /// Each request has a new connection, because there are few.
-    private func post(_ request: [UInt8]) async throws -> Answer {
+    private func post(_ request: [UInt8]) async throws -> ExportResult {
         let channel = try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .connectTimeout(.seconds(2))
             .connect(host: host, port: port) { channel in
@@ -65,25 +65,25 @@ struct Collector: Sendable {
             var body: [UInt8] = []
             reading: for try await part in inbound {
                 switch part {
-                case .head(let answer): head = answer
+                case .head(let received): head = received
                 case .body(let bytes) where body.count + bytes.readableBytes > Self.maxResponseSize: break reading
                 case .body(let bytes): body += bytes.readableBytesView
                 case .end: break reading
                 }
             }
             guard let head else { return .unavailable("no answer", pause: nil) }
-            return Self.answer(Int(head.status.code), head.headers, body)
+            return Self.result(Int(head.status.code), head.headers, body)
         }
     }
 
     /// Interprets the response (OTLP specification, "OTLP/HTTP Response").
-    static func answer(_ status: Int, _ headers: HTTPHeaders, _ body: [UInt8]) -> Answer {
+    static func result(_ status: Int, _ headers: HTTPHeaders, _ body: [UInt8]) -> ExportResult {
         let message = ProtobufReader(body)
         switch status {
         case 200..<300:
             // ExportTraceServiceResponse.partial_success: rejected_spans, error_message.
             let partial = message.message(1)
-            return .taken(rejected: partial?.integer(1) ?? 0, partial?.text(2) ?? "")
+            return .accepted(rejected: partial?.integer(1) ?? 0, partial?.text(2) ?? "")
         case 429, 502, 503, 504:
             let pause = headers.first(name: "retry-after").flatMap { Int($0) }
             return .unavailable(

@@ -10,17 +10,17 @@ struct MessageTracer: Tracer {
         at instant: @autoclosure () -> Instant, function: String, file: String, line: UInt
     ) -> TracedSpan {
         var context = context()
-        let parent = context.place
+        let parent = context.traceContext
         let traceID = parent?.traceID ?? UInt128.random(in: 1 ... .max)
         let isSampled = sampler.samples(traceID, below: parent)
         // An unrecorded span has no position of its own: its parent's is passed on.
         let spanID = isSampled ? nil : parent?.spanID
-        let place = TraceContext(
+        let traceContext = TraceContext(
             traceID: traceID, spanID: spanID ?? UInt64.random(in: 1 ... .max), isSampled: isSampled,
             state: parent?.state)
-        context.place = place
+        context.traceContext = traceContext
         return TracedSpan(
-            SpanRecord(place, parent?.spanID, name, kind, start: instant().nanosecondsSinceEpoch), context,
+            SpanRecord(traceContext, parent?.spanID, name, kind, start: instant().nanosecondsSinceEpoch), context,
             exporter: isSampled ? exporter : nil)
     }
 
@@ -28,16 +28,16 @@ struct MessageTracer: Tracer {
         _ carrier: Carrier, into context: inout InstrumentationContext, using extractor: Extract
     ) where Extract.Carrier == Carrier {
         guard let parent = extractor.extract(key: "traceparent", from: carrier) else { return }
-        context.place = TraceContext(
+        context.traceContext = TraceContext(
             traceparent: parent, tracestate: extractor.extract(key: "tracestate", from: carrier))
     }
 
     func inject<Carrier, Inject: Injector>(
         _ context: InstrumentationContext, into carrier: inout Carrier, using injector: Inject
     ) where Inject.Carrier == Carrier {
-        guard let place = context.place else { return }
-        injector.inject(place.traceparent, forKey: "traceparent", into: &carrier)
-        if let state = place.state { injector.inject(state, forKey: "tracestate", into: &carrier) }
+        guard let traceContext = context.traceContext else { return }
+        injector.inject(traceContext.traceparent, forKey: "traceparent", into: &carrier)
+        if let state = traceContext.state { injector.inject(state, forKey: "tracestate", into: &carrier) }
     }
 
     /// Nothing to do: spans are sent soon, and when the process ends.

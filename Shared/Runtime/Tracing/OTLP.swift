@@ -19,7 +19,7 @@ enum OTLP {
     }
 
     private static func write(_ span: SpanRecord, _ message: inout ProtobufWriter) {
-        write(span.place, &message)
+        write(span.traceContext, &message)
         if let parentID = span.parentID { message.id(4, parentID) }
         message.text(5, span.name)
         message.integer(6, kind(span.kind))
@@ -34,9 +34,9 @@ enum OTLP {
             }
         }
         for link in span.links {
-            guard let place = link.context.place else { continue }
+            guard let traceContext = link.context.traceContext else { continue }
             message.message(13) { inner in
-                write(place, &inner)
+                write(traceContext, &inner)
                 link.attributes.forEach { attribute(4, $0, $1, &inner) }
             }
         }
@@ -49,10 +49,10 @@ enum OTLP {
     }
 
     /// The first three fields of spans and links are the same.
-    private static func write(_ place: TraceContext, _ message: inout ProtobufWriter) {
-        message.id(1, place.traceID)
-        message.id(2, place.spanID)
-        if let state = place.state { message.text(3, state) }
+    private static func write(_ traceContext: TraceContext, _ message: inout ProtobufWriter) {
+        message.id(1, traceContext.traceID)
+        message.id(2, traceContext.spanID)
+        if let state = traceContext.state { message.text(3, state) }
     }
 
     private static func kind(_ kind: SpanKind) -> Int64 {

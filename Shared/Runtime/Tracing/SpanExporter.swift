@@ -15,14 +15,14 @@ final class SpanExporter: Service {
     private let refused = Counter(label: "caramelo.dropped.spans", dimensions: [("why", "refused")])
     private let waiting = Locked<[SpanRecord]>([])
     /// When the collector accepts requests again.
-    private let nextTime = Locked(ContinuousClock.now)
+    private let pausedUntil = Locked(ContinuousClock.now)
     /// How many consecutive exports have failed.
     private let failures = Locked(0)
 
     /// The most waiting spans, about 10 MB.
     private static let capacity = 16_384
     /// The most spans of a request.
-    private static let requestSize = 1_024
+    private static let maxSpansPerRequest = 1_024
     private static let interval = Duration.milliseconds(500)
     private static let timeout = Duration.seconds(10)
     /// How long shutdown may wait for the collector.
@@ -48,30 +48,30 @@ final class SpanExporter: Service {
     func run() async {
         let job = BackgroundJob(unmonitored: "span export", initialDelay: Self.interval) { await self.export() }
         await cancelWhenGracefulShutdown { await job.run(logger: self.logger) }
-        if nextTime.withLock({ $0 }) <= .now { _ = await send(within: Self.shutdownTimeout, isFirst: true) }
+        if pausedUntil.withLock({ $0 }) <= .now { _ = await send(within: Self.shutdownTimeout, logsFailure: true) }
     }
 
     /// Sends the queued spans, and backs off while the collector is unavailable.
     private func export() async -> BackgroundJob.NextRun {
         let earlierFailures = failures.withLock { $0 }
-        let hasSucceeded = await send(within: Self.timeout, isFirst: earlierFailures == 0)
+        let hasSucceeded = await send(within: Self.timeout, logsFailure: earlierFailures == 0)
         failures.withLock { $0 = hasSucceeded ? 0 : earlierFailures + 1 }
         let delay = hasSucceeded ? Self.interval : Backoff.delay(earlierFailures + 1)
-        let earliest = nextTime.withLock { $0 }
+        let earliest = pausedUntil.withLock { $0 }
         return .after(max(delay, earliest - ContinuousClock.now))
     }
 
     /// Sends the queued spans until none is left, the collector is unavailable, or `limit` has passed.
     /// - Returns: whether all were sent.
-    private func send(within limit: Duration, isFirst: Bool) async -> Bool {
+    private func send(within limit: Duration, logsFailure: Bool) async -> Bool {
         let deadline = ContinuousClock.now + limit
         while true {
-            let spans = waiting.withLock { Array($0.prefix(Self.requestSize)) }
+            let spans = waiting.withLock { Array($0.prefix(Self.maxSpansPerRequest)) }
             if spans.isEmpty { return true }
-            let rest = deadline - .now
-            if rest < .zero { return false }
-            switch await collector.post(OTLP.request(spans, resource: resource), within: rest) {
-            case .taken(let rejected, let message):
+            let remaining = deadline - .now
+            if remaining < .zero { return false }
+            switch await collector.post(OTLP.request(spans, resource: resource), within: remaining) {
+            case .accepted(let rejected, let message):
                 let rejected = min(rejected, spans.count)
                 exported.increment(by: spans.count - rejected)
                 refused.increment(by: rejected)
@@ -81,13 +81,15 @@ final class SpanExporter: Service {
                             ? "the collector rejects spans" : "the collector accepted all spans with a warning",
                         metadata: ["rejected": "\(rejected)", "message": "\(message.prefix(500))"])
                 }
-            case .refused(let why):
+            case .refused(let reason):
                 refused.increment(by: spans.count)
-                logger.warning("the collector refuses spans", metadata: ["error": "\(why.prefix(500))"])
+                logger.warning("the collector refuses spans", metadata: ["error": "\(reason.prefix(500))"])
             case .unavailable(let error, let pause):
-                if let pause { nextTime.withLock { $0 = .now + pause } }
+                if let pause { pausedUntil.withLock { $0 = .now + pause } }
                 // Logged once; the metric `caramelo_dropped_spans_total` has the rest.
-                if isFirst, !Task.isCancelled { logger.warning("spans can't be sent", metadata: ["error": "\(error)"]) }
+                if logsFailure, !Task.isCancelled {
+                    logger.warning("spans can't be sent", metadata: ["error": "\(error)"])
+                }
                 return false
             }
             // Spans are removed only here, and appended only at the end.

@@ -58,12 +58,12 @@ struct TraceContext: Sendable, Equatable {
 
 extension InstrumentationContext {
     /// The place in a trace.
-    var place: TraceContext? {
-        get { self[PlaceKey.self] }
-        set { self[PlaceKey.self] = newValue }
+    var traceContext: TraceContext? {
+        get { self[TraceContextKey.self] }
+        set { self[TraceContextKey.self] = newValue }
     }
 
-    private enum PlaceKey: InstrumentationContextKey {
+    private enum TraceContextKey: InstrumentationContextKey {
         typealias Value = TraceContext
     }
 }

@@ -3,7 +3,7 @@ import Tracing
 
 /// A finished span.
 struct SpanRecord: Sendable {
-    let place: TraceContext
+    let traceContext: TraceContext
     let parentID: UInt64?
     var name: String
     let kind: SpanKind
@@ -15,8 +15,8 @@ struct SpanRecord: Sendable {
     var links: [SpanLink] = []
     var status: SpanStatus?
 
-    init(_ place: TraceContext, _ parentID: UInt64?, _ name: String, _ kind: SpanKind, start: UInt64) {
-        self.place = place
+    init(_ traceContext: TraceContext, _ parentID: UInt64?, _ name: String, _ kind: SpanKind, start: UInt64) {
+        self.traceContext = traceContext
         self.parentID = parentID
         self.name = name
         self.kind = kind

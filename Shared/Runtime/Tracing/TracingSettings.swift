@@ -14,7 +14,7 @@ struct TracingSettings {
     ///   - service: the default for the service's name.
     init(_ settings: Settings, service: String) {
         var variables = TracingVariables(settings)
-        let isOff = variables.disable()
+        let isOff = variables.isTracingDisabled()
         let collector = variables.collector()
         self.collector = isOff ? nil : collector
         sampler = variables.sampler()
@@ -28,7 +28,7 @@ struct TracingSettings {
 
 extension TracingVariables {
     /// Whether a variable switches tracing off.
-    fileprivate mutating func disable() -> Bool {
+    fileprivate mutating func isTracingDisabled() -> Bool {
         let isDisabled = choice("OTEL_SDK_DISABLED", ["false", "true"]) == "true"
         return choice("OTEL_TRACES_EXPORTER", ["otlp", "none"]) == "none" || isDisabled
     }
@@ -54,7 +54,7 @@ extension TracingVariables {
         let followsParent = name.hasPrefix(prefix)
         switch followsParent ? name.dropFirst(prefix.count) : name[...] {
         case "always_off": return TraceSampler(ratio: 0, followsParent: followsParent)
-        case "traceidratio": return TraceSampler(ratio: share("OTEL_TRACES_SAMPLER_ARG"), followsParent: followsParent)
+        case "traceidratio": return TraceSampler(ratio: ratio("OTEL_TRACES_SAMPLER_ARG"), followsParent: followsParent)
         default: return TraceSampler(ratio: 1, followsParent: followsParent)
         }
     }

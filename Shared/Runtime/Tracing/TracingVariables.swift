@@ -22,9 +22,9 @@ struct TracingVariables {
     }
 
     /// A number from 0 to 1; 1 where it is not set.
-    mutating func share(_ variable: String) -> Double {
+    mutating func ratio(_ variable: String) -> Double {
         let text = settings.text(variable, default: "1")
-        if let share = Double(text), (0...1).contains(share) { return share }
+        if let ratio = Double(text), (0...1).contains(ratio) { return ratio }
         ignore(variable, "'\(text)' is not a number from 0 to 1")
         return 1
     }
@@ -56,17 +56,17 @@ struct TracingVariables {
         guard let pairs = pairs(variable, isSecret: true)?.map({ (Text.trimmed($0), Text.trimmed($1)) }) else {
             return nil
         }
-        let areRight = pairs.allSatisfy { name, value in
-            name.utf8.allSatisfy(Self.isOfToken) && value.utf8.allSatisfy { (0x20...0x7E).contains($0) }
+        let areValid = pairs.allSatisfy { name, value in
+            name.utf8.allSatisfy(Self.isTokenCharacter) && value.utf8.allSatisfy { (0x20...0x7E).contains($0) }
         }
-        if areRight { return pairs }
+        if areValid { return pairs }
         ignore(variable, "a name or value contains characters that are not allowed in a header")
         return nil
     }
 
     /// Without the blanks that may stand around names and values.
     /// The characters of header names (RFC 9110, section 5.6.2).
-    private static func isOfToken(_ byte: UInt8) -> Bool {
+    private static func isTokenCharacter(_ byte: UInt8) -> Bool {
         switch byte {
         case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
             UInt8(ascii: "a")...UInt8(ascii: "z"):

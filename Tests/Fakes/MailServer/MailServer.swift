@@ -16,7 +16,7 @@ package final class MailServer: Sendable {
 
     private let process: ChildProgram
     private let commands: FileHandle
-    private let answers: FileHandle
+    private let replies: FileHandle
 
     /// Why tests that need it are skipped.
     package static let hint = "needs Python's aiosmtpd (Debian: python3-aiosmtpd)"
@@ -40,8 +40,8 @@ package final class MailServer: Sendable {
     package init(_ options: String = "{}") throws {
         guard let python = Self.python else { throw TestFailure(Self.hint) }
         let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "server.py").path
-        (process, commands, answers) = try ChildProgram.withPipes([python, script, options], errors: .standardError)
-        let start = try JSONDecoder().decode(Start.self, from: Self.line(answers))
+        (process, commands, replies) = try ChildProgram.withPipes([python, script, options], errors: .standardError)
+        let start = try JSONDecoder().decode(Start.self, from: Self.line(replies))
         port = start.port
         authorities = start.authorities
     }
@@ -68,7 +68,7 @@ package final class MailServer: Sendable {
 
     private func ask(_ command: String) throws -> Data {
         try commands.write(contentsOf: Data((command + "\n").utf8))
-        return try Self.line(answers)
+        return try Self.line(replies)
     }
 
     private static func line(_ handle: FileHandle) throws -> Data {

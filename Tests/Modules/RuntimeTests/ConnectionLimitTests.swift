@@ -52,20 +52,20 @@ struct ConnectionLimitTests {
         ])
     func requests(request: String, status: String, body: String) async throws {
         let port = UInt16(try FreePort.take())
-        let server = try await serve(on: port, silence: 60) { request in
+        let server = try await serve(on: port, idleTimeout: 60) { request in
             let size = await request.body(upTo: 8).map { "\($0.count)" } ?? "too large"
             return Response(
                 text: "\(request.method) \(request.path) \(request.query) \(request.cookie("n") ?? "-") \(size)")
         }
         defer { server.cancel() }
-        let answer = try await Connection(to: port).ask(request)
-        #expect(answer.hasPrefix("HTTP/1.1 \(status) ") && answer.hasSuffix("\r\n\r\n" + body), "\(answer)")
+        let response = try await Connection(to: port).ask(request)
+        #expect(response.hasPrefix("HTTP/1.1 \(status) ") && response.hasSuffix("\r\n\r\n" + body), "\(response)")
     }
 
     @Test("end without the last chunk if a body fails, so that no client takes it for whole", arguments: [false, true])
     func incomplete(fails: Bool) async throws {
         let port = UInt16(try FreePort.take())
-        let server = try await serve(on: port, silence: 60) { _ in
+        let server = try await serve(on: port, idleTimeout: 60) { _ in
             Response(
                 type: "text/plain",
                 .pieces { send in
@@ -75,8 +75,8 @@ struct ConnectionLimitTests {
                 })
         }
         defer { server.cancel() }
-        let answer = try await Connection(to: port).ask("GET /export HTTP/1.1\r\n\r\n")
-        #expect(answer.hasSuffix("\r\n\r\n3\r\none\r\n3\r\ntwo\r\n" + (fails ? "" : "0\r\n\r\n")), "\(answer)")
+        let response = try await Connection(to: port).ask("GET /export HTTP/1.1\r\n\r\n")
+        #expect(response.hasSuffix("\r\n\r\n3\r\none\r\n3\r\ntwo\r\n" + (fails ? "" : "0\r\n\r\n")), "\(response)")
     }
 
     @Test("that are silent end")
@@ -94,7 +94,9 @@ struct ConnectionLimitTests {
         ])
     func idle(sent: String) async throws {
         let port = UInt16(try FreePort.take())
-        let server = try await serve(on: port, silence: 3_600) { Response(text: "\(await $0.body(upTo: 9_999) ?? [])") }
+        let server = try await serve(on: port, idleTimeout: 3_600) {
+            Response(text: "\(await $0.body(upTo: 9_999) ?? [])")
+        }
         defer { server.cancel() }
         let idle = try (0..<10).map { _ in try Connection(to: port) }
         for client in idle { client.send(sent) }
@@ -112,7 +114,7 @@ struct ConnectionLimitTests {
     func busy() async throws {
         let port = UInt16(try FreePort.take())
         let progress = Progress()
-        let server = try await serve(on: port, silence: 60) { request in
+        let server = try await serve(on: port, idleTimeout: 60) { request in
             guard request.path == "/slow" else { return Response(text: "done") }
             progress.begun.add(1, ordering: .relaxed)
             while !progress.mayEnd.load(ordering: .relaxed), (try? await Task.sleep(for: .milliseconds(10))) != nil {}

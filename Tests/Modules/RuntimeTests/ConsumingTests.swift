@@ -6,13 +6,13 @@ import Testing
 @Suite("Acknowledgements")
 struct AckTrackerTests {
     @Test("messages that are done behind a slow one can be acknowledged singly, and only once")
-    func overtakers() {
+    func outOfOrder() {
         var acks = AckTracker()
-        let places = [acks.record(1, 1), acks.record(2, 2), acks.record(3, 1)]
-        let early = acks.finish([places[1], places[2]])
-        let singles = acks.takeOvertakers()
+        let positions = [acks.record(1, 1), acks.record(2, 2), acks.record(3, 1)]
+        let early = acks.finish([positions[1], positions[2]])
+        let singles = acks.takeDoneOutOfOrder()
         #expect(early == nil && singles == [3] && acks.count == 2)
-        let last = acks.finish([places[0], places[1] + 1])
+        let last = acks.finish([positions[0], positions[1] + 1])
         #expect(last == 2 && acks.isEmpty)
     }
 
@@ -53,13 +53,13 @@ struct AckTrackerTests {
 }
 
 @Suite("DeliveryBuffer")
-struct InboxTests {
-    private func deliveries(_ places: ClosedRange<Int>) -> [Delivery] {
-        places.map {
+struct DeliveryBufferTests {
+    private func deliveries(_ positions: ClosedRange<Int>) -> [Delivery] {
+        positions.map {
             let amqp = AMQPDelivery(
                 channel: 2, tag: UInt64($0), isRedelivered: false, exchange: "bookings", routingKey: "k",
                 message: AMQPMessage())
-            return Delivery(amqp, from: "q", epoch: 1, place: $0)
+            return Delivery(amqp, from: "q", epoch: 1, position: $0)
         }
     }
 

@@ -13,7 +13,7 @@ struct HTTPTests {
     /// Runs a test with a server that has a streamed download, and answers all else with what it has understood.
     private func withServer(host: String = "127.0.0.1", _ test: (UInt16) async throws -> Void) async throws {
         let port = UInt16(try FreePort.take())
-        let server = try await serve(on: port, host: host, silence: 300) { request in
+        let server = try await serve(on: port, host: host, idleTimeout: 300) { request in
             guard request.path == "/export" else {
                 let body = request.path == "/unread" ? [] : await request.body(upTo: 5)
                 return Response(text: "\(request.host ?? "-") \(request.target) \(body?.count ?? -1)")
@@ -33,8 +33,8 @@ struct HTTPTests {
     }
 
     /// An answer's lines before its body, without the date.
-    private func head(of answer: String) -> [Substring] {
-        answer.split(separator: "\r\n", omittingEmptySubsequences: false).prefix { !$0.isEmpty }
+    private func head(of response: String) -> [Substring] {
+        response.split(separator: "\r\n", omittingEmptySubsequences: false).prefix { !$0.isEmpty }
             .filter { !$0.hasPrefix("Date:") }
     }
 
@@ -42,9 +42,9 @@ struct HTTPTests {
     func heads(path: String) async throws {
         try await withServer { port in
             let whole = try await Connection(to: port).ask("GET \(path) HTTP/1.1\r\n\r\n")
-            let answer = try await Connection(to: port).ask("HEAD \(path) HTTP/1.1\r\n\r\n")
-            #expect(head(of: answer) == head(of: whole).filter { !$0.hasPrefix("Transfer-Encoding") })
-            #expect(answer.firstRange(of: "\r\n\r\n")?.upperBound == answer.endIndex)
+            let response = try await Connection(to: port).ask("HEAD \(path) HTTP/1.1\r\n\r\n")
+            #expect(head(of: response) == head(of: whole).filter { !$0.hasPrefix("Transfer-Encoding") })
+            #expect(response.firstRange(of: "\r\n\r\n")?.upperBound == response.endIndex)
         }
     }
 
@@ -52,8 +52,8 @@ struct HTTPTests {
     func noChunks(fails: Bool) async throws {
         try await withServer { port in
             let client = try Connection(to: port)
-            let answer = try await client.ask("GET /export\(fails ? "?fails" : "") HTTP/1.0\r\n\r\n")
-            #expect(!answer.contains("chunked") && (fails || answer.hasSuffix("\r\n\r\nonetwo")))
+            let response = try await client.ask("GET /export\(fails ? "?fails" : "") HTTP/1.0\r\n\r\n")
+            #expect(!response.contains("chunked") && (fails || response.hasSuffix("\r\n\r\nonetwo")))
             #expect(client.wasReset == fails)
         }
     }
@@ -64,8 +64,8 @@ struct HTTPTests {
             let client = try Connection(to: port)
             let head = "POST / HTTP/1.1\r\nExpect: 100-Continue\r\n\(framing)\r\n\r\n"
             #expect(try await client.ask(head, until: "\r\n\r\n") == "HTTP/1.1 100 Continue\r\n\r\n")
-            let answer = try await client.ask(framing.hasPrefix("Content") ? "ab" : "2\r\nab\r\n0\r\n\r\n")
-            #expect(answer.hasPrefix("HTTP/1.1 200 ") && answer.hasSuffix("- / 2"))
+            let response = try await client.ask(framing.hasPrefix("Content") ? "ab" : "2\r\nab\r\n0\r\n\r\n")
+            #expect(response.hasPrefix("HTTP/1.1 200 ") && response.hasSuffix("- / 2"))
         }
     }
 
@@ -85,8 +85,8 @@ struct HTTPTests {
         ])
     func finalAnswer(request: String, status: Int, part: String) async throws {
         try await withServer { port in
-            let answer = try await Connection(to: port).ask(request)
-            #expect(answer.hasPrefix("HTTP/1.1 \(status) ") && answer.contains(part), "\(answer)")
+            let response = try await Connection(to: port).ask(request)
+            #expect(response.hasPrefix("HTTP/1.1 \(status) ") && response.contains(part), "\(response)")
         }
     }
 
@@ -94,8 +94,8 @@ struct HTTPTests {
     func bothKinds(host: String) async throws {
         try await withServer(host: host) { port in
             for address in hasIPv6 ? ["127.0.0.1", "::1"] : ["127.0.0.1"] {
-                let answer = try await Connection(to: port, host: address).ask("GET /livez HTTP/1.0\r\n\r\n")
-                #expect(answer.hasSuffix("alive\n"))
+                let response = try await Connection(to: port, host: address).ask("GET /livez HTTP/1.0\r\n\r\n")
+                #expect(response.hasSuffix("alive\n"))
             }
         }
     }

@@ -7,16 +7,16 @@ import Testing
 
 /// An operations port, with limits that a test can reach.
 func serve(
-    on port: UInt16, host: String = "127.0.0.1", silence: Int64 = 1, pages: ServicePlan.Pages? = nil
+    on port: UInt16, host: String = "127.0.0.1", idleTimeout: Int64 = 1, pages: ServicePlan.Pages? = nil
 ) async throws -> Task<Void, any Error> {
     let settings = try Settings(environment: { ["HTTP_HOST": host, "HTTP_PORT": "\(port)"][$0] })
     let service = ServiceContext(
         "pricing", settings, PrometheusRegistry(), TracingSettings(settings, service: "pricing"))
     let (opening, opened) = AsyncStream<Void>.makeStream()
-    let limits = HTTPServer.Limits(count: 2, silence: .seconds(silence))
+    let limits = HTTPServer.Limits(maxRequests: 2, idleTimeout: .seconds(idleTimeout))
     let server = Task {
         defer { opened.finish() }
-        try await Operations.server(service, pages: pages, limits: limits, opened: opened).run()
+        try await OperationsPort.server(service, pages: pages, limits: limits, opened: opened).run()
     }
     for await _ in opening {}
     return server
@@ -51,12 +51,12 @@ final class Connection {
     /// - Parameter end: a text after which to stop sooner.
     func ask(_ request: String, until end: String? = nil) async throws -> String {
         send(request)
-        var answer: [UInt8] = []
+        var response: [UInt8] = []
         var piece = [UInt8](repeating: 0, count: 4_096)
-        while end.map({ String(decoding: answer, as: UTF8.self).hasSuffix($0) }) != true {
+        while end.map({ String(decoding: response, as: UTF8.self).hasSuffix($0) }) != true {
             let count = recv(descriptor, &piece, piece.count, Int32(MSG_DONTWAIT))
             if count > 0 {
-                answer += piece.prefix(count)
+                response += piece.prefix(count)
             } else if count < 0, errno == EAGAIN {
                 try await Task.sleep(for: .milliseconds(10))
             } else {
@@ -64,6 +64,6 @@ final class Connection {
                 break
             }
         }
-        return String(decoding: answer, as: UTF8.self)
+        return String(decoding: response, as: UTF8.self)
     }
 }

@@ -5,7 +5,7 @@ import Testing
 @testable import CarameloRuntime
 
 @Suite("Messages published again")
-struct PublishedAgainTests {
+struct RepublishingTests {
     private func delivery(_ message: AMQPMessage, from queue: String, exchange: String) -> Delivery {
         let amqp = AMQPDelivery(
             channel: 2, tag: 1, isRedelivered: true, exchange: exchange, routingKey: "pricing.accepted",
@@ -51,7 +51,7 @@ struct PublishedAgainTests {
             AMQPDelivery(
                 channel: 2, tag: 9, isRedelivered: false, exchange: renewed.exchange, routingKey: renewed.routingKey,
                 message: renewed.message), from: QueueName.deadLetters, epoch: 2)
-        #expect(again.isRedelivered && again.isRepeat && again.returns == 0)
+        #expect(again.isRedelivered && again.isRepeat && again.requeueCount == 0)
         #expect(again.message.body == [1])
         #expect(
             again.message.headers == [
@@ -124,7 +124,7 @@ struct BundlingTests {
     }
 
     @Test("bring an event as it is for our own services, where that differs")
-    func forUs() {
+    func internalBody() {
         func customer(_ name: String) -> CustomerRegistered {
             CustomerRegistered(
                 requestID: "r", bookingNumber: 1, occurredAt: Timestamp(milliseconds: 0), email: "a@b",
@@ -150,18 +150,18 @@ struct BundlingTests {
     }
 
     @Test("leave what has not been begun when the buffer is closed")
-    func begun() async {
+    func partlyHandled() async {
         let buffer = DeliveryBuffer()
         let bundle = arrived(OutgoingMessage.bundles(of: (1...5).map { event("r-\($0)") })[0])
-        buffer.put(bundle.events.enumerated().map { Delivery($1, from: "q", epoch: 1, place: $0 + 1) })
+        buffer.put(bundle.events.enumerated().map { Delivery($1, from: "q", epoch: 1, position: $0 + 1) })
         let next = AMQPDelivery(
             channel: 2, tag: 8, isRedelivered: false, exchange: "e", routingKey: "k", message: AMQPMessage())
-        buffer.put([Delivery(next, from: "q", epoch: 1, place: 6)])
+        buffer.put([Delivery(next, from: "q", epoch: 1, position: 6)])
         #expect(await buffer.take(3)?.map(\.id) == [1, 2, 3])
         buffer.close()
         #expect(await buffer.take(3) == nil)
-        #expect(buffer.takeRest().map(\.id) == [4, 5])
-        #expect(buffer.takeRest().isEmpty)
+        #expect(buffer.takeRemaining().map(\.id) == [4, 5])
+        #expect(buffer.takeRemaining().isEmpty)
     }
 }
 
@@ -178,7 +178,7 @@ struct RetryScheduleTests {
     }
 
     @Test("climb the delays and end in the dead letters")
-    func climb() {
+    func schedule() {
         let retrySchedule = RetrySchedule(fast: false)
         let exchanges = (0...5).map {
             delivery(attempts: $0, exchange: "").retried("why", on: retrySchedule, by: "s").exchange
@@ -214,20 +214,20 @@ struct RetryScheduleTests {
         #expect(failed.exchange == Exchange.deadLetters)
         #expect(failed.message.headers[FailureHeader.attempts] == .int(3))
         #expect(failed.message.headers[FailureHeader.replay] == .text("r"))
-        #expect(replayed.replayed?.routingKey == QueueName.deadLetters)
-        #expect(replayed.replayed?.message.headers[FailureHeader.letter] == .text("l"))
+        #expect(replayed.replayNotice?.routingKey == QueueName.deadLetters)
+        #expect(replayed.replayNotice?.message.headers[FailureHeader.letter] == .text("l"))
         // The report itself is not reported on.
-        #expect(delivery(in: QueueName.deadLetters).replayed == nil)
+        #expect(delivery(in: QueueName.deadLetters).replayNotice == nil)
         // A stranger's headers say nothing, and are not passed on.
-        let stranger = delivery(in: QueueName.accepted, exchange: "bookings")
-        #expect(stranger.replayed == nil)
-        let retried = stranger.retried("why", on: RetrySchedule(fast: false), by: "s")
+        let external = delivery(in: QueueName.accepted, exchange: "bookings")
+        #expect(external.replayNotice == nil)
+        let retried = external.retried("why", on: RetrySchedule(fast: false), by: "s")
         #expect(retried.exchange == "retry.1s")
         #expect(retried.message.headers[FailureHeader.replay] == nil)
     }
 
     @Test("don't trust the failure headers of other senders")
-    func strangers() {
+    func externalSenders() {
         #expect(delivery(attempts: 99, exchange: "bookings").attempts == 0)
         #expect(delivery(attempts: 2, exchange: "").attempts == 2)
     }

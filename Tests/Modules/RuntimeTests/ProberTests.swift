@@ -5,40 +5,42 @@ import Testing
 
 @Suite("Probing a server") struct ProberTests {
     private final class Server: Sendable {
-        enum Mood { case well, refusing, silent }
+        enum Behavior { case healthy, refusing, silent }
         struct Refused: Error, CustomStringConvertible { let description = "refused" }
 
-        let mood = Mutex(Mood.well)
+        let behavior = Mutex(Behavior.healthy)
         let checks = Mutex(0)
 
         func check() async throws {
             checks.withLock { $0 += 1 }
-            while mood.withLock({ $0 }) == .silent { try await Task.sleep(for: .milliseconds(1)) }
-            if mood.withLock({ $0 }) == .refusing { throw Refused() }
+            while behavior.withLock({ $0 }) == .silent { try await Task.sleep(for: .milliseconds(1)) }
+            if behavior.withLock({ $0 }) == .refusing { throw Refused() }
         }
     }
 
     private let server = Server()
 
     /// Runs rounds. Each check ends before the next round, unless the server is silent.
-    private func rounds(_ count: Int, of prober: Prober, while mood: Server.Mood) async throws -> [Prober.Finding] {
-        server.mood.withLock { $0 = mood }
-        var findings: [Prober.Finding] = []
+    private func rounds(_ count: Int, of prober: Prober, while behavior: Server.Behavior) async throws -> [Prober
+        .Status]
+    {
+        server.behavior.withLock { $0 = behavior }
+        var statuses: [Prober.Status] = []
         for _ in 0...count {
-            while mood != .silent, prober.isRunning { try await Task.sleep(for: .milliseconds(1)) }
-            if findings.count < count { findings.append(prober.round()) }
+            while behavior != .silent, prober.isRunning { try await Task.sleep(for: .milliseconds(1)) }
+            if statuses.count < count { statuses.append(prober.round()) }
         }
-        return findings
+        return statuses
     }
 
     @Test("a server is unavailable after three rounds of refusals, and available after one answer")
     func refusing() async throws {
         let prober = Prober(interval: 1, check: server.check)
-        #expect(try await rounds(2, of: prober, while: .well) == [.unknown, .available])
+        #expect(try await rounds(2, of: prober, while: .healthy) == [.unknown, .available])
         #expect(
             try await rounds(4, of: prober, while: .refusing)
                 == [.available, .unknown, .unknown, .unavailable("refused")])
-        #expect(try await rounds(2, of: prober, while: .well) == [.unavailable("refused"), .available])
+        #expect(try await rounds(2, of: prober, while: .healthy) == [.unavailable("refused"), .available])
     }
 
     @Test("a silent server is unavailable as soon, and gets one check only")
@@ -47,7 +49,7 @@ import Testing
         #expect(
             try await rounds(4, of: prober, while: .silent)
                 == [.unknown, .unknown, .unknown, .unavailable("it does not answer")])
-        _ = try await rounds(0, of: prober, while: .well)
+        _ = try await rounds(0, of: prober, while: .healthy)
         #expect(server.checks.withLock { $0 } == 1)
         #expect(prober.round() == .available)
     }
@@ -55,16 +57,16 @@ import Testing
     @Test("a single failure is forgiven")
     func blip() async throws {
         let prober = Prober(interval: 1, check: server.check)
-        var findings: [Prober.Finding] = []
-        for mood in [Server.Mood.refusing, .well, .refusing, .well, .well] {
-            findings += try await rounds(1, of: prober, while: mood)
+        var statuses: [Prober.Status] = []
+        for behavior in [Server.Behavior.refusing, .healthy, .refusing, .healthy, .healthy] {
+            statuses += try await rounds(1, of: prober, while: behavior)
         }
-        #expect(findings == [.unknown, .unknown, .available, .unknown, .available])
+        #expect(statuses == [.unknown, .unknown, .available, .unknown, .available])
     }
 
     @Test("an expensive check runs only in some rounds")
     func interval() async throws {
-        _ = try await rounds(10, of: Prober(interval: 5, check: server.check), while: .well)
+        _ = try await rounds(10, of: Prober(interval: 5, check: server.check), while: .healthy)
         #expect(server.checks.withLock { $0 } == 2)
     }
 }

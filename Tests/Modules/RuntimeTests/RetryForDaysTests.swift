@@ -36,12 +36,12 @@ struct RetryForDaysTests {
 
     @Test("What is put back is at the end of its queue, as it came")
     func requeue() {
-        let back = delivery([FailureHeader.attempts: .int(7)]).requeue
-        #expect(back.exchange.isEmpty && back.routingKey == "work")
-        #expect(back.message.headers[FailureHeader.attempts] == .int(7))
+        let requeued = delivery([FailureHeader.attempts: .int(7)]).requeued
+        #expect(requeued.exchange.isEmpty && requeued.routingKey == "work")
+        #expect(requeued.message.headers[FailureHeader.attempts] == .int(7))
         let queue = QueueName.notifications
-        let apart = delivery([FailureHeader.starts: .int(2)], from: queue).requeue
-        #expect(apart.routingKey == QueueName.quarantine(of: queue))
-        #expect(apart.message.headers[FailureHeader.starts] == .int(2))
+        let quarantined = delivery([FailureHeader.starts: .int(2)], from: queue).requeued
+        #expect(quarantined.routingKey == QueueName.quarantine(of: queue))
+        #expect(quarantined.message.headers[FailureHeader.starts] == .int(2))
     }
 }

@@ -19,7 +19,7 @@ import Testing
             } pause: {
                 seconds += 1
                 clock.advance(seconds: 1)
-                if seconds <= replies { shared.noteReply() }
+                if seconds <= replies { shared.recordReply() }
             }
         }
         return takeover

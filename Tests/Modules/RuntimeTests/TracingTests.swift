@@ -5,20 +5,20 @@ import Testing
 
 @Suite("Trace context")
 struct TraceContextTests {
-    private let right = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
+    private let valid = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
 
     @Test("is read and written as W3C has it")
     func reading() throws {
-        let place = try #require(TraceContext(traceparent: right, tracestate: "a=1"))
-        #expect(place.traceID == 0x4bf9_2f35_77b3_4da6_a3ce_929d_0e0e_4736)
-        #expect(place.spanID == 0x00f0_67aa_0ba9_02b7)
-        #expect(place.isSampled)
-        #expect(place.state == "a=1")
-        #expect(place.traceparent == right)
-        #expect(TraceContext(traceparent: right.dropLast(2) + "02", tracestate: nil)?.isSampled == false)
-        #expect(TraceContext(traceparent: right, tracestate: String(repeating: "a", count: 513))?.state == nil)
+        let traceContext = try #require(TraceContext(traceparent: valid, tracestate: "a=1"))
+        #expect(traceContext.traceID == 0x4bf9_2f35_77b3_4da6_a3ce_929d_0e0e_4736)
+        #expect(traceContext.spanID == 0x00f0_67aa_0ba9_02b7)
+        #expect(traceContext.isSampled)
+        #expect(traceContext.state == "a=1")
+        #expect(traceContext.traceparent == valid)
+        #expect(TraceContext(traceparent: valid.dropLast(2) + "02", tracestate: nil)?.isSampled == false)
+        #expect(TraceContext(traceparent: valid, tracestate: String(repeating: "a", count: 513))?.state == nil)
         // A later version, with more to say.
-        #expect(TraceContext(traceparent: "cc" + right.dropFirst(2) + "-more", tracestate: nil)?.traceparent == right)
+        #expect(TraceContext(traceparent: "cc" + valid.dropFirst(2) + "-more", tracestate: nil)?.traceparent == valid)
     }
 
     @Test(
@@ -125,17 +125,17 @@ struct TracingSettingsTests {
 }
 
 @Suite("Answers of a collector")
-struct CollectorAnswerTests {
+struct CollectorResponseTests {
     /// `partial_success` with 300 rejected spans and a message, as protobuf writes it.
     private let partial: [UInt8] = [0x0a, 0x09, 0x08, 0xac, 0x02, 0x12, 0x04] + Array("full".utf8)
 
     @Test("tell how many spans were rejected, and why")
     func partialSuccess() {
-        #expect(Collector.answer(200, [:], []) == .taken(rejected: 0, ""))
-        #expect(Collector.answer(200, [:], partial) == .taken(rejected: 300, "full"))
-        #expect(Collector.answer(200, [:], Array("<html>".utf8)) == .taken(rejected: 0, ""))
+        #expect(Collector.result(200, [:], []) == .accepted(rejected: 0, ""))
+        #expect(Collector.result(200, [:], partial) == .accepted(rejected: 300, "full"))
+        #expect(Collector.result(200, [:], Array("<html>".utf8)) == .accepted(rejected: 0, ""))
         for length in partial.indices {
-            guard case .taken = Collector.answer(200, [:], Array(partial.prefix(length))) else {
+            guard case .accepted = Collector.result(200, [:], Array(partial.prefix(length))) else {
                 Issue.record("not taken")
                 return
             }
@@ -145,17 +145,17 @@ struct CollectorAnswerTests {
     @Test("say when to come again, or not at all")
     func failures() {
         for status in [429, 502, 503, 504] {
-            #expect(Collector.answer(status, [:], []) == .unavailable("HTTP status \(status)", pause: nil))
+            #expect(Collector.result(status, [:], []) == .unavailable("HTTP status \(status)", pause: nil))
             #expect(
-                Collector.answer(status, ["Retry-After": "7"], [])
+                Collector.result(status, ["Retry-After": "7"], [])
                     == .unavailable("HTTP status \(status)", pause: .seconds(7))
             )
         }
         for status in [301, 400, 401, 404, 413, 500, 501] {
             // google.rpc.Status: code 3, message.
-            let answer = Collector.answer(status, ["Retry-After": "7"], [0x08, 3, 0x12, 3] + Array("bad".utf8))
-            #expect(answer == .refused("HTTP status \(status): bad"))
+            let result = Collector.result(status, ["Retry-After": "7"], [0x08, 3, 0x12, 3] + Array("bad".utf8))
+            #expect(result == .refused("HTTP status \(status): bad"))
         }
-        #expect(Collector.answer(404, [:], []) == .refused("HTTP status 404"))
+        #expect(Collector.result(404, [:], []) == .refused("HTTP status 404"))
     }
 }

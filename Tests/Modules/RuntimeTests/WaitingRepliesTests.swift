@@ -50,6 +50,6 @@ struct WaitingRepliesTests {
     mutating func crowding() throws {
         for number in 0..<300 { add(number) }
         let start = try #require(waiting.lastProgress)
-        #expect(waiting.isCrowded(at: start) && !waiting.isCrowded(at: start + .seconds(1)))
+        #expect(waiting.isBacklogged(at: start) && !waiting.isBacklogged(at: start + .seconds(1)))
     }
 }

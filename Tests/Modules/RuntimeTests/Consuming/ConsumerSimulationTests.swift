@@ -55,7 +55,7 @@ private final class ChannelSimulation {
 
     private func adaptPrefetch() {
         let finished = random(below: 2) == 0 ? consumer.unhandled.count : random(below: 20)
-        let held = consumer.unhandled.count { $0.epoch == consumer.machine.generation }
+        let held = consumer.unhandled.count { $0.generation == consumer.machine.generation }
         let actions = consumer.adaptPrefetch(finished: finished)
         #expect(actions.isEmpty || finished >= held)
         perform(actions)

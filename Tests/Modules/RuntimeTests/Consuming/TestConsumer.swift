@@ -40,8 +40,8 @@ final class TestConsumer {
                 channel: machine.channel, tag: lastTag, isRedelivered: isRedelivered, exchange: "e", routingKey: "k",
                 message: AMQPMessage())
             for event in 1...events {
-                let place = machine.acks.high + event
-                unhandled.append(Delivery(message, from: "queue", epoch: machine.generation, place: place))
+                let position = machine.acks.lastPosition + event
+                unhandled.append(Delivery(message, from: "queue", epoch: machine.generation, position: position))
             }
             actions += machine.delivered(
                 tag: lastTag, events: events, bytes: bytes, isRedelivered: isRedelivered, isSuspect: isSuspect, at: now)

@@ -6,7 +6,7 @@ import Testing
 @testable import CarameloRuntime
 
 @Suite("Reply addresses and authors")
-struct VettingTests {
+struct ReplyAddressTests {
     private struct Logins: KnownLogins {
         func note(_ batch: [Delivery]) {}
         func contains(_ name: String) -> Bool { name == "shop-8" }
@@ -19,7 +19,7 @@ struct VettingTests {
         return sample
     }
 
-    private func isAnswered(_ sample: SampleMessage, in queue: String, logins: Logins? = nil) -> Bool {
+    private func getsReply(_ sample: SampleMessage, in queue: String, logins: Logins? = nil) -> Bool {
         var sample = sample
         sample.message.replyTo = queue
         let publisher = RouteTable.find(sample.key)?.publisher
@@ -33,33 +33,33 @@ struct VettingTests {
             for key in [route.key] + (route.named == nil ? [] : [route.key + ".shop-7"]) {
                 for login in [nil, "shop-7", "operator"] {
                     let sample = message(key, login: login, app: "web")
-                    #expect(!isAnswered(sample, in: "shop-8.outcomes", logins: logins), "\(key) \(login ?? "")")
+                    #expect(!getsReply(sample, in: "shop-8.outcomes", logins: logins), "\(key) \(login ?? "")")
                 }
-                #expect(isAnswered(message(key, login: "shop-8"), in: "shop-8.outcomes", logins: logins), "\(key)")
+                #expect(getsReply(message(key, login: "shop-8"), in: "shop-8.outcomes", logins: logins), "\(key)")
             }
         }
     }
 
     @Test("an app_id does not outweigh what is verified")
     func claims() {
-        #expect(!isAnswered(message("query.flights", app: "shop-8"), in: "shop-8.outcomes", logins: Logins()))
-        #expect(!isAnswered(message("query.report.shop-7", app: "shop-9"), in: "shop-9.outcomes"))
+        #expect(!getsReply(message("query.flights", app: "shop-8"), in: "shop-8.outcomes", logins: Logins()))
+        #expect(!getsReply(message("query.report.shop-7", app: "shop-9"), in: "shop-9.outcomes"))
         let copied = message("query.flights", login: "shop-7", app: "shop-9")
-        #expect(!isAnswered(copied, in: "shop-9.outcomes", logins: Logins()))
+        #expect(!getsReply(copied, in: "shop-9.outcomes", logins: Logins()))
     }
 
     @Test("a program's own queue keeps its replies, even if its name ends in .outcomes")
     func own() {
         for login in [nil, "upstream"] {
-            #expect(isAnswered(message("booking.request", login: login), in: "orders.outcomes", logins: Logins()))
-            #expect(isAnswered(message("query.report", login: login, app: "orders"), in: "orders.outcomes"))
+            #expect(getsReply(message("booking.request", login: login), in: "orders.outcomes", logins: Logins()))
+            #expect(getsReply(message("query.report", login: login, app: "orders"), in: "orders.outcomes"))
         }
         for queue in ["booking.outcomes", "billing.eu.outcomes", "shop-8.replies", "amq.gen-1"] {
-            #expect(isAnswered(message("query.report.shop-7", login: "shop-7"), in: queue), "\(queue)")
+            #expect(getsReply(message("query.report.shop-7", login: "shop-7"), in: queue), "\(queue)")
         }
-        #expect(isAnswered(message("query.report.shop-7"), in: "shop-7.outcomes"))
+        #expect(getsReply(message("query.report.shop-7"), in: "shop-7.outcomes"))
         for forwarded in [RoutingKey.quoteFared, RoutingKey.customerForgotten] {
-            #expect(isAnswered(message(forwarded, app: "booking-intake"), in: "shop-8.outcomes"))
+            #expect(getsReply(message(forwarded, app: "booking-intake"), in: "shop-8.outcomes"))
         }
     }
 
@@ -67,9 +67,9 @@ struct VettingTests {
     func retried() {
         var sample = message("booking.request")
         sample.message.headers[FailureHeader.userID] = .text("shop-8")
-        #expect(!isAnswered(sample, in: "shop-8.outcomes", logins: Logins()))
+        #expect(!getsReply(sample, in: "shop-8.outcomes", logins: Logins()))
         sample.attempts = 1
-        #expect(isAnswered(sample, in: "shop-8.outcomes", logins: Logins()))
+        #expect(getsReply(sample, in: "shop-8.outcomes", logins: Logins()))
     }
 
     @Test("only a login stands in a record without a mark")

@@ -21,7 +21,7 @@ extension Publication {
     var kind: SubscriberTracker.Kind { SubscriberTracker.Kind(exchange: listenersExchange, routingKey: routingKey) }
 
     /// What to publish instead of this message after a refusal; `nil` if it must be published as it is.
-    var detour: [Publication]? { isForListeners ? wrappedForStorage : direct }
+    var fallback: [Publication]? { isForListeners ? wrappedForStorage : direct }
 
     /// An event as `event.refused`. The consumer of that message stores the event, and publishes it later.
     private var wrappedForStorage: [Publication]? {

@@ -1,7 +1,7 @@
 import CarameloContract
 
 /// What becomes of a command or query before its handler gets it.
-package enum Reception<Message: Sendable>: Sendable {
+package enum ValidationResult<Message: Sendable>: Sendable {
     case valid(Received<Message>)
     case refused(Disposition)
 }
@@ -11,38 +11,38 @@ extension TypedRoute {
     /// - Parameter publisher: the name in the routing key.
     package func receive(
         _ delivery: Delivery, publisher: String?, logins: (any KnownLogins)?
-    ) -> Reception<Message> {
+    ) -> ValidationResult<Message> {
         let delivery = delivery.vetted(publisher: publisher, logins: logins)
         do throws(CommandError) {
-            let reading = try unpackAndRead(delivery.body)
-            var received = Received(reading.message, delivery, publisher: publisher, logins: logins)
-            received.ignored = reading.ignored
-            received.contents = reading.body
+            let decoded = try unpackAndRead(delivery.body)
+            var received = Received(decoded.message, delivery, publisher: publisher, logins: logins)
+            received.ignored = decoded.ignored
+            received.contents = decoded.body
             return .valid(received)
         } catch {
             return .refused(route.refuse(delivery, error))
         }
     }
 
-    private typealias Reading = (message: Message, ignored: [String], body: [UInt8])
+    private typealias Decoded = (message: Message, ignored: [String], body: [UInt8])
 
     /// Decodes a body, unpacking it if the sender's library has packed it.
-    private func unpackAndRead(_ body: [UInt8]) throws(CommandError) -> Reading {
-        let plain: Reading
+    private func unpackAndRead(_ body: [UInt8]) throws(CommandError) -> Decoded {
+        let plain: Decoded
         do throws(CommandError) {
-            plain = try reading(body)
+            plain = try decodeBody(body)
         } catch {
             guard let contents = Unpacking.command(in: body) else { throw error }
-            return try reading(contents)
+            return try decodeBody(contents)
         }
         guard !plain.ignored.isEmpty, mayBeAnEnvelope, let contents = Unpacking.command(in: body) else { return plain }
-        return try reading(contents)
+        return try decodeBody(contents)
     }
 
     /// Whether an envelope can pass as the message. It can't if the message has a field that it must have.
     private var mayBeAnEnvelope: Bool { route.kind == .query || (try? read(emptyObject)) != nil }
 
-    private func reading(_ body: [UInt8]) throws(CommandError) -> Reading {
+    private func decodeBody(_ body: [UInt8]) throws(CommandError) -> Decoded {
         // PHP encodes an array without keys as a list.
         let body = route.kind == .query && body.lazy.filter({ $0 > 0x20 }).elementsEqual("[]".utf8) ? emptyObject : body
         let message = try read(body)
@@ -59,7 +59,8 @@ extension Route {
 
     /// A command that can't be read becomes a dead letter, even if its sender gets a reply.
     func refuse(_ delivery: Delivery, _ error: CommandError) -> Disposition {
-        guard kind == .command, case .unreadable(let why) = error else { return refuse(delivery, error.reply) }
-        return .deadLetter(reason: why.reason.rawValue, detail: why.detail, replies: Reply.to(delivery, error.reply))
+        guard kind == .command, case .unreadable(let problem) = error else { return refuse(delivery, error.reply) }
+        return .deadLetter(
+            reason: problem.reason.rawValue, detail: problem.detail, replies: Reply.to(delivery, error.reply))
     }
 }

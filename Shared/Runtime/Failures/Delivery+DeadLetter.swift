@@ -18,12 +18,12 @@ extension Delivery {
         {
             detail += "; its content_encoding is '\(encoding.lowercased())'"
         }
-        var letter = failed(detail)
+        var letter = copyRecordingFailure(detail)
         letter.headers[FailureHeader.queue] = .text(queue)
         letter.headers[FailureHeader.service] = .text(service)
         letter.headers[FailureHeader.reason] = .text(reason)
         letter.headers[FailureHeader.detail] = .text(String(detail.prefix(500)))
-        return OutgoingMessage(to: Exchange.deadLetters, routingKey: queue, message: letter.fitting)
+        return OutgoingMessage(to: Exchange.deadLetters, routingKey: queue, message: letter.trimmedToFrame)
     }
 }
 

@@ -17,14 +17,14 @@ extension TypedRoute {
 
     /// The disposition on a body; nil if it is valid.
     func refusal(_ body: [UInt8]) -> Disposition? {
-        let reception = receive(SampleMessage(route.key, body).delivery(from: "queue"), publisher: nil, logins: nil)
-        if case .refused(let disposition) = reception { return disposition }
+        let result = receive(SampleMessage(route.key, body).delivery(from: "queue"), publisher: nil, logins: nil)
+        if case .refused(let disposition) = result { return disposition }
         return nil
     }
 }
 
 @Suite("Commands and queries on their way to a handler")
-struct ReceptionTests {
+struct ValidationTests {
     private let routes = RouteTable.routes
     private let passenger = #""passengerName": "Ana", "passengerAge": 34, "email": "a@b", "destination": "Cali""#
 

@@ -5,8 +5,8 @@ import Logging
 /// Turns dispositions into messages to publish, replies, logs and metrics.
 extension ServiceContext {
     /// Returns the messages to publish for a disposition. Also sends the replies, and logs and counts failures.
-    func consequences(
-        of disposition: Disposition, for delivery: Delivery, _ replier: Replier, isQuery: Bool = false
+    func apply(
+        _ disposition: Disposition, to delivery: Delivery, _ replier: Replier, isQuery: Bool = false
     ) -> [OutgoingMessage] {
         PublisherTelemetry.shared.record(disposition, on: delivery)
         switch disposition {
@@ -17,20 +17,20 @@ extension ServiceContext {
                 for query in publishing { replier.enqueue(query.publication(by: name)) }
                 return []
             }
-            return publishing + (delivery.replayed.map { [$0] } ?? [])
+            return publishing + (delivery.replayNotice.map { [$0] } ?? [])
         case .stored: return []
-        case .requeue: return isQuery ? [] : [delivery.requeue]
+        case .requeue: return isQuery ? [] : [delivery.requeued]
         case .setAside: return isQuery ? [] : [delivery.setAside(for: retrySchedule.delays[0])]
         case .retry(let error), .retryForDays(let error):
             log(delivery, "failed", error)
             if isQuery { return [] }
-            let next = delivery.retried(error, on: retrySchedule, by: name, forDays: disposition.isForDays)
-            if next.exchange == Exchange.deadLetters {
+            let outgoing = delivery.retried(error, on: retrySchedule, by: name, forDays: disposition.isForDays)
+            if outgoing.exchange == Exchange.deadLetters {
                 telemetry.deadLettered(delivery.queue, DeadLetterReason.exhausted)
             } else {
                 telemetry.retried(delivery.queue, attempt: delivery.attempts + 1, of: retrySchedule.delays.count)
             }
-            return [next]
+            return [outgoing]
         case .deadLetter(let reason, let detail, let replies):
             replier.send(replies)
             log(delivery, reason, detail)

@@ -2,7 +2,7 @@ import CarameloContract
 import Logging
 
 /// The operations port: `/livez`, `/readyz` and `/metrics`. No service calls another here.
-enum Operations {
+enum OperationsPort {
     /// Headers that proxies add. Other `X-Forwarded-…` headers are left out: service meshes add some to every request.
     private static let proxyHeaders = ["forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip"]
 
@@ -20,16 +20,16 @@ enum Operations {
                 "operations port open",
                 metadata: ["host": "\(service.settings.httpHost)", "port": "\(port)", "version": "\(Contract.version)"])
             opened.finish()
-        } answer: { request in
-            guard let pages else { return answer(request, service) ?? Response(.notFound, text: "") }
+        } respond: { request in
+            guard let pages else { return builtInResponse(request, service) ?? Response(.notFound, text: "") }
             // An ingress for the pages must not publish metrics and readiness.
             let isForwarded = request.headerNames.contains(where: proxyHeaders.contains)
-            if !isForwarded, let response = answer(request, service) { return response }
+            if !isForwarded, let response = builtInResponse(request, service) { return response }
             return await pages(request)
         }
     }
 
-    private static func answer(_ request: Request, _ service: ServiceContext) -> Response? {
+    private static func builtInResponse(_ request: Request, _ service: ServiceContext) -> Response? {
         guard let endpoint = endpoint(at: request.path) else { return nil }
         return request.isReading ? endpoint(service) : .methodNotAllowed(allowed: ["GET", "HEAD"])
     }

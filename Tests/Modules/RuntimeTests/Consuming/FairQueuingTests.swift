@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloRuntime
 
-@Suite("Turns of publishers' queries") struct QueryTurnTests {
+@Suite("Turns of publishers' queries") struct FairQueuingTests {
     /// Queries whose correlation ids are the publisher's name and a number.
     private func queries(
         of name: String, _ numbers: ClosedRange<Int>, key: String = "query.flights", login: String? = nil, size: Int = 2

@@ -4,7 +4,7 @@ import Testing
 @testable import CarameloRuntime
 
 @Suite("Probes for subscribers")
-struct ProbeTests {
+struct SubscriberProbeTests {
     @Test("a returned probe is recognised, however long its id", arguments: [10, 5_000])
     func longID(length: Int) throws {
         var message = AMQPMessage()
