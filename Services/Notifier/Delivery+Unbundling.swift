@@ -2,30 +2,32 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
-/// Each mail gets a message of its own before it is sent.
+/// Republishes each event of a bundle as a separate message before its mail is sent.
 ///
-/// A replica would hold up to 32 mails with each bundle, while other replicas idle. And if it gave the bundle back, the
-/// mails that it had sent would be sent again. Lone events take the same way, so that the queue keeps its order.
+/// Otherwise one replica would hold up to 32 mails per bundle while other replicas are idle, and requeuing a bundle
+/// would repeat the mails that were already sent. Single events from the same exchange are republished too, so that the
+/// queue keeps its order.
 extension Delivery {
-    /// Marks the copy of a redelivered event. Another replica may have mailed it.
+    /// The header that marks the copy of a redelivered event, whose mail another replica may have sent.
     private static let redeliveredHeader = "caramelo-redelivered"
 
-    /// Whether it may share its message with other events.
+    /// Whether the event comes from the exchange for bundles, and so may share its message with other events.
     var mayBeBundled: Bool { !isFromOurselves && exchange == Exchange.eventBundles }
 
-    /// The event alone, for the end of a queue.
-    /// - Parameter target: nil for the queue that it came from.
+    /// Returns the event as a separate message, to be published at the end of a queue.
+    /// - Parameter target: the queue; nil for the queue that the event came from.
     func unbundled(to target: String? = nil) -> OutgoingMessage {
         var message = forOwnQueue.message
         if isRedelivered { message.headers[Self.redeliveredHeader] = .bool(true) }
-        // A queue rejects commands of the main exchange that it is not bound for, so the copy is our own message.
+        // A queue rejects a command from the main exchange unless the queue is bound for that command. So the copy is
+        // marked as coming from the default exchange.
         if target != nil, exchange == Exchange.main { message.headers[FailureHeader.exchange] = .text("") }
         return OutgoingMessage(to: "", routingKey: target ?? queue, message: message)
     }
 
-    /// The disposition for a mail that has not had its turn. It uses no attempt, and keeps ``mayHaveBeenSent``.
+    /// The disposition for a mail that has not been tried yet. It uses no attempt, and preserves ``mayHaveBeenSent``.
     var requeued: Disposition { isRedelivered ? .done([unbundled()]) : .requeue }
 
-    /// Whether a replica had it before, and may have mailed it.
+    /// Whether the event was delivered to a replica before, so that its mail may already have been sent.
     var mayHaveBeenSent: Bool { isRedelivered || (isFromOurselves && message.headers[Self.redeliveredHeader] != nil) }
 }

@@ -7,21 +7,24 @@ import Logging
 /// The result of querying booking-intake for a booking.
 enum Lookup: Sendable {
     case found(BookingOutcome)
-    /// The outcome is no longer stored: PostgreSQL was restored to an earlier time.
+    /// The outcome is no longer stored, because PostgreSQL was restored to an earlier time.
     case lost
-    /// The broker or booking-intake has refused the query. Waiting would not help.
+    /// The broker or booking-intake has refused the query, so a retry would not help.
     case refused
     /// booking-intake has not replied for this long.
     case unavailable(for: Duration)
 }
 
-/// The queries and messages that notifier sends, apart from its dispositions. notifier stores nothing itself.
+/// notifier's interface to booking-intake and the broker. notifier stores nothing itself: it queries the state of
+/// bookings, and publishes its results.
 protocol Intake: Sendable {
-    /// - Parameter tripAt: asks for the booking's `trip`, with the news of its latest event up to this time.
+    /// Queries the current state of a booking.
+    /// - Parameter tripAt: if set, the result includes the booking's `trip`, and describes the booking's latest event
+    ///   up to this time.
     func booking(_ requestID: String, tripAt: Timestamp?) async -> Lookup
-    /// - Returns: false if the reports are to be published again.
+    /// - Returns: false if publishing has failed and must be retried.
     func publish(_ reports: MailReports) async -> Bool
-    /// - Returns: false if it is to be published again.
+    /// - Returns: false if publishing has failed and must be retried.
     func publish(_ followUp: FollowUp) async -> Bool
 }
 
@@ -29,7 +32,8 @@ extension Intake {
     func booking(_ requestID: String) async -> Lookup { await booking(requestID, tripAt: nil) }
 }
 
-/// booking-intake, over connections that no mail depends on.
+/// The implementation of ``Intake`` that uses the broker. It has its own connections, so that its failures do not
+/// affect the consumers of mails.
 final class RemoteIntake: Intake {
     private let queries: QueryClient
     private let breaker: CircuitBreaker
@@ -39,7 +43,7 @@ final class RemoteIntake: Intake {
     private let reportsPausedUntil = Locked(ContinuousClock.now)
 
     private static let timeout = Duration.seconds(5)
-    /// How long a kind of message is not sent after the broker has refused it.
+    /// How long queries or reports are paused after the broker has refused one of them.
     private static let pauseAfterRefusal = Duration.seconds(60)
 
     init(_ service: ServiceContext) {

@@ -2,34 +2,34 @@ import CarameloContract
 import CarameloRuntime
 import Logging
 
-/// The contents of a message to a customer.
+/// The contents of a mail to a customer, independent of language and format.
 struct Notification: Sendable {
-    /// What has caused it.
+    /// The cause of the notification.
     enum Kind: Equatable {
         case outcome
         case change(BookingChanged.Reason)
-        /// `booking.resend`.
+        /// A `booking.resend` command.
         case resent
-        /// See ``FollowUp``.
+        /// The correction of an outdated mail; see ``FollowUp``.
         case followUp
         case welcome
     }
 
-    /// Becomes the `Message-ID`. It is stable across redeliveries.
+    /// The basis of the mail's `Message-ID`. It is stable across redeliveries.
     var id: String
     var kind: Kind
     let occurredAt: Timestamp
-    /// What it says of the booking. For a welcome, only the ids, the name, the address and the language.
+    /// The state of the booking that the mail shows. A welcome mail has only the ids, name, address and language.
     var booking: BookingOutcome
-    /// The former values of what has changed.
+    /// The former values of the fields that have changed.
     var before = BookingChanged.Before()
-    /// When it was found to be true; nil if it has not been checked.
+    /// When the contents were checked against the booking's current state; nil if they have not been checked.
     var checkedAt: Timestamp?
-    /// Whether its event was outdated, so that it tells the present state instead.
+    /// Whether the event was outdated, so that the mail shows the booking's current state instead.
     var isUpdated = false
-    /// The news of each booking, if this is a mail about a trip.
+    /// In a mail about a trip, a notification for each booking that the mail is about; otherwise empty.
     var members: [Notification] = []
-    /// The other bookings of that trip.
+    /// In a mail about a trip, the bookings that the mail is not about.
     var others = OtherBookings()
     /// Why the event needs no mail; nil if it needs a mail.
     var skipReason: String?
@@ -40,23 +40,23 @@ struct Notification: Sendable {
     var email: String? { booking.email }
     /// The passenger's name, sanitised for mails; nil if the request had an invalid one.
     var name: String? { booking.passengerName?.sanitizedName }
-    /// A child's mail is read by somebody else.
+    /// Whether the passenger is a minor, in which case somebody else reads the mail.
     var isForChild: Bool { booking.passengerAge.map { $0 < Self.adultAge } ?? false }
-    /// The latest time at which it is known to have been true.
+    /// The latest time at which the contents are known to have been current.
     var validAt: Timestamp { checkedAt ?? occurredAt }
 
-    /// Whether it confirms the booking. A corrected address gets a confirmation, because it has none yet.
+    /// Whether the mail is a confirmation. A corrected address also gets a confirmation, because it has received none.
     var isConfirmation: Bool {
         booking.status == .confirmed && (kind == .outcome || kind == .resent || before.email != nil)
     }
 
-    /// How many seconds earlier the passenger departs than before; nil unless she does.
+    /// The number of seconds by which the new departure precedes the former departure; nil if it is not earlier.
     var secondsEarlier: Int? {
         guard let former = before.departsAt, let departure = booking.departsAt, departure < former else { return nil }
         return Int((former.milliseconds - departure.milliseconds) / 1000)
     }
 
-    /// Whether the passenger was moved because her flight was cancelled.
+    /// Whether the passenger was moved to another flight because the original flight was cancelled.
     var isRebooking: Bool {
         let wasMovedWhilePending = kind == .outcome && booking.movedFrom != nil
         return before.flightID != nil && (kind == .change(.flightCancelled) || wasMovedWhilePending)
@@ -108,7 +108,8 @@ extension Notification {
         return Self(id: customer.eventID, kind: .welcome, occurredAt: customer.occurredAt, booking: booking)
     }
 
-    /// - Throws: ``Unreadable`` for any other body.
+    /// Decodes any message that notifier consumes.
+    /// - Throws: ``Unreadable`` if the body is malformed, is out of range, or has an unknown reason.
     init(_ delivery: Delivery) throws(Unreadable) {
         switch delivery.routingKey {
         case RoutingKey.customerRegistered:
@@ -121,7 +122,7 @@ extension Notification {
         case FollowUp.routingKey: self = .followUp(try JSON.decode(FollowUp.self, from: delivery.body))
         default: self = .outcome(try BookingOutcome(bodyOf: delivery))
         }
-        // A header line of a mail has at most 998 characters, and reports have bounds.
+        // A header line of a mail has at most 998 characters, and the fields of a mail report are limited too.
         guard 1...200 ~= id.utf8.count, 1...100 ~= booking.requestID.utf8.count, booking.isInRange else {
             throw Unreadable(.unexpectedFields, "an id is empty or too long, or a number is out of range")
         }
@@ -130,13 +131,14 @@ extension Notification {
         }
     }
 
-    /// For a reason from a later version. A mail would have to guess what it means.
+    /// The error for a reason that a later release has introduced. A mail would have to guess its meaning.
     private static func unknown(reason: String) -> Unreadable {
         Unreadable(.unexpectedFields, "reason: there is no mail text for '\(reason.prefix(64))'")
     }
 }
 
 extension Notification {
+    /// The text of the log line.
     var message: Logger.Message {
         switch kind {
         case .outcome: "outcome announced"
@@ -147,7 +149,7 @@ extension Notification {
         }
     }
 
-    /// The fields of the log line. Logs are kept long and read by many, so the address is masked.
+    /// The fields of the log line. The address is masked, because logs are kept for a long time and have many readers.
     var metadata: Logger.Metadata {
         var metadata: Logger.Metadata = [
             "request_id": "\(booking.requestID)", "event_id": "\(id)", "email": "\(email?.asMaskedAddress ?? "-")",

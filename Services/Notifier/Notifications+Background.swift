@@ -5,17 +5,18 @@ import ServiceLifecycle
 
 /// notifier's startup, background jobs, shutdown and health report.
 extension Notifications {
-    /// How long the start waits for the mail server.
+    /// How long the startup waits for the mail server.
     private static let startTimeout = Duration.seconds(2)
 
-    /// Tells the runtime whether this replica can send mails; nil if it sends none.
+    /// The probe that tells the runtime whether this replica can send mails; nil if mails are only logged.
     var probe: ServerProbe? {
         mailer.map { mailer in ServerProbe(Mailer.serverName) { try await mailer.monitor.probe() } }
     }
 
-    /// Lets the service start without its mail server, so that it can answer health queries. It isn't ready before the
-    /// server accepts us.
-    /// - Throws: ``DependencyUnavailable`` in a quarantine's process, which has nothing to do without the server.
+    /// Connects to the mail server. If the server is unavailable, the service still starts so that it can reply to
+    /// health queries, but it is not ready until it has connected.
+    /// - Throws: ``DependencyUnavailable`` only in the quarantine's child process, which can do nothing without the
+    ///   server.
     func start(_ service: ServiceContext) async throws {
         if service.isChild { return try await prepare() }
         let connecting = Task { try await prepare() }
@@ -37,7 +38,7 @@ extension Notifications {
         ]
     }
 
-    /// Reports and checks the last mails, for at most a second.
+    /// At shutdown, publishes the remaining reports and checks the latest mails. It takes at most a second.
     func finish() async {
         let publishing = Task { await reports.publish() }
         let checking = Task { await followUps.check() }
@@ -50,15 +51,15 @@ extension Notifications {
         timer.cancel()
     }
 
-    /// Adds the mail server's state.
+    /// Adds the mail server's state to the reply to a health query.
     func describe(_ health: inout ServiceHealth) async {
         let state = await mailer?.monitor.state()
         let note = mailer == nil ? "SMTP_URL is not set: mails are only logged" : state?.note
         health.dependencies.append(ServiceHealth.Dependency("mail", problem: state?.problem, note: note))
     }
 
-    /// A job that ends when the shutdown begins, so that it doesn't run concurrently with ``finish()``. While no
-    /// mail arrives, it runs at most once a second.
+    /// Creates a periodic job that ends when the shutdown begins, so that it never runs concurrently with ``finish()``.
+    /// While no mails arrive, the job runs at most once a second.
     private func job(
         _ name: String, every interval: Duration, wokenBy signal: Signal? = nil,
         work: @escaping @Sendable () async -> Void

@@ -4,13 +4,15 @@ import CarameloSMTP
 import Logging
 import ServiceLifecycle
 
-/// Decides what customers are told, and logs a line for each notification. Without `SMTP_URL` it only logs.
+/// The handler of notifier's queues. It decides whether an event needs a mail, checks that the mail is still current,
+/// sends it, and logs the result. Without `SMTP_URL` it only logs.
 struct Notifications: Sendable {
-    /// Nil if nothing is mailed.
+    /// Nil if `SMTP_URL` is not set.
     let mailer: Mailer?
     let reports: MailReporter
     let followUps: FollowUps
     let intake: any Intake
+    /// The ids of the events and mails that this replica has recently sent, for deduplication.
     let mailedIDs = RecentIDs(limit: 20_000)
     let lastMails = LastMails()
     let backlog = MailBacklog()
@@ -31,20 +33,21 @@ struct Notifications: Sendable {
         followUps = FollowUps(lastMails, intake: intake)
     }
 
-    /// A delivery that has waited longer is requeued. The broker's consumer timeout is 30 minutes, and sending a mail
-    /// may take 20.
+    /// A delivery that has waited longer than this in the process is requeued. The broker's consumer timeout is 30
+    /// minutes, and sending a mail may take 20 minutes.
     private static let maxWait = Duration.seconds(300)
-    /// A booking's first mail is not checked before it is sent, if it is younger than this.
+    /// A booking's first mail is not checked before sending if its event is younger than this.
     private static let freshMailSeconds = 1
-    /// While booking-intake is silent, mails that are older than this wait for it.
+    /// While booking-intake is unavailable, a mail whose event is older than this is retried instead of being sent
+    /// unchecked.
     private static let maxUncheckedSeconds = 60
-    /// After so long a silence all mails go out unchecked.
+    /// When booking-intake has been unavailable for this long, all mails are sent unchecked.
     private static let maxOutage = Duration.seconds(900)
 
-    /// Each mail is its own batch, so that a slow one delays no other.
+    /// Each mail is a separate batch, so that a slow mail does not delay other mails.
     var batchLimit: Int { mailer == nil ? 256 : 1 }
-    /// The number of batches at a time, and so of the mails that a replica holds. Other replicas get the rest. Those
-    /// beyond the connections are checked meanwhile, so that no connection waits for its next mail.
+    /// The number of concurrent batches, which is also the number of mails that a replica holds. There are more workers
+    /// than SMTP connections, so that the next mails are already checked when a connection becomes free.
     var workers: Int { mailer.map { ($0.settings.server.connections * 3 + 1) / 2 } ?? 2 }
 
     /// Connects to the mail server.
@@ -78,6 +81,7 @@ struct Notifications: Sendable {
         return try await checkAndSend(skippedDepartures.applied(to: notification), of: delivery, by: mailer)
     }
 
+    /// Compares the mail with the booking's current state if necessary, and then sends, updates, skips or retries it.
     private func checkAndSend(_ notification: Notification, of delivery: Delivery, by mailer: Mailer) async throws
         -> Disposition
     {
@@ -87,12 +91,13 @@ struct Notifications: Sendable {
         switch await cancelWhenGracefulShutdown({ await intake.booking(notification.booking.requestID) }) {
         case .found(let booking):
             if booking.isReplaced, notification.tripKey == nil {
-                // The exchange has made a trip of this booking.
+                // An exchange has replaced this booking since the event, so the booking belongs to a trip.
                 var inTrip = notification
                 inTrip.booking.replacedBy = booking.replacedBy
                 if let disposition = try await mailTrip(of: inTrip, delivery, by: mailer) { return disposition }
             }
-            // A redelivered mail may have gone out after those that have outdated it. So none of them replaces it.
+            // A redelivered mail may already have been sent, and even after the mails about later changes. So it is not
+            // skipped in favour of those mails.
             let isInDoubt = delivery.mayHaveBeenSent
             guard let current = notification.checked(against: booking, at: queriedAt, isInDoubt: isInDoubt) else {
                 let isLateWelcome = notification.kind == .welcome && booking.status == .cancelled
@@ -116,25 +121,27 @@ struct Notifications: Sendable {
         }
     }
 
-    /// Remembers an event's departure if the mail announces a later event's departure instead.
+    /// Records that an event's departure is never announced, if the updated mail names a later event's departure.
     func recordSkippedDeparture(of event: Notification, current: Notification) {
         if current.booking.departsAt != event.booking.departsAt, lastMails.recordSkip(event) {
             skippedDepartures.insert(event, replacedBy: .now)
         }
     }
 
+    /// Whether the mail may be outdated or incomplete, so that the booking must be queried before sending.
     private func needsCheck(_ notification: Notification, _ delivery: Delivery) -> Bool {
         if delivery.isRepeat || delivery.mayHaveBeenSent { return true }
         if notification.isOlder(than: Self.freshMailSeconds) { return true }
         if notification.kind == .welcome { return false }
         let booking = notification.booking
-        // Events that 0.3 or earlier has queued or stored lack the departure.
+        // Events that were queued or stored by release 0.3 or earlier lack the departure.
         let lacksDeparture = booking.status == .confirmed && booking.flightID != nil && booking.departsAt == nil
         return notification.kind != .outcome || booking.status == .cancelled || lacksDeparture
             || lastMails.hasMail(about: booking.requestID)
     }
 
-    /// - Parameter eventID: the id of the event, if the mail may have another.
+    /// Sends a mail without a further check, and records it for deduplication and for the check after sending.
+    /// - Parameter eventID: the id of the event, if the mail may have a different id.
     func send(
         _ notification: Notification, for eventID: String? = nil, of delivery: Delivery, by mailer: Mailer
     ) async throws -> Disposition {
@@ -171,6 +178,8 @@ struct Notifications: Sendable {
         }
     }
 
+    /// Logs a line for each booking that the mail is about.
+    /// - Parameter mail: the result, such as `sent`.
     func logAndAcknowledge(_ notification: Notification, mail: String) -> Disposition {
         for part in notification.parts {
             logger.info(part.message, metadata: part.metadata.merging(["mail": "\(mail)"]) { $1 })

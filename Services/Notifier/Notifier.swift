@@ -4,7 +4,8 @@ import CarameloContract
 import CarameloRuntime
 import CarameloTime
 
-/// Notifies customers of outcomes and welcomes new ones, by e-mail or only in the log.
+/// The notifier service. It tells customers about outcomes and changes, and welcomes new customers, by e-mail or only
+/// in the log.
 @main
 struct Notifier: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -50,7 +51,8 @@ struct Notifier: AsyncParsableCommand {
                     each: queue, reading: { try Notification($0) }, batchLimit: notifications.batchLimit,
                     workers: notifications.workers,
                     thread: thread, handle: notifications.handle)
-                // Single mails fail because of their recipients. `MailServerMonitor` reports when all fail.
+                // A single mail usually fails because of its recipient. `MailServerMonitor` reports when all mails
+                // fail.
                 subscription.failuresAreStalls = false
                 return subscription
             }

@@ -13,18 +13,19 @@ struct Counting: Sendable {
     let usesFastRetry: Bool
     let logger: Logger
 
-    /// Events are counted in large batches: in a batch of 200, an event takes Redis a third of the time.
+    /// The subscription for events. Batches are large, because Redis needs only a third of the time per event in a
+    /// batch of 200.
     var events: Subscription {
         Subscription(
             batches: QueueName.figures, reading: { try DeltaSet($0, clock) }, batchLimit: 512, workers: 1,
             rest: .milliseconds(50), thread: .executor(projection.thread), handle: count)
     }
 
-    /// Step 4 of a booking: counts outcomes and candies. A batch is one atomic step.
+    /// Counts outcomes and candies, which is step 4 in processing a booking. A batch of events is atomic.
     private func count(_ batch: [ReceivedEvent<DeltaSet>]) async throws -> [Disposition] {
         let skippedCount = try await projection.apply(batch.map(\.message))
         if skippedCount > 0 {
-            // If the database has their currency, its next checkpoint causes a rebuild that counts them.
+            // If the database has the currency of these events, its next checkpoint causes a rebuild that counts them.
             logger.warning(
                 "events are not counted, because the statistics are in another currency",
                 metadata: ["events": "\(skippedCount)"])
@@ -32,24 +33,25 @@ struct Counting: Sendable {
         return batch.map { _ in .done() }
     }
 
-    /// Checkpoints are handled one at a time, which mostly keeps them in order.
+    /// The subscription for checkpoints. They are handled one at a time, which usually keeps them in order.
     var checkpoints: Subscription {
         let handlers = [Handler(\.figuresSettled, handleSettled), Handler(\.figuresCheckpoint, reconcile)]
         return Subscription(QueueName.checkpoints, handlers: handlers, batchLimit: 1)
     }
 
-    /// Only booking-intake's own checkpoint tells the currency: candy-accounting 0.5 forwards it without that field.
+    /// Handles `figures.settled`. Only this checkpoint, which comes directly from booking-intake, reliably names the
+    /// currency: candy-accounting 0.5 forwards checkpoints without that field.
     private func handleSettled(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
         currency.record(checkpoint.message.currency)
         return try await reconcile(checkpoint)
     }
 
-    /// Handles `figures.handleSettled` and `figures.checkpoint`. Reconciles Redis with what is settled in PostgreSQL, and
-    /// asks booking-intake to replay the missing bookings.
+    /// Reconciles Redis with a checkpoint of PostgreSQL (`figures.settled` or `figures.checkpoint`), and asks
+    /// booking-intake to replay any missing bookings.
     private func reconcile(_ checkpoint: Received<FiguresCheckpoint>) async throws -> Disposition {
         let (rebuild, reason, missing, lostAt) = try await projection.reconcile(
             checkpoint.message,
-            // The events of bookings that have just been settled may still be in flight.
+            // The events of bookings that have just been decided may still be in flight.
             quietPeriod: .seconds(usesFastRetry ? 1 : 10),
             // Longer than any transaction of booking-intake.
             stallTimeout: .seconds(usesFastRetry ? 6 : 60))

@@ -2,13 +2,13 @@ import CarameloContract
 import CarameloRuntime
 import CarameloTime
 
-/// What one message from ``QueueName/figures`` adds to the statistics: the delta of an event, or the deltas of one part
-/// of a rebuild.
+/// The changes that one message from ``QueueName/figures`` makes to the statistics: the delta of an event, or the
+/// deltas of one part of a rebuild.
 struct DeltaSet: Sendable {
     let deltas: [Delta]
     /// The generation that a part of a rebuild belongs to; nil for an event, which counts in any generation.
     let generation: Int?
-    /// Nil if the message names no currency, as a rejection does.
+    /// Nil if the message names no currency, as in a rejection.
     private(set) var currency: Currency?
 
     init(_ delivery: Delivery, _ clock: LocalClock) throws(Unreadable) {
@@ -23,7 +23,7 @@ struct DeltaSet: Sendable {
             let end = Delta(endOf: bookings.part, skipped: bookings.skipped, "bookings")
             deltas = bookings.outcomes.map { Delta($0, clock) } + [end]
             generation = bookings.generation
-            // Parts omit the currency COP.
+            // The bookings in a part omit their currency if it is COP.
             currency = bookings.outcomes.first { $0.status != .rejected }.flatMap {
                 Currency($0.currency ?? Contract.currency)
             }
@@ -41,19 +41,20 @@ struct DeltaSet: Sendable {
     }
 }
 
-/// An event in the form that `Scripts/count.lua` reads, or the sum of several confirmations.
+/// The change that one event makes to the statistics, in the form that `Scripts/count.lua` reads. A delta can also be
+/// the sum of several confirmations.
 struct Delta: Sendable {
     /// The number of script arguments per delta.
     static let argumentCount = 21
 
-    /// The grouping key: kind, chunk, destination, day of the booking, day of the event, and publisher.
+    /// The kind, chunk, destination, day of the booking, day of the event, and publisher.
     private let groupingKey: [String]
     /// The booking numbers.
     private var bookings: [Int]
-    /// Amount, tax, discount, pets, infants, promotions, points, bonus, first bookings and candies. Then, for the
-    /// chunk's checksums: the price, the time of the confirmation and the time of the event.
+    /// The amount, tax, discount, pets, infants, promotions, points, bonus, first bookings and candies. Three values
+    /// for the chunk's checksums follow: the price, the time of the confirmation and the time of the event.
     private var values: [Int]
-    /// Why a booking was rejected. It is empty for a reason of a later release, so the counters stay few.
+    /// The reason for a rejection. It is empty for an unknown reason, which keeps the number of counters small.
     private var reason = ""
 
     /// The arguments for the script.
@@ -62,7 +63,8 @@ struct Delta: Sendable {
         return groupingKey + [offsets] + values.map(String.init) + [reason]
     }
 
-    /// An outcome or a cancellation; a cancellation changes the day of its confirmation.
+    /// Creates the delta of an outcome or a cancellation. A cancellation changes the statistics of the day on which the
+    /// booking was confirmed.
     init(_ outcome: BookingOutcome, _ clock: LocalClock) {
         let loyalty = outcome.loyaltyPoints ?? 0
         // A backfilled booking registers its customer, but earns no points.
@@ -87,7 +89,7 @@ struct Delta: Sendable {
         }
     }
 
-    /// The candies of a booking, on the day of its confirmation.
+    /// Creates the delta for a booking's candies, which count on the day of the confirmation.
     init(_ candies: CandyAccounted, _ clock: LocalClock) {
         let day = clock.day(of: candies.confirmedAt).description
         groupingKey = ["candies", Self.chunk(candies.bookingNumber), candies.destination, day, day, ""]
@@ -95,7 +97,7 @@ struct Delta: Sendable {
         values = [candies.cost, 0, 0, 0, 0, 0, 0, 0, 0, candies.count, 0, 0, 0]
     }
 
-    /// Marks a part of a rebuild as completely counted, and the empty parts before it.
+    /// Creates the marker that a part of a rebuild, and the `skipped` empty parts before it, are completely counted.
     /// - Parameter kind: `bookings` or `candies`.
     init(endOf part: Int, skipped: Int? = nil, _ kind: String) {
         groupingKey = ["part", "\(part)", kind, "", "", ""]
@@ -107,13 +109,14 @@ struct Delta: Sendable {
 }
 
 extension Delta {
-    /// The same deltas, with the confirmations that share a grouping key summed up.
+    /// Sums the confirmations that have the same grouping key. All other deltas are returned unchanged.
     static func grouped(_ deltas: [Delta]) -> [Delta] {
         var groups: [[String]: Delta] = [:]
         var others: [Delta] = []
         var grouped: Set<Int> = []
         for delta in deltas {
-            // A batch may contain duplicates.
+            // A delta stays separate if it is not a confirmation, repeats a booking of this batch, or would make its
+            // group's sum too large.
             let isConfirmation = delta.groupingKey[0] == BookingOutcome.Status.confirmed.rawValue
             guard isConfirmation,
                 grouped.insert(delta.bookings[0]).inserted, groups[delta.groupingKey]?.add(delta) != false
@@ -126,7 +129,8 @@ extension Delta {
         return groups.values + others
     }
 
-    /// - Returns: false if the sum would be too large. Lua's numbers are exact only up to 2^53.
+    /// Adds another delta to this delta.
+    /// - Returns: false, without a change, if the sum would be too large. Lua's numbers are exact only up to 2^53.
     private mutating func add(_ other: Delta) -> Bool {
         guard values[0] + other.values[0] <= 4 * Contract.amounts.upperBound else { return false }
         for index in values.indices { values[index] += other.values[index] }

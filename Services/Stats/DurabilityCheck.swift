@@ -4,7 +4,7 @@ import Logging
 
 /// Checks that Redis persists its data and evicts no keys.
 struct DurabilityCheck: Sendable {
-    /// The required settings, each with its field in INFO. Hosted Redis often refuses CONFIG.
+    /// The required settings. Each has its field in INFO as a fallback, because hosted Redis often refuses CONFIG.
     private static let requirements = [
         (setting: "appendonly", value: "yes", section: "persistence", field: "aof_enabled:1"),
         (setting: "maxmemory-policy", value: "noeviction", section: "memory", field: "maxmemory_policy:noeviction"),
@@ -21,7 +21,7 @@ struct DurabilityCheck: Sendable {
         }
     }
 
-    /// Warns of each setting that risks data loss or can't be read.
+    /// Logs a warning for each setting that risks data loss or cannot be read.
     func check() async {
         let redis = RedisConnection(address: address)
         for requirement in Self.requirements {
@@ -44,7 +44,7 @@ struct DurabilityCheck: Sendable {
         }
     }
 
-    /// The value of a setting; `nil` where CONFIG is refused.
+    /// The value of a setting; `nil` if Redis refuses CONFIG.
     private func configured(_ setting: String, _ redis: RedisConnection) async throws(RedisError) -> String? {
         do throws(RedisError) {
             return try await redis.command("CONFIG", "GET", setting).elements?.last?.string

@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloRedis
 
 extension Projection {
-    /// Asks Redis for the state of the statistics, for `query.health.stats`.
+    /// Adds the state of the statistics in Redis to the reply to `query.health.stats`.
     /// - Throws: if Redis is unavailable or refuses the script.
     func check(_ health: inout ServiceHealth) async throws {
         let state = try await checkingAvailability { try await readConnection.evaluate(Scripts.state) }.elements ?? []

@@ -2,9 +2,9 @@ import CarameloContract
 import CarameloRedis
 
 extension Projection {
-    /// The report for a query, from one consistent snapshot.
+    /// Builds the report for a query from one consistent snapshot.
     /// - Parameter listsPublishers: whether to add the sales of each publisher, which takes Redis longer.
-    /// - Throws: ``CommandReply`` for a publisher without statistics of its own.
+    /// - Throws: ``CommandReply`` if the queried publisher has no separate statistics.
     func report(_ query: ReportQuery, listsPublishers: Bool = false) async throws -> Report {
         let periods = query.days.flatMap { days in query.by?.periods(of: days) } ?? []
         let spans = [query.days.map(Span.spans) ?? [.all]] + periods.map { [.period] + Span.spans($0) }
@@ -54,7 +54,7 @@ extension Projection {
 
     private static func currency(_ reply: RedisReply?) -> Currency? { reply?.string.flatMap(Currency.init(_:)) }
 
-    /// The publishers that have bookings, by bookings, most first, then by name; nil if there are none.
+    /// The publishers that have bookings, in descending order of bookings and then by name; nil if there are none.
     private static func publishers(_ values: [RedisReply]) -> [Report.PublisherLine]? {
         var lines: [Report.PublisherLine] = []
         for index in stride(from: 0, to: values.count - 1, by: 2) {
@@ -66,6 +66,7 @@ extension Projection {
         return lines.isEmpty ? nil : lines
     }
 
+    /// Converts a flat list of counter names and values to a dictionary.
     private static func statistics(_ reply: RedisReply) -> [String: Int] {
         let texts = (reply.elements ?? []).compactMap(\.string)
         var statistics: [String: Int] = [:]
@@ -82,7 +83,7 @@ private struct Span {
 
     /// All time.
     static let all = Span(kind: "all")
-    /// Begins the spans of a period.
+    /// The marker that precedes the spans of each period.
     static let period = Span(kind: "period")
 
     /// Splits a period into whole months, which are pre-aggregated, and the days around them.
@@ -114,8 +115,8 @@ extension Report {
         }
     }
 
-    /// Adds statistics, and lists their destination if it has bookings.
-    /// - Parameter destination: empty for unregistered destinations; nil for the total of all.
+    /// Adds a destination's counters to the report, and lists the destination if it has bookings.
+    /// - Parameter destination: empty for unregistered destinations; nil for the total of all destinations.
     fileprivate mutating func add(_ statistics: [String: Int], of destination: String?) {
         func value(_ name: String) -> Int { statistics[name, default: 0] }
         bookingsConfirmed += value("bookings")
@@ -145,7 +146,8 @@ extension Report {
                 tax: value("tax")))
     }
 
-    /// Makes the reasons add up to the rejections. Earlier releases have counted rejections without their reasons.
+    /// Makes the counts by reason add up to the number of rejections. Earlier releases counted rejections without their
+    /// reasons.
     fileprivate mutating func addUncountedReasons() {
         let counted = rejections?.values.reduce(0, +) ?? 0
         addRejections(bookingsRejected - counted, for: Self.unknownReason)

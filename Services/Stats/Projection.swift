@@ -15,28 +15,33 @@ final class Projection: Sendable {
         }
     }
 
+    /// The connection for counting and reconciling.
     private let writeConnection: RedisConnection
-    /// Another connection, so that reports don't wait for a backlog.
+    /// A separate connection for queries, so that they do not wait behind a backlog of events.
     let readConnection: RedisConnection
-    /// Labels the zeros of empty statistics. Counted amounts always have the currency that is stored with them.
+    /// The setting `CURRENCY`, which is shown only while the statistics are empty. Counted amounts always have the
+    /// currency that is stored with them.
     let configuredCurrency: Currency
-    /// The highest version that Redis has reported. If it reports a lower one, it has lost data.
+    /// The highest version that Redis has reported. If Redis later reports a lower version, it has lost data.
     private let latest = Locked(Version())
 
-    /// The format of the keys, which `Scripts/control.lua` describes. Format 1 had no months, refunds and daily counts.
+    /// The version of the key format, which `Scripts/control.lua` describes. Format 1 had no months, refunds or daily
+    /// counts.
     private static let format = 2
     /// The time zone of the days and the key format, such as `America/Bogota 2`.
     private let zone: String
     private let claim: Locked<Claim>
 
-    /// This process's claim to count in its time zone. If replicas have different zones, the last one started wins.
+    /// This process's claim to count in its time zone. If replicas have different zones, the replica that started last
+    /// wins.
     private struct Claim {
         var startedAt: Int
-        /// The version at which another zone was found in force, and when.
+        /// When Redis refused this claim because another zone was in use, and the version of the statistics at that
+        /// time.
         var refusal: (version: Version, at: ContinuousClock.Instant)?
     }
 
-    /// One script call then takes about 15 ms, during which Redis is blocked.
+    /// With this limit a script call takes about 15 ms, during which Redis is blocked.
     private static let maxDeltasPerCall = 1_024
 
     /// - Parameters:
@@ -53,11 +58,11 @@ final class Projection: Sendable {
     /// The thread on which counting waits for Redis.
     var thread: any TaskExecutor { writeConnection.thread }
 
-    /// Reads which generation is in force, and begins one if Redis is empty.
-    /// - Throws: ``DependencyUnavailable`` unless Redis answers; ``ClusterNotSupported`` for a cluster.
+    /// Reads the current generation, and begins a generation if Redis is empty.
+    /// - Throws: ``DependencyUnavailable`` if Redis does not reply; ``ClusterNotSupported`` if Redis is a cluster.
     func prepare() async throws {
         do {
-            // Redis may have room for only one of the connections.
+            // Test both connections, because Redis may be close to its connection limit.
             for redis in [writeConnection, readConnection] {
                 _ = try await checkingAvailability { try await redis.evaluate(Scripts.probe) }
             }
@@ -68,8 +73,8 @@ final class Projection: Sendable {
         latest.withLock { $0 = max($0, version) }
     }
 
-    /// Counts messages, ignoring duplicates. It takes one script call, or a few during a rebuild.
-    /// - Returns: how many messages were left out, because the statistics are in another currency.
+    /// Counts messages, ignoring duplicates. This takes one script call, or several during a rebuild.
+    /// - Returns: the number of messages that were skipped because the statistics are in another currency.
     func apply(_ messages: [DeltaSet]) async throws -> Int {
         var skippedCount = 0
         var slice: [DeltaSet] = []
@@ -86,6 +91,8 @@ final class Projection: Sendable {
         return skippedCount + (try await applySlice(slice))
     }
 
+    /// Counts messages that fit into one script call, and returns the number of skipped messages.
+    ///
     /// The script writes nothing if the generation has changed, for example while this process was frozen. The messages
     /// that are valid in the new generation are then sent again.
     private func applySlice(_ messages: [DeltaSet]) async throws -> Int {
@@ -115,11 +122,11 @@ final class Projection: Sendable {
 
     /// Reconciles the statistics with a checkpoint.
     /// - Parameters:
-    ///   - checkpoint: what is settled in PostgreSQL.
+    ///   - checkpoint: the counts and sums of the decided bookings in PostgreSQL.
     ///   - quietPeriod: chunks that changed within this time are skipped.
     ///   - stallTimeout: a rebuild that makes no progress for this long is requested again.
-    /// - Returns: the rebuild to request and its reason, if one is needed; the number of missing parts; and when
-    ///   PostgreSQL was last found to lack something that was counted, in seconds since 1970, or 0.
+    /// - Returns: the rebuild to request, if any, and its reason; the number of missing parts; and `lostAt`. That is
+    ///   the last time (in seconds since 1970) at which PostgreSQL was found to lack counted data, or 0 for never.
     func reconcile(
         _ checkpoint: FiguresCheckpoint, quietPeriod: Duration, stallTimeout: Duration
     ) async throws -> (rebuild: RebuildRequest?, reason: String, missing: Int, lostAt: Int) {
@@ -157,15 +164,15 @@ final class Projection: Sendable {
         while try await checkingAvailability({ try await readConnection.evaluate(Scripts.sweep) }).int == 1 {}
     }
 
-    /// Counts messages, if `generation` is current.
-    /// - Returns: the version afterwards.
+    /// Counts messages if `generation` is the current generation. `Scripts/count.lua` describes the script's results.
+    /// - Returns: the version of the statistics after the call.
     private func count(_ messages: [DeltaSet], in generation: Int) async throws -> Version {
         let deltas = messages.flatMap(\.deltas)
         let currencies = Set(messages.compactMap(\.currency?.code)).sorted().joined(separator: " ")
         let startedAt = claim.withLock(\.startedAt)
         let caller = ["\(generation)", zone, "\(startedAt)", currencies]
         var values = try await evaluate(Scripts.count, caller + Delta.grouped(deltas).flatMap(\.arguments))
-        // A group contains a duplicate, so the events must be sent ungrouped.
+        // A sum contains a booking that was already counted, so the events must be sent individually.
         if values.count == 3, values[2].string == "" {
             values = try await evaluate(Scripts.count, caller + deltas.flatMap(\.arguments))
         }
@@ -177,8 +184,8 @@ final class Projection: Sendable {
                 claim.refusal = (version, .now)
                 return
             }
-            // Nothing was counted for a minute, so the replica with the other zone is gone. It may have been an old
-            // replica that restarted during a rollout. Renew our claim.
+            // If nothing was counted for a minute, the replica with the other zone is gone, and this replica renews its
+            // claim. The other replica may have been an old replica that restarted during a rollout.
             if startedAt > 0, .now - refusal.at > .seconds(60) { claim.startedAt = Int(Timestamp.now.milliseconds) }
         }
         throw DependencyUnavailable("the report", TimeZoneConflict(values[2].string ?? "", than: zone))
@@ -193,6 +200,7 @@ final class Projection: Sendable {
         return Version(generation: values[0].int ?? 0, batches: values[1].int ?? 0)
     }
 
+    /// Runs a Redis call, and converts an outage to ``DependencyUnavailable``.
     func checkingAvailability(_ body: () async throws -> RedisReply) async throws -> RedisReply {
         do { return try await body() } catch let error as RedisError where error.isUnavailable {
             throw DependencyUnavailable("Redis", error)
@@ -200,7 +208,7 @@ final class Projection: Sendable {
     }
 }
 
-/// Redis is a cluster. There a script may only use keys that it declares and that are on one node.
+/// Redis is a cluster, where a script may use only keys that it declares and that are on one node.
 private struct ClusterNotSupported: Error, CustomStringConvertible {
     let refusal: RedisError
     var description: String {
@@ -209,7 +217,7 @@ private struct ClusterNotSupported: Error, CustomStringConvertible {
     }
 }
 
-/// A batch has amounts in another currency than the statistics.
+/// A batch has amounts in a different currency than the statistics.
 private struct CurrencyConflict: Error {
     let stored: Currency
 }

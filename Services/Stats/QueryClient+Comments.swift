@@ -2,7 +2,7 @@ import CarameloClient
 import CarameloContract
 import CarameloRuntime
 
-/// The statistics of comments are in booking-intake's database.
+/// Queries the statistics of passengers' comments, which booking-intake stores in its database.
 extension QueryClient {
     /// A client with a short timeout, so that reports stay fast while booking-intake is unavailable.
     static func forComments(_ service: ServiceContext) -> QueryClient {

@@ -3,7 +3,7 @@ import CarameloCommandLine
 import CarameloRedis
 import CarameloRuntime
 
-/// `stats rebuild`
+/// The command `stats rebuild`, which requests a full rebuild and shows its progress.
 struct Rebuild: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Rebuilds (backfills) all statistics from the bookings that are settled in PostgreSQL.",
@@ -39,11 +39,11 @@ struct Rebuild: AsyncParsableCommand {
         }
     }
 
-    /// The numbers of missing parts and of all parts; both 0 until they are requested. Nil when the rebuild is
-    /// complete.
+    /// The number of missing parts and the total number of parts. Both are 0 until the parts have been requested.
+    /// Returns nil when the rebuild is complete.
     private func missing(_ redis: RedisConnection) async throws -> (left: Int, total: Int)? {
         let state = try await redis.evaluate(Scripts.state).elements ?? []
-        // See `Scripts.state`: there must be a generation, and no rebuild that has yet to be requested.
+        // Progress is known only if a generation exists and its rebuild has been requested; see `Scripts.state`.
         guard state.count == 5, state[0] != .null, state[1] == .null else { return (0, 0) }
         guard let left = state[4].int, left > 0, let first = state[2].int, let last = state[3].int else { return nil }
         return (left, 2 * (last - first + 1))

@@ -1,13 +1,14 @@
 import CarameloContract
 import CarameloRedis
 
-/// The Lua scripts, each of which runs atomically in Redis. `Scripts/control.lua` describes the keys. Each other file
-/// begins with its arguments and results.
+/// The Lua scripts, each of which runs atomically in Redis. `Scripts/control.lua` describes the keys, and each of the
+/// other files begins with a description of its arguments and results.
 enum Scripts {
-    /// How many publishers get their own statistics. Each needs memory for all its destinations and days.
+    /// The number of publishers that get separate statistics. Each publisher needs memory for all its destinations and
+    /// days.
     static let maxPublishers = 1_000
 
-    /// Begins the name of the counter for a reason of rejection.
+    /// The prefix of the counters of rejections by reason.
     static let reasonPrefix = "rejected:"
 
     /// Counts events.
@@ -19,22 +20,23 @@ enum Scripts {
 
     /// Reads the bookings of each day.
     static let counts = script(Embedded.counts_lua)
-    /// Adds up the latest days with bookings.
+    /// Reads the totals of the latest days that had bookings.
     static let recent = script(Embedded.recent_lua)
 
     /// Reads the currency of the amounts; null if it is not known yet.
     static let currency = script("return currency()")
 
-    /// Detects a cluster. Like all scripts here it uses undeclared keys, and a cluster refuses keys on different nodes.
+    /// Detects a cluster. Like the other scripts it uses undeclared keys, which a cluster refuses if they are on
+    /// different nodes.
     static let probe = RedisScript("return redis.call('EXISTS', 'stats:control', 'stats:probe')")
 
-    /// Begins a generation, so that the next checkpoint requests a full rebuild. `ARGV`:
+    /// Begins a new generation, so that the next checkpoint requests a full rebuild. `ARGV`:
     /// 1. The highest generation that the caller has seen.
-    /// 2. The generation that must be current, so that only one of several callers begins a new one; or empty.
-    /// 3. 1 to start from nothing, 0 to keep the incomplete statistics.
+    /// 2. The generation that must be current, so that only one of several callers succeeds; or empty.
+    /// 3. 1 to start with empty statistics, 0 to keep the incomplete statistics.
     /// 4. The reason.
     ///
-    /// Returns the current generation and its batches.
+    /// Returns the current generation and its number of batches.
     static let renew = script(
         """
         begin_if_empty(tonumber(ARGV[1]))
@@ -63,8 +65,9 @@ enum Scripts {
     /// part, last part and number of missing parts of the latest rebuild. Each may be null.
     static let state = script("return redis.call('HMGET', C, 'generation', 'wanted', 'first', 'last', 'left')")
 
-    /// Reads the checksums of the chunk `ARGV[1]`. Returns its counts and sums, the number of its uncancelled bookings
-    /// with candies, `candy_max_age` and `candies_since`. All but the number may be null.
+    /// Reads the checksums of the chunk `ARGV[1]`. Returns the chunk's counts and sums, the number of its uncancelled
+    /// bookings with candies, `candy_max_age` and `candies_since`. Every value except the number of bookings with
+    /// candies may be null.
     static let sums = script(
         """
         local sums = redis.call(

@@ -6,7 +6,7 @@ import CarameloRedis
 import CarameloRuntime
 import CarameloTime
 
-/// Counts each confirmed, rejected and cancelled booking once, and owns Redis.
+/// The stats service. It counts each confirmed, rejected and cancelled booking once, and is the only user of Redis.
 @main
 struct Stats: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -66,7 +66,7 @@ extension RedisAddress {
     }
 }
 
-/// Handles `query.report`. A publisher uses its own routing key, and gets only its own bookings.
+/// Handles `query.report`. A publisher sends the query with its own routing key, and sees only its own bookings.
 private func report(
     _ received: Received<ReportQuery>, _ projection: Projection, _ commentQueries: QueryClient
 ) async throws

@@ -6,7 +6,7 @@ import CarameloLanguages
 import CarameloRedis
 import CarameloRuntime
 
-/// `stats verify`
+/// The command `stats verify`, which compares every chunk of booking numbers between PostgreSQL and Redis.
 struct Verify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Checks that the statistics in Redis match the bookings that are settled in PostgreSQL.",
@@ -49,6 +49,7 @@ struct Verify: AsyncParsableCommand {
         }
     }
 
+    /// Reads one chunk's counts and sums from booking-intake and from Redis.
     private func compare(
         at chunk: Int, _ redis: RedisConnection, _ client: BookingClient
     ) async throws -> (pair: Comparison.Pair, lastBooking: Int, nextChunk: Int?) {
@@ -67,14 +68,15 @@ struct Verify: AsyncParsableCommand {
     }
 }
 
-/// The chunks as they are settled in PostgreSQL, compared with those that are counted in Redis.
+/// The result of comparing the chunks in PostgreSQL with the chunks in Redis.
 struct Comparison {
+    /// One chunk, as stored in PostgreSQL (`settled`) and as counted in Redis (`counted`).
     struct Pair {
         let settled: SettledChunk
         let counted: SettledChunk
-        /// Bookings that must have candies. Those confirmed under another age limit are left out.
+        /// The number of bookings that must have candies; 0 if some were confirmed under another age limit.
         let children: Int
-        /// Bookings that have candies.
+        /// The number of bookings that have candies in Redis.
         let withCandies: Int
         var isEqual: Bool { settled.agrees(with: counted) && withCandies >= children }
     }
@@ -146,7 +148,7 @@ struct Comparison {
     }
 }
 
-/// Runs a subcommand's `body`, and turns its errors into a line for people and an exit status.
+/// Runs a subcommand's `body`, and converts its errors to an error message and an exit status.
 func withErrorReporting(_ body: () async throws -> Void) async throws {
     func fail(_ error: any Error, _ status: Int32) -> ExitCode {
         Output.error.line("stats: \(error)")

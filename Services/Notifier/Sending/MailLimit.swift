@@ -1,14 +1,16 @@
 import CarameloContract
 import CarameloLocking
 
-/// Limits the mails per address and hour, so that bookings can't be used to flood somebody. The same number again may
-/// wait for a later hour. The rest are dropped: they would be retried for days and delay all other mails.
+/// Limits the mails per address and hour, so that bookings cannot be used to flood a mailbox.
+///
+/// Up to `maxPerHour` mails are sent, and as many again are deferred. Further mails are dropped, because they would be
+/// retried for days and delay all other mails.
 final class MailLimit: Sendable {
     enum Decision { case send, wait, drop }
 
     private struct Hour {
         var begin: ContinuousClock.Instant
-        /// By the hash of the address, which takes less memory.
+        /// The counts of sent and of deferred mails. The key is the hash of the address, which saves memory.
         var mails: [Int: Int] = [:]
         var waiting: [Int: Int] = [:]
     }
@@ -21,8 +23,8 @@ final class MailLimit: Sendable {
         hour = Locked(Hour(begin: begin))
     }
 
-    /// Counts a mail to an address, ignoring case.
-    /// - Parameter mustWait: whether it may not be dropped, as when it has been delayed before.
+    /// Decides whether a mail may be sent, and counts it. The case of the address is ignored.
+    /// - Parameter mustWait: true if the mail must not be dropped, for example because it was deferred before.
     func admit(_ address: String, mustWait: Bool, at time: ContinuousClock.Instant = .now) -> Decision {
         hour.withLock { hour in
             if time - hour.begin >= .seconds(3_600) { hour = Hour(begin: time) }
@@ -38,7 +40,7 @@ final class MailLimit: Sendable {
         }
     }
 
-    /// Uncounts a mail that could not be sent.
+    /// Removes a mail from the count, because it could not be sent.
     func release(_ address: String) {
         hour.withLock { hour in
             guard let mails = hour.mails[Self.key(address)] else { return }
@@ -53,10 +55,12 @@ extension Notification {
     /// How the hourly limit treats a mail.
     enum LimitPolicy { case unlimited, neverDropped, droppable }
 
-    /// What the airline causes has no limit. Only a booking's first mails are dropped, which leaves no untrue one last.
+    /// Mails that the airline causes are not limited. Only the first mails of a booking may be dropped, so that
+    /// dropping never leaves the passenger with an outdated mail.
     var limitPolicy: LimitPolicy {
         if isCausedByAirline { return .unlimited }
-        // Publishers cause this rejection too, as often as they ask for a cancelled flight.
+        // This rejection is limited, because a publisher can cause it any number of times by requesting a cancelled
+        // flight.
         if booking.reason == .flightCancelled { return .neverDropped }
         return switch kind {
         case .resent: .unlimited

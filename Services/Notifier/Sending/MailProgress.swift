@@ -1,6 +1,7 @@
 import CarameloSMTP
 
-/// Determines whether mails get through, from the attempts since the server last accepted a mail.
+/// Detects that the mail server accepts no mails at all, as opposed to refusing single mails. It considers the attempts
+/// since the server last accepted a mail.
 struct MailProgress {
     typealias Instant = ContinuousClock.Instant
 
@@ -22,26 +23,28 @@ struct MailProgress {
     /// When each attempt in progress began.
     private var attempts: [Instant] = []
     private var lastSuccess: Instant?
-    /// By the hash of the address.
+    /// The latest failure for each address, by the hash of the address.
     private var failures: [Int: Failure] = [:]
     private var nextProbe: Instant?
     private var refusesAllRecipients = false
     private var throttling: Throttling?
 
-    /// How long mails may fail or hang before that is a problem.
+    /// How long mails may fail or hang before a problem is reported.
     private static let gracePeriod = Duration.seconds(20)
-    /// The same for throttling. A limit per minute refuses all mails for most of each minute.
+    /// The grace period for throttling. It is longer, because a server with a limit per minute refuses all mails for
+    /// most of each minute.
     private static let throttlingGracePeriod = Duration.seconds(120)
-    /// How long a failure counts. It exceeds the longest retry delay, and another replica may get the retry.
+    /// How long a failure is remembered. This exceeds the longest retry delay. Failures must expire, because the retry
+    /// may go to another replica.
     private static let failureLifetime = Duration.seconds(660)
-    /// The same for a lost connection. It covers the delay before the retry, and the grace period of that retry.
+    /// How long a lost connection is remembered. This covers the delay before the retry, and that retry's grace period.
     static let outageLifetime = Duration.seconds(30)
-    /// The same for throttling. It covers the longest pause of an address.
+    /// How long a throttling reply is remembered. This covers the longest pause for an address.
     private static let throttlingLifetime = Duration.seconds(70)
     private static let probeInterval = Duration.seconds(10)
     private static let capacity = 100
 
-    /// The number of different addresses that must fail before the server is blamed.
+    /// The number of different addresses that must fail before the failures count as a problem of the server.
     private static func threshold(_ scope: FailureScope) -> Int {
         switch scope {
         case .server: 1
@@ -70,8 +73,8 @@ struct MailProgress {
         throttling = series
     }
 
-    /// - Parameter firstAttempt: when the mail was first tried. If another mail has succeeded since, the failure is
-    ///   specific to this mail and does not count.
+    /// - Parameter firstAttempt: when the mail was first tried. If another mail has succeeded since then, the failure
+    ///   is specific to this mail and is ignored.
     mutating func recordFailure(
         of address: String, _ scope: FailureScope, _ reason: String, firstAttempt: Instant,
         lifetime: Duration = failureLifetime, now: Instant = .now
@@ -80,15 +83,15 @@ struct MailProgress {
         failures = failures.filter { $0.value.expiry > now }
         if failures.isEmpty { reset() }
         let key = address.lowercased().hashValue
-        // The failures of an outage expire one by one, so each carries the start of the outage.
+        // The failures of an outage expire one by one, so each failure stores the start of the whole outage.
         let start = failures.values.filter { $0.scope == scope }.map(\.firstAttempt).reduce(firstAttempt, min)
         if failures.count >= Self.capacity { failures.remove(at: failures.startIndex) }
         failures[key] = Failure(scope: scope, reason: reason, firstAttempt: start, expiry: now + lifetime)
         nextProbe = nextProbe ?? now + Self.probeInterval
     }
 
-    /// Whether to ask the server if it accepts any recipient. That distinguishes bad addresses from a server that
-    /// refuses everybody with the same reply.
+    /// Whether it is time to ask the server if it accepts any recipient. The probe distinguishes invalid addresses from
+    /// a server that refuses all recipients with the same reply.
     func needsProbe(now: Instant = .now) -> Bool {
         nextProbe.map { $0 <= now } == true && failures.values.contains { $0.expiry > now }
     }
@@ -100,7 +103,7 @@ struct MailProgress {
         nextProbe = isAccepted == true ? nil : now + Self.probeInterval
     }
 
-    /// Why mails do not get through; `nil` if there is no evidence of that.
+    /// The reason why no mails are accepted; `nil` if there is no evidence of such a problem.
     func problem(now: Instant = .now) -> String? {
         let current = failures.values.filter { $0.expiry > now }
         for scope in FailureScope.allCases {
@@ -120,7 +123,8 @@ struct MailProgress {
         return wait < Self.gracePeriod ? nil : "mails wait, and none was accepted for \(wait.components.seconds) s"
     }
 
-    /// A series ends when the refusals do, because another replica may have sent the mails.
+    /// The current series of throttling replies. A series expires even if no mail has succeeded here, because another
+    /// replica may have sent the mails.
     private func ongoingThrottling(now: Instant) -> Throttling? {
         throttling.flatMap { now - $0.latest < Self.throttlingLifetime ? $0 : nil }
     }

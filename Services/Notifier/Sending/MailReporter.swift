@@ -1,22 +1,25 @@
 import CarameloContract
 import CarameloLocking
 
-/// Collects what has become of mails, for the histories of their bookings. No mail waits for its report: a report is
-/// lost if the buffer is full, or the process dies.
+/// Collects the results of mails and publishes them to booking-intake, which adds them to the bookings' histories.
+/// Sending never waits for a report, so a report is lost if the buffer is full or the process dies.
 final class MailReporter: Sendable {
-    /// The reason of a mail that is tried again.
+    /// The reason that is reported for a mail that will be retried.
     static let deferredReason = "put_off"
 
     private let intake: any Intake
-    /// The reports of each mail. They stay in one message if they fit, so that no replica sees a trip as partly mailed.
+    /// The unpublished reports, grouped by mail. The reports of one mail are published in one message if they fit, so
+    /// that no replica sees a trip as partly mailed.
     private let waiting = Locked<[[MailReport]]>([])
+    /// The mails that have been reported as deferred. Only a mail's first deferral is reported.
     private let deferredIDs = RecentIDs(limit: 20_000)
 
     private static let capacity = 20_000
 
     init(_ intake: any Intake) { self.intake = intake }
 
-    /// - Parameter reason: why the mail was not sent; nil if it was.
+    /// Queues a report for each booking that the mail is about. Welcome mails are not reported.
+    /// - Parameter reason: why the mail was not sent; nil if it was sent.
     func add(_ notification: Notification, reason: String?) {
         guard notification.kind != .welcome else { return }
         if reason == Self.deferredReason {
@@ -28,14 +31,14 @@ final class MailReporter: Sendable {
                 bookingNumber: part.booking.bookingNumber, requestID: part.booking.requestID, id: part.id,
                 mail: Self.subject(of: part), at: .now, reason: reason)
         }
-        // The first member is reported last, because the events of the other members wait until it is mailed.
+        // The first member is reported last, because the events of the other members wait for its report.
         let messages = stride(from: 0, to: reports.count, by: MailReports.maxCount).reversed().map {
             Array(reports[$0...].prefix(MailReports.maxCount))
         }
         waiting.withLock { if $0.count < Self.capacity { $0 += messages } }
     }
 
-    /// Publishes all that wait. Those that the broker doesn't take stay for the next call.
+    /// Publishes all queued reports. Reports that the broker does not accept are kept for the next call.
     func publish() async {
         while true {
             let batch = waiting.withLock { waiting in
@@ -56,7 +59,7 @@ final class MailReporter: Sendable {
         }
     }
 
-    /// See ``MailReport/mail``.
+    /// The kind of mail, as ``MailReport/mail`` names it.
     private static func subject(of notification: Notification) -> String {
         let booking = notification.booking
         if notification.kind == .resent { return "resent" }

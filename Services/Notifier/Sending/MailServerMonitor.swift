@@ -3,10 +3,10 @@ import CarameloRuntime
 import CarameloSMTP
 import Metrics
 
-/// Tracks whether the mail server is reachable and accepts mails. Only reachability affects readiness: a replica that
-/// stopped consuming could not notice that mails are accepted again.
+/// Tracks whether the mail server is reachable and accepts mails. Only reachability affects readiness, because a
+/// replica that stopped consuming could not notice that mails are accepted again.
 final class MailServerMonitor: Sendable {
-    /// The mail server, as it was last seen.
+    /// The last observed state of the mail server.
     struct State: Sendable {
         var problem: String?
         var note: String?
@@ -19,7 +19,7 @@ final class MailServerMonitor: Sendable {
     private let progress = Locked(MailProgress())
     private let throttled = Counter(label: "caramelo.throttled.mails")
 
-    /// How long the server's state is taken for granted.
+    /// How long an observed state is reported without contacting the server again.
     private static let stateLifetime = Duration.seconds(10)
 
     init(_ settings: MailSettings) {
@@ -27,21 +27,22 @@ final class MailServerMonitor: Sendable {
         sender = settings.sender.address
     }
 
-    /// Connects and logs in, unless that is done.
+    /// Connects and logs in, unless a connection is already open.
     /// - Throws: ``DependencyUnavailable``.
     func connect() async throws {
         do { try await client.check() } catch { throw unavailable(error) }
         lastState.withLock { $0 = State(note: $0.note) }
     }
 
-    /// Tells whether mails can be sent, without asking a server that has taken the last one.
+    /// Checks that mails can be sent. The server is contacted only at first and after a failure.
     /// - Throws: ``DependencyUnavailable``.
     func probe() async throws {
         do { try await client.probe() } catch { throw unavailable(error) }
         lastState.withLock { if $0.problem != nil { $0 = State(note: $0.note) } }
     }
 
-    /// Asks whether the server accepts any recipient, if mails have only failed for a while. Cancel it only at shutdown.
+    /// Asks the server whether it accepts any recipient, if all mails have failed for a while. Cancel this task only at
+    /// shutdown, because cancellation also interrupts the mails in flight.
     func probeRecipients(now: ContinuousClock.Instant = .now) async {
         guard progress.withLock({ $0.needsProbe(now: now) }) else { return }
         let isAccepted = await withTaskCancellationHandler {
@@ -52,10 +53,10 @@ final class MailServerMonitor: Sendable {
         progress.withLock { $0.recordProbe(isAccepted: isAccepted, now: now) }
     }
 
-    /// Why the server accepts no mails; `nil` unless all recent mails have failed.
+    /// The reason why the server accepts no mails; `nil` unless all recent mails have failed.
     func stall(now: ContinuousClock.Instant = .now) -> String? { progress.withLock { $0.problem(now: now) } }
 
-    /// The server's state. It is probed unless it was seen a moment ago.
+    /// The server's state, for a health query. The server is contacted if the last observation has expired.
     func state(now: ContinuousClock.Instant = .now) async -> State {
         let throttling = await client.throttling.map { "it throttles mails: \($0.withMaskedAddresses)" }
         if let problem = stall(now: now) {
@@ -89,7 +90,7 @@ final class MailServerMonitor: Sendable {
         }
     }
 
-    /// Records that the server is unavailable.
+    /// Records that the server is unavailable, and returns the error to throw.
     func unavailable(_ error: any Error) -> DependencyUnavailable {
         lastState.withLock { $0 = State(problem: "\(error)".withMaskedAddresses) }
         return DependencyUnavailable(Mailer.serverName, error)

@@ -5,7 +5,7 @@ import CarameloRuntime
 import CarameloSMTP
 import Glibc
 
-/// The settings for mails, and the connection to their server.
+/// The settings for sending mails, and the client for the mail server.
 struct MailSettings: Sendable {
     let server: SMTPClient
     let sender: Mailbox
@@ -38,9 +38,9 @@ struct MailSettings: Sendable {
         self.sender = sender
     }
 
-    /// The name for EHLO. Many servers refuse host names without a domain, as containers have them. The sender's domain
-    /// is used then.
-    /// - Returns: nil for this host's name.
+    /// The name for EHLO. Many servers refuse a host name without a domain, which is common in containers. In that case
+    /// the sender's domain is used.
+    /// - Returns: nil to use this host's name.
     private static func clientName(_ settings: Settings, _ sender: Mailbox?) throws(ConfigurationError) -> String? {
         let name = settings.text("MAIL_HELO", default: "")
         if name.isEmpty { return hostHasDomain ? nil : sender?.address.domain }
@@ -67,7 +67,8 @@ struct MailSettings: Sendable {
         return sender
     }
 
-    /// The mail for a notification. Mail programs sort by its date, so that is the time at which it was true.
+    /// Builds the mail for a notification. Mail clients sort by date, so the mail's date is the time at which its
+    /// contents were current.
     /// - Parameter sequences: the version of each part's calendar entry.
     func mail(_ notification: Notification, to address: MailAddress, sequences: [Int]) -> Mail {
         let style = style.inLanguage(notification.booking.language)
@@ -79,14 +80,14 @@ struct MailSettings: Sendable {
             date: Int(notification.validAt.unixSeconds))
         mail.replyTo = style.replyTo
         let entries = zip(notification.parts, sequences).compactMap { part, sequence -> CalendarEntry? in
-            // The passenger still takes this flight.
+            // An exchange has kept the passenger on this flight, so no cancellation is attached for it.
             if notification.successor(of: part.booking)?.flightID == part.booking.flightID { return nil }
             var entry = part.calendarEntry(
                 isTrip ? MailText(part, style) : text, sequence: sequence, organizer: sender.address)
             if isTrip { entry?.name = "\(part.booking.flightID ?? "")-\(part.booking.bookingNumber)" }
             return entry
         }
-        // Some mail programs offer only the first entry.
+        // Some mail clients offer only the first entry, so cancelled entries come last.
         mail.calendarEntries = entries.filter { !$0.isCancelled } + entries.filter(\.isCancelled)
         return mail
     }

@@ -4,17 +4,17 @@ import CarameloSMTP
 import Metrics
 import ServiceLifecycle
 
-/// Hands mails to the mail server within the hourly limit, and reports what has become of each.
+/// Sends mails to the mail server within the hourly limit, and reports the result of each mail.
 final class Mailer: Sendable {
     enum Result {
         case sent, dropped
-        /// The mail has waited too long for its turn, which is no failure.
+        /// The mail has waited too long for a connection. This is not a failure.
         case notSent
-        /// The mail waits in a retry queue because of throttling, which is no failure either.
+        /// The mail waits in a retry queue because of throttling. This is not a failure.
         case postponed(Disposition)
-        /// The server may have taken the mail.
+        /// It is unknown whether the server has accepted the mail.
         case inDoubt(Disposition)
-        /// The same, and the server has gone since.
+        /// The server has become unavailable, and may have accepted the mail before.
         case serverLost(DependencyUnavailable)
         case failed(Disposition)
     }
@@ -27,13 +27,13 @@ final class Mailer: Sendable {
     private let delayed = Counter(label: "caramelo.delayed.mails")
     private let dropped = Counter(label: "caramelo.dropped.mails")
 
-    /// In logs and in `/readyz`.
+    /// The mail server's name in logs and in `/readyz`.
     static let serverName = "SMTP"
     /// How long mails in flight may take at shutdown. The service must stop within 8 s.
     static let shutdownTimeout = Duration.seconds(4)
-    /// A mail that is throttled for so long appears as deferred in its booking's history.
+    /// A mail that has been throttled for this long appears as deferred in its booking's history.
     private static let deferralReportDelay = Duration.seconds(60)
-    /// A mail that the server still throttles after so long is given up, like a deferred mail.
+    /// A mail that is still throttled after this long becomes a dead letter, as a deferred mail does.
     private static let maxWait = Duration.seconds(5 * 86_400)
 
     init(_ settings: MailSettings, reports: MailReporter, retryQueues: RetryQueues) {
@@ -44,7 +44,7 @@ final class Mailer: Sendable {
         limit = MailLimit(settings.hourlyLimit)
     }
 
-    /// Postpones a mail that cannot be sent yet, which saves the queries that precede sending.
+    /// Postpones a mail if throttling has paused its address. This saves the queries that precede sending.
     /// - Returns: nil if the mail may be tried.
     func postponeIfPaused(_ notification: Notification, of delivery: Delivery) async -> Disposition? {
         guard let address = notification.email.flatMap(MailAddress.init) else { return nil }
@@ -54,6 +54,7 @@ final class Mailer: Sendable {
         return retryQueues.postpone(delivery, for: .throttling, pause: pause)
     }
 
+    /// Applies the hourly limit, and sends the mail if the limit allows it.
     /// - Parameter sequences: the version of each part's calendar entry.
     /// - Throws: ``DependencyUnavailable`` if the mail server is unavailable or fails.
     func send(_ notification: Notification, of delivery: Delivery, sequences: [Int]) async throws -> Result {
@@ -98,7 +99,8 @@ final class Mailer: Sendable {
         }
     }
 
-    /// The details of dispositions are logged and stored, so addresses in them are masked.
+    /// Reports the result of an attempt, and maps it to a ``Result``. Addresses in the server's reply are masked,
+    /// because the details of a disposition are logged and stored.
     private func classify(_ result: SMTPResult, of notification: Notification, _ delivery: Delivery) -> Result {
         switch result {
         case .sent:

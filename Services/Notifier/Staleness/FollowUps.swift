@@ -1,16 +1,17 @@
 import CarameloContract
 
-/// From notifier to itself: a mail was outdated when it had been sent, so another is to follow it.
+/// A request for a mail that corrects an earlier mail, which turned out to be outdated after it was sent. notifier
+/// publishes this message to itself.
 struct FollowUp: Codable, Sendable, Equatable {
-    /// On the default exchange.
+    /// The routing key on the default exchange.
     static let routingKey = QueueName.urgentMails
 
     let id: String
     /// When the outdated mail was sent.
     let sentAt: Timestamp
-    /// The booking as `query.booking` has it.
+    /// The booking's current state, from `query.booking`.
     let booking: BookingOutcome
-    /// What the outdated mail said instead.
+    /// The outdated values that the earlier mail showed.
     let before: BookingChanged.Before
 
     private enum CodingKeys: String, CodingKey {
@@ -19,15 +20,15 @@ struct FollowUp: Codable, Sendable, Equatable {
     }
 }
 
-/// Compares mails with their bookings after they were sent.
+/// Checks sent mails against the current state of their bookings, and requests a follow-up for each outdated mail.
 ///
-/// A check before sending is not enough: the booking may change meanwhile, and another replica's mail about that may
-/// arrive first. If a mail is still true after it was sent, the mail about any later change comes after it.
+/// The check before sending is not enough. The booking may change during sending, and another replica's mail about that
+/// change may arrive first. If a mail is still current after it was sent, then the mail about any later change arrives
+/// after it.
 struct FollowUps: Sendable {
     private let lastMails: LastMails
     private let intake: any Intake
 
-    /// The number of queries at a time.
     private static let maxConcurrentChecks = 16
 
     init(_ lastMails: LastMails, intake: any Intake) {
@@ -35,7 +36,7 @@ struct FollowUps: Sendable {
         self.intake = intake
     }
 
-    /// One round. Mails that can't be compared now stay for the next.
+    /// Runs the pending checks once. Mails that cannot be checked at the moment are kept for the next call.
     func check() async {
         var rest = lastMails.pendingChecks[...]
         while !rest.isEmpty {
@@ -49,7 +50,8 @@ struct FollowUps: Sendable {
         }
     }
 
-    /// Checks the bookings of one mail. The first outdated booking causes the follow-up, which shows its whole trip.
+    /// Checks the bookings of one mail. Only the first outdated booking causes a follow-up, because the follow-up shows
+    /// the whole trip.
     /// - Returns: false if booking-intake or the broker is unavailable.
     private func check(_ mail: [LastMails.PendingCheck]) async -> Bool {
         for shown in mail {
@@ -64,11 +66,11 @@ struct FollowUps: Sendable {
         return true
     }
 
-    /// Nil if the mail is true, or went to an address that is no longer the passenger's.
+    /// Returns nil if the mail is still current, or if it went to an address that is no longer the passenger's.
     private static func followUp(of mail: LastMails.PendingCheck, _ booking: BookingOutcome) -> FollowUp? {
         guard booking.email == mail.booking.email else { return nil }
         var sent = Notification.outcome(mail.booking)
-        // The passenger already knows of a move before the confirmation.
+        // If the booking was moved before its confirmation, the sent mail has already said so.
         sent.before = BookingChanged.Before()
         guard let current = sent.checked(against: booking, at: .now), current.isUpdated else { return nil }
         return FollowUp(

@@ -1,9 +1,10 @@
 import CarameloContract
 import CarameloLocking
 
-/// What this replica has last mailed about each recent booking. Welcomes don't count.
+/// Remembers the last mail that this replica has sent about each recent booking, and which mails still need the check
+/// after sending. Welcome mails are ignored.
 final class LastMails: Sendable {
-    /// What a mail has said of a booking. It may have been outdated by the time that the mail server took the mail.
+    /// A booking as a sent mail has shown it. The booking may have changed before the mail server accepted the mail.
     struct PendingCheck: Sendable {
         /// The same for all bookings of a mail.
         let mailID: String
@@ -11,24 +12,25 @@ final class LastMails: Sendable {
         let sentAt: Timestamp
     }
 
-    /// What a mail tells beyond the booking's values.
+    /// A message that a mail conveys in addition to the booking's values.
     private enum Highlight { case confirmation, earlierDeparture, cancelledFlight }
 
     private struct LastMail {
-        /// Nil if the mail has proved misleading, so that it covers no other.
+        /// The booking's fingerprint; nil if the mail has turned out to be misleading, and so cannot replace another
+        /// mail.
         var fingerprint: UInt64?
         let validAt: Timestamp
         let highlights: Set<Highlight>
         let sequence: Int
         let departure: Timestamp?
-        /// The former departure, if the mail has warned of an earlier one.
+        /// The former departure, if the mail has warned that the new departure is earlier.
         let earlierThan: Timestamp?
     }
 
-    /// All by request id.
+    /// The keys of all dictionaries are request ids.
     private struct State {
         var recent: [String: LastMail] = [:]
-        /// Replaced by `recent` when that is full.
+        /// When `recent` is full, it replaces this dictionary.
         var older: [String: LastMail] = [:]
         var pendingChecks: [String: PendingCheck] = [:]
 
@@ -42,7 +44,8 @@ final class LastMails: Sendable {
 
     func hasMail(about requestID: String) -> Bool { state.withLock { $0.last(requestID) != nil } }
 
-    /// Whether a mail sent since this time already had the same contents.
+    /// Whether the last mail about the booking is not older than `time` and has the same contents, so that this
+    /// notification needs no mail.
     func covers(_ notification: Notification, since time: Timestamp) -> Bool {
         guard notification.kind != .welcome, notification.kind != .resent else { return false }
         guard let last = state.withLock({ $0.last(notification.booking.requestID) }) else { return false }
@@ -50,9 +53,11 @@ final class LastMails: Sendable {
             && last.highlights.isSuperset(of: Self.highlights(of: notification))
     }
 
-    /// Records that the departure of a rescheduling is outdated. If the mail of the next change has overtaken it and
-    /// warned of a departure earlier than this one, that mail must not remain the last.
-    /// - Returns: false if the last mail has announced this departure.
+    /// Records that the departure in a rescheduling event is outdated, and will not be announced.
+    ///
+    /// The mail about the next change may have overtaken this event, and warned that its departure is earlier than the
+    /// skipped departure. That warning is misleading, so that mail no longer counts for ``covers(_:since:)``.
+    /// - Returns: false if the last mail has already announced this departure.
     func recordSkip(_ notification: Notification) -> Bool {
         let booking = notification.booking
         return state.withLock { state in
@@ -65,13 +70,13 @@ final class LastMails: Sendable {
         }
     }
 
-    /// The version of a mail's calendar entry. It also grows between two mails within a second.
+    /// The version (`SEQUENCE`) of a mail's calendar entry. It increases even if two mails are sent in the same second.
     func calendarSequence(of notification: Notification) -> Int {
         let last = state.withLock { $0.last(notification.booking.requestID) }
         return max(notification.calendarSequence, last.map { $0.sequence + 1 } ?? 0)
     }
 
-    /// Records a mail that the server has taken.
+    /// Records a mail that the server has accepted.
     func record(_ notification: Notification, sequence: Int) {
         guard notification.kind != .welcome else { return }
         let booking = notification.booking
@@ -92,12 +97,12 @@ final class LastMails: Sendable {
         }
     }
 
-    /// Adds the bookings that a mail has shown to ``pendingChecks``.
+    /// Schedules the check after sending for the bookings that a mail has shown.
     func checkLater(_ bookings: [BookingOutcome], ofMail id: String) {
         let now = Timestamp.now
         state.withLock { state in
             for booking in bookings {
-                // Rejections and cancellations are final.
+                // Rejections and cancellations are final, so they need no check.
                 let isKept = booking.status == .confirmed && state.pendingChecks.count < Self.capacity
                 state.pendingChecks[booking.requestID] =
                     isKept ? PendingCheck(mailID: id, booking: booking, sentAt: now) : nil
@@ -105,7 +110,7 @@ final class LastMails: Sendable {
         }
     }
 
-    /// Call it if a mail may have arrived or not: which one is the last is unknown then.
+    /// Forgets the last mail about a booking. Call this when it is unknown whether a newer mail was delivered.
     func forget(_ notification: Notification) {
         state.withLock { state in
             state.recent[notification.booking.requestID] = nil
@@ -113,7 +118,7 @@ final class LastMails: Sendable {
         }
     }
 
-    /// The mails that have not been compared with their bookings since they were sent, each with its bookings.
+    /// The bookings that still need the check after sending, grouped by mail.
     var pendingChecks: [[PendingCheck]] {
         let all = state.withLock { Array($0.pendingChecks.values) }
         return Dictionary(grouping: all, by: \.mailID).values.map { mail in
@@ -121,13 +126,13 @@ final class LastMails: Sendable {
         }
     }
 
-    /// Whether no later mail about its booking is sent or under way.
+    /// Whether no later mail about the booking has been sent or is in progress.
     func isLast(_ mail: PendingCheck) -> Bool {
         let requestID = mail.booking.requestID
         return state.withLock { $0.pendingChecks[requestID]?.sentAt == mail.sentAt } && serializer.isIdle(requestID)
     }
 
-    /// Takes the bookings of a mail out of ``pendingChecks``.
+    /// Removes the bookings of a mail from ``pendingChecks``.
     func completeCheck(_ bookings: [BookingOutcome], ofMail id: String) {
         state.withLock { state in
             for booking in bookings where state.pendingChecks[booking.requestID]?.mailID == id {
@@ -136,7 +141,7 @@ final class LastMails: Sendable {
         }
     }
 
-    /// Takes a booking out of ``pendingChecks``.
+    /// Removes one booking from ``pendingChecks``, unless a later mail has shown it again.
     func completeCheck(_ mail: PendingCheck) {
         let requestID = mail.booking.requestID
         state.withLock { state in

@@ -1,21 +1,22 @@
 import CarameloContract
 import CarameloLocking
 
-/// Serializes the mails about each booking, oldest event first, so that they don't overtake each other.
+/// Serializes the mails about each booking within a replica, oldest event first, so that they do not overtake each
+/// other.
 final class MailSerializer: Sendable {
     private struct Queue {
         var active = 0
-        /// The times of the events whose mails wait.
+        /// The event times of the waiting mails.
         var waiting: [Timestamp] = []
     }
 
     /// By request id, or by ``Notification/tripKey``.
     private let queues = Locked<[String: Queue]>([:])
 
-    /// How long a mail waits for others about the same booking.
+    /// How long a mail waits for other mails about the same booking before it proceeds anyway.
     private static let timeout = Duration.seconds(5)
 
-    /// Waits for the notification's turn. A welcome does not wait.
+    /// Waits until the earlier mails about the booking are done. Call `end` afterwards. A welcome mail does not wait.
     func begin(_ notification: Notification) async {
         guard notification.kind != .welcome else { return }
         let key = notification.booking.requestID
@@ -38,8 +39,8 @@ final class MailSerializer: Sendable {
         }
     }
 
-    /// Takes the turn without waiting.
-    /// - Returns: false if the turn is taken.
+    /// Begins a mail without waiting.
+    /// - Returns: false if another mail with this key is in progress or waiting.
     func beginIfIdle(_ key: String) -> Bool {
         queues.withLock { queues in
             guard queues[key] == nil else { return false }
@@ -60,6 +61,6 @@ final class MailSerializer: Sendable {
         }
     }
 
-    /// Whether no mail about the booking is in progress or waits.
+    /// Whether no mail with this key is in progress or waiting.
     func isIdle(_ requestID: String) -> Bool { queues.withLock { $0[requestID] == nil } }
 }

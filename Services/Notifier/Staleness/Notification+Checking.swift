@@ -1,11 +1,12 @@
 import CarameloContract
 
 extension Notification {
-    /// The notification as it is true now: itself, or renewed with the booking's present values.
+    /// Compares the notification with the booking's current state. If the notification is outdated, the result has the
+    /// current values.
     /// - Parameters:
-    ///   - present: the reply to `query.booking`.
-    ///   - isInDoubt: whether the outdated mail may have been sent.
-    /// - Returns: nil if nobody is to get it any more.
+    ///   - current: the reply to `query.booking`.
+    ///   - isInDoubt: whether the outdated mail may already have been sent.
+    /// - Returns: nil if the mail must not be sent, for example because the address was erased.
     func checked(against current: BookingOutcome, at time: Timestamp, isInDoubt: Bool = false) -> Notification? {
         guard let address = current.email, !address.isEmpty else { return nil }
         var checked = self
@@ -13,7 +14,7 @@ extension Notification {
         checked.booking.language = current.language ?? booking.language
         if kind == .welcome {
             checked.booking.passengerName = current.passengerName
-            // Thanks for a booking must not follow the news that it is cancelled.
+            // A welcome mail gives thanks for the booking, so it must not follow the booking's cancellation.
             let isCancelled = current.status == .cancelled && !current.isReplaced
             return !isCancelled && address.lowercased() == email?.lowercased() ? checked : nil
         }
@@ -21,7 +22,7 @@ extension Notification {
         current.language = checked.booking.language
         // No mail shows the phone number, so follow-ups must not carry it.
         current.phone = nil
-        // Events that 0.3 or earlier has queued or stored lack the departure.
+        // Events that were queued or stored by release 0.3 or earlier lack the departure.
         if current.flightID == booking.flightID {
             checked.booking.departsAt = booking.departsAt ?? current.departsAt
             current.departsAt = current.departsAt ?? booking.departsAt
@@ -30,7 +31,7 @@ extension Notification {
                 current.originTimeZone = current.originTimeZone ?? booking.originTimeZone
             }
             current.destinationTimeZone = current.destinationTimeZone ?? booking.destinationTimeZone
-            // These change without an event, and most events have no time zones.
+            // These fields can change without an event, and most events have no time zones.
             checked.booking.origin = current.origin
             checked.booking.arrivesAt = current.arrivesAt
             checked.booking.originTimeZone = current.originTimeZone
@@ -39,8 +40,8 @@ extension Notification {
         return checked.booking.fingerprint == current.fingerprint ? checked : checked.updated(current, isInDoubt)
     }
 
-    /// The notification without the news of another departure, if that departure is in the past.
-    /// - Returns: nil if it has no other news.
+    /// Removes a change of departure from the notification if the new departure is in the past.
+    /// - Returns: nil if nothing else remains to be announced.
     func withoutPastDeparture() -> Notification? {
         guard before.departsAt != nil, let departure = booking.departsAt, departure <= .now else { return self }
         var rest = self
@@ -48,11 +49,12 @@ extension Notification {
         return isConfirmation || rest.before != BookingChanged.Before() ? rest : nil
     }
 
+    /// The notification with the booking's current values, and with a new id.
     private func updated(_ current: BookingOutcome, _ isInDoubt: Bool) -> Notification {
         var updated = self
         updated.isUpdated = true
         updated.booking = current
-        // A resent booking has no points if they belong to a former address.
+        // Keep the event's points: a resent booking has none if they belong to a former address.
         updated.booking.loyaltyPoints = booking.loyaltyPoints
         let hash = ContentHash(of: [Array(id.utf8), Array(String(current.fingerprint).utf8)])
         updated.id = "\(current.requestID).renewed.\(String(hash.bits, radix: 16))"
@@ -62,13 +64,14 @@ extension Notification {
         }
         updated.before = BookingChanged.Before()
         if isRepetition { return updated }
-        // It is now the mail of the cancellation, which is sent once.
+        // The booking has been cancelled, so this becomes the cancellation mail. The id of the cancellation's event
+        // prevents a second copy.
         updated.kind = .outcome
         if !isInDoubt { updated.id = current.eventID }
         return updated
     }
 
-    /// What the passenger knew before this mail, where that is no longer so.
+    /// The values that the passenger knew before this mail and that differ from the current values.
     private func formerValues(differingFrom current: BookingOutcome) -> BookingChanged.Before {
         func former<Value: Equatable>(_ known: Value?, now: Value?) -> Value? { known == now ? nil : known }
         var values = BookingChanged.Before()
@@ -82,24 +85,24 @@ extension Notification {
 }
 
 extension BookingOutcome {
-    /// A hash of all that can make a mail about this booking untrue.
+    /// A hash of all fields whose change makes a mail about this booking outdated.
     var fingerprint: UInt64 {
         var facts = [status.rawValue, "\(bookingNumber)", email ?? ""]
         if status == .confirmed { facts += [passengerName ?? "", flightID ?? "", departsAt?.description ?? ""] }
         return ContentHash(of: facts.map { Array($0.utf8) }).bits
     }
 
-    /// The outcome without a destination that may not be registered. Events for our services come like that, but
-    /// replies to `query.booking` have whatever was requested.
+    /// The outcome without its destination, unless the destination is known to be registered. Internal events already
+    /// have this form, but a reply to `query.booking` contains whatever destination was requested.
     var withKnownDestination: BookingOutcome {
         var outcome = self
         if !hasKnownFlight, reason != .unknownFlight { outcome.destination = nil }
         return outcome
     }
 
-    /// Whether its flight, if it has one, is certainly registered. Otherwise the id is anybody's text.
+    /// Whether the booking's flight, if any, is known to be registered. Otherwise the flight id is untrusted input.
     var hasKnownFlight: Bool { status != .rejected || (refusal != nil && refusal != .unknownFlight) }
 
-    /// The reason, if it concerns the flight or the price.
+    /// The reason for the rejection, if that reason concerns the flight or the price.
     var refusal: SaleRefusal? { rawReason.flatMap(SaleRefusal.init).flatMap { $0.rejectsBookings ? $0 : nil } }
 }

@@ -1,10 +1,10 @@
 import CarameloContract
 import CarameloLocking
 
-/// Departures that no mail has announced, because they were already replaced or in the past.
+/// Remembers departures that no mail has announced, because they had already been replaced or were in the past.
 ///
-/// The next event of the booking names such a departure as the former one. Its mail must compare the new departure
-/// with the one that the passenger knows instead.
+/// The booking's next event names such a departure as the former departure. The passenger has never seen it, so that
+/// event's mail must compare with the last announced departure instead.
 final class SkippedDepartures: Sendable {
     private struct Key: Hashable {
         let requestID: String
@@ -12,8 +12,10 @@ final class SkippedDepartures: Sendable {
     }
 
     private struct Entry {
+        /// The departure that the passenger knows.
         let known: Timestamp
-        /// When the departure was found replaced. It may be set and announced again after that. Nil if it is past.
+        /// The entry applies only to events up to this time, because the same departure may be set and announced again
+        /// later. Nil if the departure was skipped because it is in the past.
         let validUntil: Timestamp?
     }
 
@@ -21,8 +23,8 @@ final class SkippedDepartures: Sendable {
 
     private static let capacity = 10_000
 
-    /// Records that the departure of a rescheduling is not announced.
-    /// - Parameter replacedBy: when the booking was found to have another departure.
+    /// Records that the departure in a rescheduling event is not announced.
+    /// - Parameter time: when the booking was found to have another departure.
     func insert(_ notification: Notification, replacedBy time: Timestamp? = nil) {
         guard notification.kind == .change(.flightRescheduled), let departure = notification.booking.departsAt,
             let known = notification.before.departsAt
@@ -34,7 +36,7 @@ final class SkippedDepartures: Sendable {
         }
     }
 
-    /// The notification with the former departure that the passenger knows.
+    /// If the notification's former departure was skipped, replaces it with the departure that the passenger knows.
     func applied(to notification: Notification) -> Notification {
         guard case .change = notification.kind, let former = notification.before.departsAt,
             let entry = entries.withLock({ $0[Key(requestID: notification.booking.requestID, departure: former)] }),

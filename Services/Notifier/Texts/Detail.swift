@@ -1,11 +1,11 @@
 import CarameloContract
 
-/// The kinds of rows in a mail's list.
+/// A row in a mail's list of booking details.
 enum Detail: CaseIterable {
     case number, passenger, formerPassenger, origin, destination, flight, departure, arrival
     case formerFlight, formerDeparture
     case fare, discount, tax, petTax, total, points, confirmedAt, rejectedAt, cancelledAt, request
-    /// Only among the sums of an exchange.
+    /// These rows appear only in the totals of an exchange.
     case replacedTotal, difference
 
     /// The rows of a mail, in the order of the cases.
@@ -22,14 +22,14 @@ enum Detail: CaseIterable {
         func amount(_ minor: Int?) -> String? {
             minor.map { style.wording.amount($0, Currency(known: booking.currency)) }
         }
-        /// A change repeats only the total.
+        /// Formats a component of the price. A mail about a change shows only the total.
         func part(_ minor: Int?) -> String? { isChange ? nil : amount(minor) }
         func decided(_ event: String) -> String? { booking.event == event ? style.time(booking.occurredAt) : nil }
 
         switch self {
         case .number: return "\(booking.bookingNumber)"
         case .passenger: return notification.name.map { style.wording.passenger($0, age: booking.passengerAge) }
-        // A corrected address may be another person's.
+        // A corrected address may belong to another person, who must not learn the former name.
         case .formerPassenger: return before.email == nil ? before.passengerName?.sanitizedName : nil
         case .origin: return booking.origin
         case .destination: return booking.destination

@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// English, with the forms of the United States.
+/// The English texts of mails, with the date and number formats of the United States.
 struct English: Wording {
     let language = "en"
     let invitation = "After your trip, tell us how it was:"

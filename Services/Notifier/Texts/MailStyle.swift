@@ -3,24 +3,24 @@ import CarameloRuntime
 import CarameloSMTP
 import CarameloTime
 
-/// The settings that decide what mails say.
+/// The settings that determine the language and contents of mails.
 struct MailStyle: Sendable {
     private(set) var wording: any Wording
     /// The airline's name, which is the display name of `MAIL_FROM`; nil if that is a bare address.
     let airline: String?
     /// The URL of the feedback page, with the placeholder `{request_id}`; nil if there is none.
     let comments: String?
-    /// Whom passengers can ask, in the operator's words; nil if there is nobody.
+    /// The contact for passengers' questions, from `MAIL_CONTACT`; nil if that is not set.
     let contact: String?
     /// The lines of the footer, by language.
     private let footers: [String: [String]]
     private let clock: LocalClock
-    /// The city that names the configured time zone; nil for a zone without one, such as UTC.
+    /// The city in the name of the configured time zone; nil for a zone without a city, such as UTC.
     private let city: String?
 
     private static let wordings: [any Wording] = [Spanish(), English()]
 
-    /// Names of the time zone database that lack their accents.
+    /// The correct spellings of cities whose names lack their accents in the time zone database.
     private static let cities = [
         "Bogota": "Bogotá", "Panama": "Panamá", "Asuncion": "Asunción", "Cancun": "Cancún", "Sao_Paulo": "São Paulo",
     ]
@@ -48,26 +48,26 @@ struct MailStyle: Sendable {
         return style
     }
 
-    /// The lines of the operator's footer, which may be none.
+    /// The lines of the operator's footer; empty if there is no footer.
     var footer: [String] { footers[wording.language] ?? [] }
 
-    /// Where replies go: the contact, if it is an address.
+    /// The `Reply-To` address: the contact, if that is an e-mail address.
     var replyTo: Mailbox? { contact.flatMap { Mailbox($0) }.flatMap { $0.address.isBeyondASCII ? nil : $0 } }
 
     func time(_ time: Timestamp) -> String { wording.time(clock.wallTime(time)) }
 
-    /// A departure of the booking, present or former, in the local time of its origin.
+    /// Formats a current or former departure of the booking in the local time of the origin.
     func departure(_ time: Timestamp, of booking: BookingOutcome) -> String {
         flightTime(time, at: booking.origin, in: booking.originTimeZone)
     }
 
-    /// The booking's arrival, in the local time of its destination.
+    /// Formats the booking's arrival in the local time of the destination.
     func arrival(_ time: Timestamp, of booking: BookingOutcome) -> String {
         flightTime(time, at: booking.destination, in: booking.destinationTimeZone)
     }
 
-    /// A time with its weekday and the place whose clocks show it. If the place's zone is unknown, the time is in the
-    /// configured zone and names that zone's city, so that it is still true.
+    /// Formats a time with its weekday and its location. If the location's time zone is unknown, the text uses the
+    /// configured zone and names that zone's city, so that it is still correct.
     private func flightTime(_ time: Timestamp, at location: String?, in zone: String?) -> String {
         guard let location, let local = zone.flatMap(LocalClock.named) else {
             return wording.departure(clock.wallTime(time), location: city)
@@ -100,7 +100,8 @@ struct MailStyle: Sendable {
         return address
     }
 
-    /// Lines end with a line break, or with the characters `\n`, because not every settings file allows line breaks.
+    /// Reads the lines of a footer. The two characters `\n` also end a line, because some settings files do not allow
+    /// line breaks.
     private static func footer(_ settings: Settings, _ variable: String) throws(ConfigurationError) -> [String]? {
         let text = settings.text(variable, default: "")
         guard text.unicodeScalars.count <= 2_000 else {

@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloSMTP
 
 extension MailText {
-    /// What an exchange has changed. Passengers with the same change share a sentence.
+    /// The sentences that describe what an exchange has changed. Passengers with the same change share a sentence.
     static func differences(in trip: Notification, _ style: MailStyle) -> [String] {
         let wording = style.wording
         let pairs = trip.members.map(\.booking).compactMap { old in trip.successor(of: old).map { (old: old, new: $0) }

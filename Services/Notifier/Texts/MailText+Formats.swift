@@ -1,7 +1,7 @@
 import CarameloContract
 
 extension MailText {
-    /// As plain text; lines end with `\n`.
+    /// The mail as plain text. Lines end with `\n`.
     var text: String {
         var blocks = [greeting]
         if let warning { blocks.append(warning) }
@@ -14,7 +14,7 @@ extension MailText {
         return (blocks + [closing]).joined(separator: "\n\n") + "\n"
     }
 
-    /// As an HTML document; lines end with `\n`.
+    /// The mail as an HTML document. Lines end with `\n`.
     var html: String {
         let box = "border:2px solid #b00020;background:#fff3f3;color:#222;padding:.8em"
         let alert = warning.map { "<p style=\"\(box)\"><strong>\($0.asHTML)</strong></p>\n" } ?? ""
@@ -39,7 +39,7 @@ extension MailText {
             """
     }
 
-    /// The operator's lines as HTML, with a link for each URL. It must not be given a passenger's text.
+    /// Converts the operator's text to HTML, with a link for each URL. Never pass text that a passenger has entered.
     private static func linked(_ lines: [String]) -> String {
         lines.map { $0.split(separator: " ").map(linked(word:)).joined(separator: " ") }.joined(separator: "<br>\n")
     }
@@ -77,7 +77,7 @@ extension MailText {
             case .formerPassenger, .formerFlight, .formerDeparture: "<s>\(row.value.asHTML)</s>"
             default: row.value.asHTML
             }
-        // In a trip, the label of a passenger is the booking's number.
+        // In a mail about a trip, a passenger's label is the booking number, which must not wrap.
         let label = row.detail == .passenger ? row.label.asHTML.replacing(" ", with: "&nbsp;") : row.label.asHTML
         return """
             <tr><th style="text-align:left;vertical-align:top;font-weight:normal;color:#555;padding:.2em 1em .2em 0">\

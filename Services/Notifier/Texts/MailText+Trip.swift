@@ -1,11 +1,13 @@
 import CarameloContract
 import CarameloSMTP
 
-/// The mail about a trip: what has changed, the bookings that have ended, and then the valid trip in the order of travel.
+/// The text of a mail about a trip. It says what has changed, lists the bookings that have ended, and then lists the
+/// valid bookings in the order of travel.
 extension MailText {
-    /// Bookings with the same news share a sentence. These sentences name a flight, so each flight has its own.
+    /// Bookings with the same notice normally share a sentence. These notices name a flight, so each flight gets a
+    /// separate sentence.
     private static let perFlightNotices: [Notice] = [.cancelled, .seatLost, .rebooked, .otherFlight, .otherDeparture]
-    /// These sentences follow all others.
+    /// These notices appear once, after all other notices, in this order.
     private static let closingNotices: [Notice] = [
         .nothingLeft, .refund, .alternatives, .addressCorrected, .resent, .followUp,
     ]
@@ -13,7 +15,7 @@ extension MailText {
     /// - Parameter trip: has at least one member.
     init(trip: Notification, _ style: MailStyle) {
         let all = MailedLeg.all(of: trip.members.map(\.withoutUnknownNames)).flatMap(\.members)
-        // A booking that another continues appears only in the sentences about their differences.
+        // A replaced booking whose successor is in this mail appears only in the sentences about the exchange.
         let shown = all.filter { trip.successor(of: $0.booking) == nil }
         let members = shown.isEmpty ? all : shown
         self.init(members.first { !$0.isForChild } ?? members[0], style)
@@ -31,7 +33,7 @@ extension MailText {
         if !trip.others.conflicts.isEmpty {
             warning = (wording.warning(outOfOrder: trip.others.conflicts) + (warning.map { " " + $0 } ?? "")).onOneLine
         }
-        // Like a resent booking, a remaining booking is shown without former values.
+        // The trip's other bookings are shown without former values, like resent bookings.
         let remaining = trip.others.upcoming.map {
             Notification(id: trip.id, kind: .resent, occurredAt: trip.occurredAt, booking: $0)
         }
@@ -74,7 +76,8 @@ extension MailText {
             + closingNotices.filter(all.contains).map { sentence($0, members[0].booking, count: members.count) }
     }
 
-    /// The sums of the confirmed bookings, or else of the cancelled bookings; nil if the mail has neither.
+    /// The section with the totals of the confirmed bookings or, if there are none, of the cancelled bookings; nil if
+    /// the mail has neither.
     private static func sums(of members: [Notification], _ style: MailStyle) -> Section? {
         func rows(_ details: [Detail], of sum: BookingOutcome) -> [Row] {
             Self.rows(of: .outcome(sum), style).filter { details.contains($0.detail) }
@@ -88,7 +91,8 @@ extension MailText {
         let prices: [Detail] = [.fare, .discount, .tax, .petTax, .total]
         let successors = Set(members.filter(\.isConfirmation).map(\.booking.requestID))
         let replaced = members.filter { $0.booking.replacedBy.map(successors.contains) == true }
-        // A booking that was replaced under another address would make the comparison misleading.
+        // The prices are compared only if the mail has all replaced bookings. A replaced booking with another address
+        // is missing here, and would make the comparison misleading.
         guard replaced.count == successors.count, let former = Self.sum(of: replaced)?.totalPrice,
             let total = sum.totalPrice
         else {
@@ -103,7 +107,7 @@ extension MailText {
         return Section(title: wording.heading(.newPrice), rows: rows(prices, of: sum) + comparison)
     }
 
-    /// The first booking with the amounts of all bookings; nil if there is none.
+    /// A copy of the first booking whose amounts are the sums over all bookings; nil if there are no bookings.
     private static func sum(of members: [Notification]) -> BookingOutcome? {
         let bookings = members.map(\.booking)
         let amounts: [WritableKeyPath<BookingOutcome, Int?>] = [

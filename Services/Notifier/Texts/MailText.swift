@@ -1,9 +1,9 @@
 import CarameloContract
 import CarameloSMTP
 
-/// The words of a mail in one language, from which its plain text and its HTML are made.
+/// The text of a mail in one language. The plain-text and HTML parts are both rendered from it.
 struct MailText: Equatable {
-    /// A line of the list under the text.
+    /// A row of a ``Section``.
     struct Row: Equatable {
         let detail: Detail
         let label: String
@@ -12,28 +12,28 @@ struct MailText: Equatable {
         var line: String { "\(label): \(value)" }
     }
 
-    /// A list under the text: a booking, a flight with its passengers, or sums.
+    /// A list below the paragraphs. It shows a booking, a flight with its passengers, or totals.
     struct Section: Equatable {
         var title: String?
         let rows: [Row]
-        /// Whether its flight is no longer booked, so that its departure must not stand out.
+        /// Whether the section's flight is no longer booked, in which case its departure is struck out.
         var isVoid = false
-        /// Whether other passengers still take its former flight, which must then not be struck out.
+        /// Whether other passengers still take the former flight, in which case that flight is not struck out.
         var isFormerFlightTaken = false
     }
 
     let language: String
     var subject: String
     var greeting: String
-    /// What must not be overlooked. It comes first.
+    /// A highlighted warning above the paragraphs, for example about an earlier departure.
     var warning: String?
     var paragraphs: [String]
     var sections: [Section]
-    /// What to quote, and whom to ask.
+    /// The lines that say which booking number to quote and whom to contact.
     var help: [String]
     /// The text before ``commentPage``.
     let invitation: String
-    /// Where to write a comment on the journey.
+    /// The URL of the feedback page; nil if the mail has no such link.
     let commentPage: String?
     /// The airline's name, if the settings have one.
     let signature: String?
@@ -42,8 +42,9 @@ struct MailText: Equatable {
     let closing: String
     let calendarTitle: String
 
-    /// Anybody can book for any address. So a mail repeats only the request's name, sanitised by
-    /// ``Swift/String/sanitizedName``, and its id if that is harmless. Destinations and flights must be registered.
+    /// Anybody can book with any address, so the mail must not carry arbitrary text. Of the request's free text, it
+    /// repeats only the sanitised name (``Swift/String/sanitizedName``) and a safe request id. Destinations and flights
+    /// appear only if they are registered.
     init(_ original: Notification, _ style: MailStyle) {
         let notification = original.withoutUnknownNames
         let booking = notification.booking
@@ -92,11 +93,11 @@ struct MailText: Equatable {
         let wording = style.wording
         guard let headline = notification.headline else { return wording.welcomeSubject(airline: style.airline) }
         let subject = wording.subject(headline, notification.booking)
-        // Lists of mails show only the beginning.
+        // The mark comes first, because an inbox shows only the beginning of a subject.
         return notification.secondsEarlier == nil ? subject : "\(wording.earlierMark) \(subject)"
     }
 
-    /// The description of the calendar entry. Calendars are often shared, so it has no price.
+    /// The description of the calendar entry. It has no price, because calendars are often shared.
     var calendarDetails: [String] {
         let details: [Detail] = [.number, .passenger, .origin, .destination, .flight, .departure, .arrival]
         return sections.flatMap(\.rows).filter { details.contains($0.detail) }.map(\.line) + help
@@ -104,7 +105,7 @@ struct MailText: Equatable {
 }
 
 extension Notification {
-    /// The notification without a destination or flight that is not registered.
+    /// The notification without its destination or flight id, if these are not registered.
     var withoutUnknownNames: Notification {
         var notification = self
         if booking.reason == .unknownDestination { notification.booking.destination = nil }

@@ -1,14 +1,14 @@
 import CarameloContract
 import CarameloSMTP
 
-/// The bookings of a mail that share a flight and a state.
+/// The bookings in a mail that have the same flight and the same status.
 struct MailedLeg {
-    /// At least one.
+    /// Never empty.
     let members: [Notification]
 
     var first: Notification { members[0] }
 
-    /// The legs in the order of departure.
+    /// Groups notifications into legs, ordered by departure.
     static func all(of members: [Notification]) -> [MailedLeg] {
         let legs = members.grouped { member in
             let booking = member.booking
@@ -19,14 +19,15 @@ struct MailedLeg {
 
     private var departure: Timestamp { first.booking.departsAt ?? .latest }
 
-    /// The flight, followed by a row for each passenger.
-    /// - Parameter trip: the mail that has this leg.
+    /// The leg's section of the mail: the flight, followed by a row for each passenger.
+    /// - Parameter trip: the mail that contains this leg.
     func section(in trip: Notification, _ style: MailStyle) -> MailText.Section {
         func rows(_ details: [Detail], of member: Notification) -> [MailText.Row] {
             MailText.rows(of: member, style).filter { details.contains($0.detail) }
         }
         let wording = style.wording
-        // Former values stand below the flight if all passengers share them, and otherwise below each passenger.
+        // Former values appear below the flight if they are the same for all passengers, and otherwise below each
+        // passenger.
         let former: [Detail] = [.formerFlight, .formerDeparture]
         let isShared = members.allSatisfy { rows(former, of: $0) == rows(former, of: first) }
         let passengers = members.flatMap { member in
@@ -37,7 +38,7 @@ struct MailedLeg {
                 + rows([.formerPassenger] + (isShared ? [] : former), of: member)
         }
         let isVoid = first.booking.status != .confirmed
-        // The valid trip shows the times of a flight that others still take.
+        // If other passengers still take this flight, its times appear only in their section.
         let times: [Detail] = isVoid && trip.hasSeat(on: first.booking.flightID) ? [] : [.departure, .arrival]
         let title = (heading(in: trip).map { wording.heading($0) + ": " } ?? "") + wording.calendarTitle(first.booking)
         return MailText.Section(
@@ -46,7 +47,7 @@ struct MailedLeg {
             isFormerFlightTaken: members.contains { trip.hasSeat(on: $0.before.flightID) })
     }
 
-    /// Nil for a leg that is simply booked.
+    /// The prefix of the section's title; nil for an ordinary confirmed leg.
     private func heading(in trip: Notification) -> TripHeading? {
         switch first.booking.standing {
         case .rejected: return .rejected
@@ -68,7 +69,7 @@ extension Notification {
 }
 
 extension Array {
-    /// The elements by key, in the order of each key's first element.
+    /// Groups the elements by key. The groups are in the order of their first elements.
     func grouped(by key: (Element) -> [String?]) -> [[Element]] {
         var groupIndices: [[String?]: Int] = [:]
         var groups: [[Element]] = []

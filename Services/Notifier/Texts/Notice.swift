@@ -1,18 +1,18 @@
 import CarameloContract
 
-/// What a mail's subject says of the booking. If a mail has news of several bookings, the first case applies.
+/// The booking's status as a mail's subject states it. In a mail about several bookings, the earliest case wins.
 enum Headline: CaseIterable, Comparable {
     case flightCancelled, rejected, otherFlight, otherDeparture, cancelled, changed, confirmedOnOtherFlight, confirmed
 }
 
-/// What a paragraph of a mail says.
+/// A statement about a booking. Each notice is one paragraph of a mail.
 enum Notice: CaseIterable {
     case welcome, confirmed, rejected, cancelled
-    /// The flight is cancelled, and the booking with it.
+    /// The flight was cancelled, and so was the booking.
     case seatLost
-    /// Whom to ask for a refund.
+    /// Says whom to ask for a refund.
     case refund
-    /// The flight is cancelled, and she has a seat on another.
+    /// The flight was cancelled, and the passenger has a seat on another flight.
     case rebooked
     case otherFlight, otherDeparture, changed
     /// An exchange has confirmed the booking in place of another booking.
@@ -21,13 +21,13 @@ enum Notice: CaseIterable {
     case replaced
     /// No booking of the trip remains.
     case nothingLeft
-    /// Whom to ask if the airline's change does not suit her.
+    /// Says whom to contact if the airline's change does not suit the passenger.
     case alternatives
     case addressCorrected, resent, followUp
 }
 
 extension Notification {
-    /// Nil for a welcome.
+    /// Nil for a welcome mail.
     var headline: Headline? {
         if kind == .welcome { return nil }
         switch booking.status {
@@ -42,12 +42,13 @@ extension Notification {
         }
     }
 
-    /// The paragraphs, in their order.
+    /// The mail's paragraphs, in order.
     var notices: [Notice] {
         var notices: [Notice] =
             switch headline {
             case nil: [.welcome]
-            // The booking that it was to replace stays cancelled.
+            // The booking that the rejected booking was meant to replace stays cancelled, so the mail mentions a
+            // refund.
             case .rejected where booking.replaces != nil: [.rejected, .refund]
             case .rejected: [.rejected]
             case .cancelled: [.cancelled]
@@ -64,13 +65,13 @@ extension Notification {
         return notices
     }
 
-    /// Whether it is the confirmation of a booking that replaces another booking.
+    /// Whether the mail confirms a booking that replaces another booking.
     var isExchange: Bool { kind == .outcome && booking.status == .confirmed && booking.replaces != nil }
 
-    /// A booking that gets its first flight is not moved.
+    /// Whether the booking was moved to another flight. Getting a first flight does not count as a move.
     private var hasOtherFlight: Bool { before.flightID?.isEmpty == false }
 
-    /// What has happened to the flight, followed by any advice.
+    /// The notices about a change of flight or departure, followed by any advice.
     var flightNotices: [Notice] {
         if isRebooking { return [.rebooked, .alternatives] }
         if hasOtherFlight { return [.otherFlight] }

@@ -2,19 +2,20 @@ import CarameloContract
 import CarameloSMTP
 
 extension Notification {
-    /// 2026-01-01T00:00:00Z. A SEQUENCE has 31 bits, which last 68 years from then.
+    /// 2026-01-01T00:00:00Z. A calendar entry's `SEQUENCE` has 31 bits, which hold 68 years of seconds from this time.
     private static let epoch = 1_767_225_600
 
-    /// The version of its calendar entry. Replicas share no counter, so it is the time at which the mail was true.
+    /// The version (`SEQUENCE`) of the mail's calendar entry. Replicas share no counter, so the version is the time at
+    /// which the contents were current.
     var calendarSequence: Int {
-        // A change may come within the second of the confirmation.
+        // A new confirmation has version 0, so that a change in the same second still replaces it.
         if kind == .outcome, booking.status == .confirmed, checkedAt == nil { return 0 }
-        // A cancellation must win even if the replicas' clocks differ.
+        // A cancellation must have the highest version even if the replicas' clocks differ.
         let margin = booking.status == .cancelled ? 86_400 : 0
         return min(max(1, Int(validAt.unixSeconds) - Self.epoch) + margin, Int(Int32.max))
     }
 
-    /// The flight, for the passenger's calendar; nil if there is nothing to enter or to take out.
+    /// The entry for the passenger's calendar; nil if there is no flight to add or to remove.
     func calendarEntry(_ text: MailText, sequence: Int, organizer: MailAddress) -> CalendarEntry? {
         guard kind != .welcome, booking.status != .rejected, booking.flightID != nil else { return nil }
         guard booking.departsAt != nil || booking.status == .cancelled else { return nil }

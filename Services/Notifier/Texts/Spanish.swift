@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// Spanish as it is written in Colombia.
+/// The Spanish texts of mails, with the vocabulary and formats of Colombia.
 struct Spanish: Wording {
     let language = "es"
     let invitation = "Después del viaje, cuéntenos cómo le fue:"

@@ -1,8 +1,8 @@
 import CarameloSMTP
 
 extension String {
-    /// User input, sanitised for mails: one line, with nothing that a mail client turns into a link. Clients look for
-    /// dots and colons inside words, as in `example.com` and `https://`, so a space is inserted after each.
+    /// User input, sanitised for mails: a single line with nothing that a mail client would turn into a link. Clients
+    /// look for dots and colons inside words, as in `example.com` and `https://`, so a space is inserted after each.
     var sanitizedForMail: String {
         var text = String.UnicodeScalarView()
         for scalar in onOneLine.unicodeScalars {
@@ -18,8 +18,8 @@ extension String {
         return name.count > Self.maxNameLength ? name.prefix(Self.maxNameLength - 1) + "…" : name
     }
 
-    /// Whether a request's id can stand in a mail unchanged, so that it can be copied. A dot could make it a link,
-    /// unless only a number follows, as for the members of a group.
+    /// Whether a request id can appear unchanged in a mail, so that the reader can copy it. A dot could turn the id
+    /// into a link, so a dot is allowed only before a final number, as in the ids of a group's members.
     var isSafeID: Bool {
         let parts = split(separator: ".", omittingEmptySubsequences: false)
         let isPlain = parts[0].allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) }
@@ -27,17 +27,17 @@ extension String {
         return isPlain && (parts.count == 1 || hasMemberSuffix)
     }
 
-    /// Browsers treat the last three as dots, too.
+    /// The characters that can form a link. Browsers also treat the last three as dots.
     private static let linkPunctuation: Set<Unicode.Scalar> = [".", ":", "\u{3002}", "\u{FF0E}", "\u{FF61}"]
     private static let maxNameLength = 64
 
-    /// An e-mail address for logs: `j***@example.com`.
+    /// An e-mail address, masked for logs: `j***@example.com`.
     var asMaskedAddress: String {
         guard let at = lastIndex(of: "@") else { return "***" }
         return prefix(1) + "***" + self[at...]
     }
 
-    /// A mail server's reply for logs, in which addresses are masked.
+    /// The text with all e-mail addresses masked. Use it to log a mail server's reply.
     var withMaskedAddresses: String {
         var text = ""
         var word = ""

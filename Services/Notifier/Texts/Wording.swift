@@ -1,18 +1,18 @@
 import CarameloContract
 import CarameloTime
 
-/// The texts of mails in one language, with its way of writing amounts and times.
+/// The texts of mails in one language, and that language's formats for amounts and times.
 protocol Wording: TripWording, Sendable {
-    /// As in `Content-Language`.
+    /// The language code, as in `Content-Language`.
     var language: String { get }
-    /// Asks for a comment after the journey. A URL follows it.
+    /// The request for a comment after the journey. A URL follows it.
     var invitation: String { get }
-    /// Begins the subject of a mail about an earlier departure.
+    /// The prefix of the subject of a mail about an earlier departure.
     var earlierMark: String { get }
-    /// Begins the title of a cancelled calendar entry, because some calendars keep showing the entry.
+    /// The prefix of a cancelled calendar entry's title. Some calendars keep showing cancelled entries.
     var cancelledMark: String { get }
 
-    /// - Parameter name: empty if it is not known.
+    /// - Parameter name: empty if the name is unknown.
     func greeting(_ name: String) -> String
     func welcomeSubject(airline: String?) -> String
     /// Names a booking by its number.
@@ -20,38 +20,38 @@ protocol Wording: TripWording, Sendable {
     func subject(_ headline: Headline, _ booking: BookingOutcome) -> String
     func sentence(_ notice: Notice, _ booking: BookingOutcome) -> String
     func warning(earlierBy length: String, _ departure: String) -> String
-    /// Asks to quote the booking's number.
+    /// Asks the passenger to quote the booking number with any question.
     func quote(_ number: Int) -> String
     func contact(_ contact: String) -> String
-    /// The last line.
+    /// The last line of the mail.
     func closing(takesReplies: Bool) -> String
     func calendarTitle(_ booking: BookingOutcome) -> String
     func label(_ detail: Detail) -> String
     func passenger(_ name: String, age: Int?) -> String
-    /// - Parameter minor: the amount in hundredths. Whole pesos have no decimals.
+    /// - Parameter minor: the amount in hundredths. Whole amounts of pesos are written without decimals.
     func amount(_ minor: Int, _ currency: Currency) -> String
     func time(_ time: WallTime) -> String
-    /// - Parameter place: the place whose clocks show the time, if the zone has one.
+    /// - Parameter location: the airport or city whose local time this is; nil if there is none to name.
     func departure(_ time: WallTime, location: String?) -> String
     /// Days, hours and minutes, each in the singular and the plural.
     var units: [(one: String, many: String)] { get }
 }
 
-/// The texts that only mails about several bookings have.
+/// The texts that appear only in mails about several bookings.
 protocol TripWording {
-    /// Asks to quote one of a trip's booking numbers.
+    /// Asks the passenger to quote one of the trip's booking numbers.
     var quoteAnyNumber: String { get }
 
     /// - Parameter others: the number of further bookings with the same headline, at least one.
     func subject(_ headline: Headline, _ first: BookingOutcome, others: Int) -> String
-    /// The plural of a sentence.
+    /// The sentence for a notice that applies to several bookings.
     /// - Returns: nil if the singular also fits several bookings.
     func sentence(_ notice: Notice, _ first: BookingOutcome, count: Int) -> String?
     func heading(_ heading: TripHeading) -> String
     /// Asks the passenger to get in touch, because the flights can no longer be taken in their order.
     func warning(outOfOrder conflicts: [FlightConflict]) -> String
 
-    /// Follows a passenger's name.
+    /// The remark after the name of a passenger who brings a pet.
     var withPet: String { get }
     /// A booking's flight and route, within a sentence.
     func flight(_ booking: BookingOutcome, departing: String?) -> String
@@ -64,12 +64,13 @@ protocol TripWording {
 enum TripHeading {
     /// The prefixes of a flight's title.
     case new, replaced, cancelled, cancelledSeats, rejected, stillBooked
-    /// The titles of the sums.
+    /// The titles of the totals.
     case price, newPrice, cancelledPrice
 }
 
 extension Wording {
-    /// A length of time, rounded up to minutes. Up to two days it is in hours, since "1 day" sounds less exact.
+    /// Formats a duration, rounded up to minutes. A duration below two days is given in hours, because "1 day" sounds
+    /// less exact.
     func length(_ seconds: Int) -> String {
         let minutes = max(1, (seconds + 59) / 60)
         let days = minutes < 2 * 1440 ? 0 : minutes / 1440

@@ -9,26 +9,28 @@ extension BookingOutcome {
 }
 
 extension Notification {
-    /// Identifies the trip and the address within a replica; nil if the booking is known to be its whole trip.
+    /// A key for the combination of trip and address, used within one replica; nil if the booking is not known to
+    /// belong to a trip with other bookings.
     var tripKey: String? {
         let exchanged = booking.replacedBy == nil ? booking.replaces : booking.requestID
         guard kind != .welcome, let trip = booking.groupID ?? exchanged, let email else { return nil }
         return "\(trip) \(email.lowercased())"
     }
 
-    /// Whether the mail repeats the latest news of the trip, instead of announcing an event.
+    /// Whether the mail repeats the trip's latest state, instead of announcing an event.
     var isRepetition: Bool { kind == .resent || kind == .followUp }
 
-    /// Selects the transaction that the mail is about. The margin allows for a database whose clock is ahead.
+    /// The time with which `query.booking` selects the transaction that the mail is about. A repetition needs the
+    /// latest transaction, and adds a day in case the database's clock is ahead.
     var tripTime: Timestamp { isRepetition ? Timestamp.now.advanced(bySeconds: 86_400) : occurredAt }
 
-    /// A notification for each booking of which the mail has news.
+    /// A notification for each booking that the mail is about.
     var parts: [Notification] { members.isEmpty ? [self] : members }
 
     /// All bookings that the mail shows.
     var bookings: [BookingOutcome] { parts.map(\.booking) + others.upcoming }
 
-    /// The booking of this mail that has replaced another booking.
+    /// The confirmed booking in this mail that has replaced `booking`, if any.
     func successor(of booking: BookingOutcome) -> BookingOutcome? {
         bookings.first { $0.requestID == booking.replacedBy && $0.status == .confirmed }
     }
@@ -38,13 +40,13 @@ extension Notification {
         (parts + others.upcoming.map(Self.outcome)).first { !$0.isForChild } ?? parts[0]
     }
 
-    /// Whether the bookings of the same command may still be waiting for their prices.
+    /// Whether other bookings of the same command may still be waiting for their prices.
     var awaitsPrices: Bool {
         kind == .outcome && booking.status != .rejected && !isCausedByAirline
     }
 
-    /// The event that booking-intake describes, as far as a mail needs it.
-    /// - Parameter present: the reply to `query.booking`.
+    /// Creates the notification for a trip member's event from booking-intake's description of that event.
+    /// - Parameter current: the reply to `query.booking`.
     init(_ news: TripMember.News, of current: BookingOutcome, at time: Timestamp) {
         guard let reason = news.reason else {
             var outcome = current.withKnownDestination
@@ -59,15 +61,16 @@ extension Notification {
             id: news.eventID, kind: .change(reason), occurredAt: time, booking: booking, before: news.before ?? .init())
     }
 
-    /// The mail about a trip that this event sends. Its id depends only on the contents, not on the event.
-    /// - Parameter members: at least one.
+    /// Builds the mail about a trip. Its id depends on its contents, and not on which member's event sends it.
+    /// - Parameter members: must not be empty.
     func trip(_ members: [Notification], others: OtherBookings, checkedAt time: Timestamp) -> Notification {
         var trip = self
         trip.members = members
         trip.others = others
         trip.checkedAt = time
         let bookings = trip.bookings
-        // A mail client drops a mail whose id it knows, but a follow-up must arrive after the outdated mail.
+        // A mail client discards a mail whose id it has already seen. A follow-up must not be discarded, so its own id
+        // is part of the hash.
         let facts = members.map(\.id) + bookings.map { "\($0.fingerprint)" } + (kind == .followUp ? [id] : [])
         let hash = ContentHash(of: facts.map { Array($0.utf8) })
         trip.id = "\(bookings[0].requestID).trip.\(String(hash.bits, radix: 16))"
@@ -77,11 +80,11 @@ extension Notification {
     }
 }
 
-/// The bookings of a trip and address of which a mail has no news.
+/// The bookings with the same trip and address that a mail is not about.
 struct OtherBookings: Sendable {
-    /// What remains booked.
+    /// The confirmed bookings whose flights have not departed.
     var upcoming: [BookingOutcome] = []
-    /// Whether other bookings are not priced yet.
+    /// Whether some bookings are not priced yet.
     var hasPending = false
     /// The flights that the passengers can no longer take in their order.
     var conflicts: [FlightConflict] = []

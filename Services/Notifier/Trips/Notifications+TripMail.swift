@@ -2,10 +2,10 @@ import CarameloContract
 import CarameloRuntime
 import ServiceLifecycle
 
-/// Builds the mail about a trip from the present state of its bookings, and sends it.
+/// Builds the mail about a trip from the current state of its bookings, and sends it.
 extension Notifications {
-    /// - Parameter requestIDs: the members of which the mail has news.
-    /// - Returns: nil if the event gets a mail about its booking alone.
+    /// - Parameter requestIDs: the members that the mail is about.
+    /// - Returns: nil if the event needs a mail about its own booking instead.
     func send(
         _ view: TripView, about requestIDs: [String], for event: Notification, _ delivery: Delivery, by mailer: Mailer
     ) async throws -> Disposition? {
@@ -32,7 +32,7 @@ extension Notifications {
         let trip = event.trip(members, others: others, checkedAt: view.queriedAt)
         let disposition: Disposition
         if !delivery.mayHaveBeenSent, members.allSatisfy({ lastMails.covers($0, since: event.occurredAt) }) {
-            // The other events of the transaction wait for a report.
+            // Report the mail although it is skipped, because the transaction's other events wait for a report.
             if event.kind != .followUp { reports.add(trip, reason: nil) }
             disposition = logAndAcknowledge(trip, mail: "left out: another mail already has the current state")
         } else {
@@ -46,8 +46,8 @@ extension Notifications {
         return disposition
     }
 
-    /// What the mail says of one booking. Its id is that of its report.
-    /// - Returns: nil if there is no news.
+    /// The notification for one booking in the mail. The booking's mail report uses this notification's id.
+    /// - Returns: nil if there is nothing to announce about the booking.
     private func part(
         of member: TripMember, _ current: BookingOutcome, for event: Notification, _ delivery: Delivery,
         at time: Timestamp
@@ -56,7 +56,8 @@ extension Notifications {
         let followsUpMailedMember = event.kind == .followUp && member.state == .mailed
         let id = event.kind == .resent || followsUpMailedMember ? event.id : part.id
         if event.kind == .resent {
-            // A cancelled or rejected booking is resent with the bookings that ended with it.
+            // A cancelled or rejected booking is resent together with the trip's other bookings that have the same
+            // status.
             let hasEndedAlike = current.status != .confirmed && current.status == event.booking.status
             guard current.requestID == event.booking.requestID || current.isUpcoming || hasEndedAlike else {
                 return nil
@@ -70,13 +71,15 @@ extension Notifications {
             part = checked
         }
         part.id = id
-        // An unchanged confirmation keeps the first version of its calendar entry, which every later mail replaces.
+        // Without `checkedAt`, an unchanged confirmation keeps version 0 of its calendar entry, which any later mail
+        // replaces.
         if current.change != nil || current.status != .confirmed || event.kind == .followUp { part.checkedAt = time }
         return part.withoutPastDeparture()
     }
 
-    /// Makes the check after sending at once, with one query. A later check would take the next command for a change
-    /// during the mail, and follow it up. If the trip has changed, ``FollowUps`` finds out how.
+    /// Performs the check after sending immediately, with one query for the whole trip. A later check would mistake the
+    /// next command for a change during sending, and cause a needless follow-up. If the trip has changed, the check
+    /// stays pending for ``FollowUps``.
     private func checkAfterSending(_ trip: Notification, _ view: TripView, _ event: Notification) async {
         guard case .found(let current) = await intake.booking(view.booking.requestID, tripAt: event.tripTime),
             TripView(current, queriedAt: .now)?.isUnchanged(since: view) == true

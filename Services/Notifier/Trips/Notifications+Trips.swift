@@ -3,14 +3,17 @@ import CarameloRuntime
 import CarameloSMTP
 import ServiceLifecycle
 
-/// One mail for each command, trip and address: decides which event sends it. See ``TripPlan``.
+/// Decides which event sends the mail about a trip, so that each command causes one mail per trip and address. See
+/// ``TripPlan``.
 extension Notifications {
-    /// An event that waits longer for another event of its trip follows the retry schedule.
+    /// An event that has waited this long for another event of its trip continues with the retry schedule.
     private static let expectedWait = Duration.seconds(5)
-    /// While booking-intake is silent for less than this, a trip's events wait instead of being mailed one by one.
+    /// While booking-intake has been unavailable for less than this, a trip's events are retried. After that, each
+    /// booking gets a separate mail.
     private static let maxTripOutage = Duration.seconds(30)
 
-    /// - Returns: nil if the notification gets a mail about its booking alone.
+    /// Handles an event of a trip: sends the trip's mail, waits, or skips the event.
+    /// - Returns: nil if the event needs a mail about its own booking instead.
     func mailTrip(of event: Notification, _ delivery: Delivery, by mailer: Mailer) async throws -> Disposition? {
         guard let key = event.tripKey else { return nil }
         if mailedIDs.contains(event.id) { return .done() }
@@ -33,7 +36,7 @@ extension Notifications {
         } else if view.ownNews?.eventID != event.id {
             let isCancelledSince = event.booking.status == .confirmed && current.status == .cancelled
             let isSuperseded = isCancelledSince || view.ownNews?.includedEventIDs?.contains(event.id) == true
-            // Otherwise the database does not know the event, as after a restore.
+            // If no later event supersedes this event, the database does not know it, for example after a restore.
             guard isSuperseded else { return nil }
             return leaveOut(event, delivery, current, because: "the mail for a later event has the current state")
         } else if case .change = event.kind, let checked = event.checked(against: current, at: queriedAt),
@@ -43,7 +46,7 @@ extension Notifications {
             return logAndAcknowledge(event, mail: "left out: the new departure is in the past")
         }
 
-        // The latest reports of this replica may not be stored yet.
+        // booking-intake may not have stored this replica's latest reports yet.
         for (index, member) in view.members.enumerated()
         where member.news.map({ mailedIDs.contains($0.eventID) }) == true {
             view.members[index].state = .mailed
@@ -61,6 +64,7 @@ extension Notifications {
         }
     }
 
+    /// Postpones an event without using an attempt, or retries it if it has already waited too long.
     func wait(_ delivery: Delivery, _ reason: String) -> Disposition {
         isOverdue(delivery) ? .retryForDays(reason) : retryQueues.postpone(delivery, for: .trip)
     }
@@ -70,8 +74,8 @@ extension Notifications {
         return isRetry || (delivery.timeWaited(for: .trip) ?? .zero) > Self.expectedWait
     }
 
-    /// Ends an event that needs no mail. If a replica had the event before, that replica may have sent an outdated
-    /// mail, and crashed before the check after sending. So this replica makes the check.
+    /// Acknowledges an event that needs no mail. If the event is redelivered, a replica may have sent an outdated mail
+    /// and crashed before the check after sending. In that case this replica schedules the check.
     private func leaveOut(
         _ event: Notification, _ delivery: Delivery, _ current: BookingOutcome, because reason: String
     )

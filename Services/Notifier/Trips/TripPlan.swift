@@ -1,10 +1,10 @@
 import CarameloContract
 
-/// What to do with the event of a trip's member.
+/// Decides what to do with the event of one member of a trip.
 ///
-/// Of the events of one transaction, that of the first unmailed member sends the mail. The other events stay in the
-/// broker until booking-intake has recorded that mail. So they still cause a mail if the first member is cancelled, or
-/// is mailed alone by a replica of an earlier release.
+/// Among the events of one transaction, the event of the first unmailed member sends the mail. The other events stay in
+/// the broker until booking-intake has recorded that mail. So they still cause a mail if the first member is cancelled,
+/// or if a replica of an earlier release sends a mail about the first member only.
 enum TripPlan: Equatable {
     case alreadyMailed
     case wait(reason: String)
@@ -16,8 +16,8 @@ enum TripPlan: Equatable {
     private static let retriesForFirstMember = 4
 
     /// - Parameter awaitsPrices: whether pending members may belong to the same mail.
-    /// - Parameter repeatsFailure: whether a mail that has failed is tried again. Otherwise each member's event would
-    ///   try it, and become a dead letter.
+    /// - Parameter repeatsFailure: whether a mail that has failed is tried again. If that were always done, each
+    ///   member's event would try the mail and become a dead letter.
     init(for requestID: String, in trip: [TripMember], retries: Int, awaitsPrices: Bool, repeatsFailure: Bool) {
         let open = trip.filter { $0.state == .unmailed || ($0.state == .failed && repeatsFailure) }
         if !open.contains(where: { $0.requestID == requestID }) {

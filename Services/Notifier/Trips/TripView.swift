@@ -1,10 +1,10 @@
 import CarameloContract
 
-/// What booking-intake knows of the bookings of a trip at one address, and of one transaction that affected them.
+/// booking-intake's snapshot of the bookings of a trip that share an address, and of what one transaction did to them.
 struct TripView: Sendable {
     /// The queried booking.
     let booking: BookingOutcome
-    /// By booking number.
+    /// Ordered by booking number.
     var members: [TripMember]
     let queriedAt: Timestamp
 
@@ -16,10 +16,10 @@ struct TripView: Sendable {
         self.queriedAt = queriedAt
     }
 
-    /// Whether the reply is from release 0.5, which lists only confirmations and does not describe them.
+    /// Whether the reply is from release 0.5, which lists only confirmed bookings and does not describe their events.
     var isFromEarlierRelease: Bool { own?.version == nil }
 
-    /// The transaction's news of the queried booking.
+    /// What the transaction did to the queried booking.
     var ownNews: TripMember.News? { own?.news }
 
     private var own: TripMember? { members.first { $0.requestID == booking.requestID } }
@@ -30,7 +30,7 @@ struct TripView: Sendable {
             && members.map { [$0.requestID, $0.version] } == other.members.map { [$0.requestID, $0.version] }
     }
 
-    /// Reads the members that are not pending. A single reply with all of them could exceed the message size limit.
+    /// Queries each member that is not pending. A single reply with all bookings could exceed the message size limit.
     /// - Returns: nil if a query fails, or a member has changed since this view was read.
     func bookings(from intake: any Intake) async -> [(member: TripMember, booking: BookingOutcome)]? {
         let decided = members.filter { !$0.isPending }
@@ -47,7 +47,7 @@ struct TripView: Sendable {
             guard var current = found[member.requestID], current.email?.lowercased() == booking.email?.lowercased(),
                 member.version.map({ $0 == current.version }) ?? (current.status == .confirmed)
             else { return nil }
-            // Follow-ups carry these values, and no mail shows them.
+            // No mail shows these fields, so they are removed to keep them out of follow-up messages.
             (current.phone, current.trip) = (nil, nil)
             bookings.append((member, current))
         }

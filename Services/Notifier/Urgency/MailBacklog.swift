@@ -3,10 +3,11 @@ import CarameloLocking
 import CarameloRuntime
 import ServiceLifecycle
 
-/// Holds welcome mails back while other mails wait in the broker.
+/// Holds welcome mails back while other mails are waiting in the broker.
 ///
-/// Their low priority for a connection is not enough. A replica's other mails may all be unbundled or checked at the
-/// moment when a connection becomes free, and welcome mails would then use the provider's limit.
+/// Giving welcome mails a low priority for SMTP connections is not enough. When a connection becomes free, the
+/// replica's other mails may all be busy with unbundling or checks. Welcome mails would then use up the provider's rate
+/// limit.
 final class MailBacklog: Sendable {
     private struct State {
         var exists = false
@@ -15,13 +16,13 @@ final class MailBacklog: Sendable {
     }
 
     private let state = Locked(State())
-    /// Rings for the first mail after an idle period.
+    /// Signalled when the first mail arrives after an idle period.
     let activity = Signal()
 
-    /// Shorter than the time after which the health report names a queue without progress.
+    /// This is shorter than the time after which the health report flags a queue for making no progress.
     private static let maxWait = Duration.seconds(10)
 
-    /// Records that a mail has arrived. An idle replica does not inspect its queues.
+    /// Records that a mail has arrived, which makes the next ``measure(_:)`` inspect the queues.
     func recordMail() {
         let wasIdle = isIdle
         state.withLock { ($0.hasNewMails, $0.lastMail) = (true, .now) }
@@ -37,7 +38,8 @@ final class MailBacklog: Sendable {
         }
     }
 
-    /// Inspects the queues. The prefetch equals the number of workers, so a message is ready only if all are busy.
+    /// Checks whether the other mail queues have ready messages. The prefetch equals the number of workers, so a
+    /// message is ready only while all workers are busy. An idle replica skips the check.
     func measure(_ broker: some BackgroundBroker) async {
         let isDue = state.withLock { state in
             defer { state.hasNewMails = false }
@@ -50,7 +52,7 @@ final class MailBacklog: Sendable {
     }
 
     /// Waits until there is no backlog.
-    /// - Returns: false if the backlog outlasts the wait, or the service shuts down.
+    /// - Returns: false if the wait times out, or the service is shutting down.
     func waitUntilDrained() async -> Bool {
         let deadline = ContinuousClock.now + Self.maxWait
         while state.withLock({ $0.exists }) {

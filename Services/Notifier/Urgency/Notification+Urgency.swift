@@ -11,15 +11,15 @@ extension QueueName {
 }
 
 extension Notification {
-    /// Whether it announces a cancellation or a change that the airline has caused.
+    /// Whether the mail announces a cancellation or a change that the airline has caused.
     var isCausedByAirline: Bool {
         if case .change(let reason) = kind { reason.isCausedByAirline } else { booking.isCausedByAirline }
     }
 
-    /// The queue in which its mail waits; nil for the queue that is bound for its event.
+    /// The queue in which the mail should wait; nil for the queue to which its event is routed.
     ///
-    /// booking-intake addresses what the airline causes to the urgent queue itself, except in 0.4 and earlier. Resends
-    /// arrive in the urgent queue because earlier releases declare that binding.
+    /// booking-intake sends events that the airline causes directly to the urgent queue, but releases up to 0.4 do not.
+    /// Resends must be moved out of the urgent queue, where they arrive because earlier releases declare that binding.
     var queue: String? {
         if kind == .welcome { return QueueName.welcomes }
         if kind == .resent { return QueueName.changedBookings }

@@ -2,10 +2,11 @@ import CarameloAMQP
 import CarameloContract
 import CarameloRuntime
 
-/// Why a mail waits in a retry queue without having failed. The raw value is the header with the start of the wait.
+/// The reason why a mail waits in a retry queue without having failed. The raw value is the name of the header that
+/// records when the wait began.
 enum WaitReason: String {
     case throttling = "caramelo-throttled-since"
-    /// Another event of its trip.
+    /// The mail waits for another event of its trip.
     case trip = "caramelo-postponed-since"
 }
 
@@ -18,10 +19,10 @@ extension Delivery {
 
     var wasThrottled: Bool { timeWaited(for: .throttling) != nil }
 
-    /// How much longer a worker may hold the mail in order to space attempts evenly.
+    /// How much longer a worker may hold the mail, in order to space throttled attempts evenly.
     ///
-    /// The time counts from the mail's return to its queue. So however many such mails a queue holds, together they
-    /// delay a later mail by less than a second.
+    /// The time is counted from the mail's return to its queue. So however many postponed mails are in a queue,
+    /// together they delay a later mail by less than a second.
     var allowedWait: Duration {
         let rest = .zero - (age(ofHeader: Self.waitHeader) ?? .zero)
         return min(max(.zero, rest), .milliseconds(Self.maxWaitMilliseconds))

@@ -2,10 +2,10 @@ import CarameloContract
 import CarameloLocking
 import CarameloRuntime
 
-/// Lets mails wait in the retry queues without using an attempt.
+/// Postpones mails in the retry queues without using an attempt.
 ///
-/// Each return of a mail costs work. So a retry queue takes only a limited number of mails during its delay, and the
-/// rest of a large backlog waits in the queues with longer delays.
+/// Each mail that returns from a retry queue costs work. So each retry queue takes a limited number of mails at a time,
+/// and the rest of a large backlog goes to the queues with longer delays.
 final class RetryQueues: Sendable {
     private struct Key: Hashable {
         let queue: String
@@ -14,7 +14,7 @@ final class RetryQueues: Sendable {
     }
 
     private let schedule: RetrySchedule
-    /// When the waiting mails return, earliest first.
+    /// The times at which the postponed mails return, earliest first.
     private let returns = Locked<[Key: ArraySlice<ContinuousClock.Instant>]>([:])
 
     /// The average time between two returns from a full retry queue.
@@ -22,7 +22,8 @@ final class RetryQueues: Sendable {
 
     init(_ schedule: RetrySchedule) { self.schedule = schedule }
 
-    /// - Parameter pause: how long the mail is known to have to wait.
+    /// Returns the disposition that moves the mail to the first suitable retry queue that has room.
+    /// - Parameter pause: the known minimum wait. The search begins at the longest delay that does not exceed it.
     func postpone(
         _ delivery: Delivery, for reason: WaitReason, pause: Duration = .zero, now: ContinuousClock.Instant = .now
     ) -> Disposition {
@@ -34,6 +35,7 @@ final class RetryQueues: Sendable {
         return .done([delivery.postponed(for: reason, by: delay ?? delays[delays.count - 1])])
     }
 
+    /// Reserves room for one mail in a retry queue.
     /// - Returns: false if the retry queue is full.
     private func reserve(_ key: Key, now: ContinuousClock.Instant) -> Bool {
         returns.withLock { returns in

@@ -1,7 +1,7 @@
 import Glibc
 
-/// A forecast of the bookings of the coming days from the daily counts so far. The manual has its method and its
-/// accuracy.
+/// Forecasts the bookings of the coming days from the daily counts so far. It uses exponential smoothing
+/// (``Smoothing``) and a seasonal factor, and derives the prediction intervals from the errors of backtests.
 struct Demand {
     /// The expected value with its prediction intervals: `low` to `high` for 80 %, `widest` for 95 %.
     struct Range: Equatable {
@@ -17,11 +17,11 @@ struct Demand {
             widest = max(0, expected - halfWidth.wide)...(expected + halfWidth.wide)
         }
 
-        /// Nothing is expected.
+        /// Creates a range in which all values are 0.
         init() {}
     }
 
-    /// Older days are ignored.
+    /// Days older than this are ignored.
     static let maxHistoryDays = 1_000
     /// The number of past errors needed to estimate the width of an interval.
     private static let minErrors = 80
@@ -29,11 +29,11 @@ struct Demand {
     /// The daily counts that the forecast is based on.
     let history: [Double]
     private let weights: Smoothing.Weights
-    /// How much of a deviation is left after 0, 1, 2 … days.
+    /// The fraction of a deviation that remains after 0, 1, 2 … days.
     private let decayFactors: [Double]
     /// The expected count of each of the coming days.
     let expected: [Double]
-    /// The backtests of the last year: the day of each, and the state on that day.
+    /// The starting points of the backtests: each day of the last year, with the smoothing state before that day.
     private let backtests: [(day: Int, state: Smoothing)]
 
     /// - Parameters:
@@ -73,7 +73,8 @@ struct Demand {
         }
     }
 
-    /// The seasonal factor, from the same weeks of last year.
+    /// The seasonal factor for a day that is `ahead` days away. It compares the target week with the two weeks before
+    /// today, both a year earlier, and has more weight for more distant days.
     private static func seasonalFactor(_ history: [Double], _ ahead: Int) -> Double {
         let count = history.count
         guard count >= 392, let targetWeek = mean(history[(count + ahead - 368)...(count + ahead - 362)]),
@@ -88,7 +89,7 @@ struct Demand {
         return known.isEmpty ? nil : known.reduce(0, +) / Double(known.count)
     }
 
-    /// Whether there has been no booking for a week, and for more than twice as long as ever before.
+    /// Whether there has been no booking for at least a week, and for more than twice the longest earlier gap.
     private static func hasStopped(_ history: [Double]) -> Bool {
         var longest = 0
         var run = 0
@@ -107,7 +108,8 @@ struct Demand {
 // MARK: Intervals
 
 extension Demand {
-    /// Each of the coming days.
+    /// The forecast for each coming day. If a week ahead has too few backtest errors, its interval is extrapolated from
+    /// an earlier week.
     var daily: [Range] {
         if history.isEmpty { return expected.map { _ in Range() } }
         let weeks = (expected.count + 6) / 7
@@ -131,7 +133,7 @@ extension Demand {
         return expected.enumerated().map { Range($0.element, weeklyHalfWidths[$0.offset / 7]) }
     }
 
-    /// The total of all coming days. Its interval comes from the errors of past forecasts of such totals.
+    /// The forecast for the total of all coming days. Its interval comes from the errors of backtests of such totals.
     var total: Range {
         if history.isEmpty { return Range() }
         let sum = expected.reduce(0, +)
@@ -145,13 +147,13 @@ extension Demand {
         return Range(sum, (halfWidth.narrow * growth, halfWidth.wide * growth))
     }
 
-    /// The forecast for `day` as it was made on `today`, which is not later.
+    /// The forecast for `day` as it would have been made on `today`, which must not be later than `day`.
     private func forecast(of day: Int, on today: Int, _ state: Smoothing) -> Double {
         state.level + state.offsets[day % 7] + decayFactors[day - today + 1] * state.deviation(weights)
     }
 
-    /// For each day of the last year: the forecast total of the next `days` days, and the real one. Unknown days are
-    /// left out.
+    /// For each day of the last year, the forecast total and the actual total of the next `days` days. Unknown days are
+    /// left out of both totals.
     func backtestTotals(of days: Int) -> [(today: Int, forecast: Double, actual: Double)] {
         backtests.prefix(max(0, backtests.count - days + 1)).map { today, state in
             var sum = (today: today, forecast: 0.0, actual: 0.0)
@@ -163,7 +165,8 @@ extension Demand {
         }
     }
 
-    /// The widths that 80 % and 95 % of the errors did not exceed.
+    /// The half-widths of the intervals: the sizes that 80 % and 95 % of the errors did not exceed, widened for a short
+    /// history.
     private func halfWidths(_ errors: [Double]) -> (narrow: Double, wide: Double) {
         let sorted = errors.sorted()
         func width(_ percent: Int) -> Double {
@@ -172,7 +175,8 @@ extension Demand {
         return (width(80), width(95))
     }
 
-    /// A rule of thumb for a short history: Poisson noise, plus a level that may be wrong by half.
+    /// The half-widths for a history that is too short for backtests. They assume Poisson noise, and a level that may
+    /// be wrong by 50 %.
     private static func halfWidths(of history: [Double], days: Int = 1) -> (narrow: Double, wide: Double) {
         let known = history.filter { !$0.isNaN }
         let mean = (known.reduce(0, +) + 1) / Double(known.count) * Double(days)

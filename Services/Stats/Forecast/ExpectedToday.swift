@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloRuntime
 import Metrics
 
-/// Exports today's expected bookings as a metric, so that a dashboard can compare them with the real ones.
+/// Exports today's expected bookings as a metric, so that a dashboard can compare them with the actual bookings.
 struct ExpectedToday: Sendable {
     let forecasts: Forecasts
     private static let retryDelay = Duration.seconds(60)

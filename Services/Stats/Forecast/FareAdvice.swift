@@ -2,8 +2,8 @@ import CarameloContract
 import CarameloLanguages
 import CarameloWebPages
 
-/// Advises a promotion or a higher fare for a destination, if its whole forecast interval lies a tenth below or above
-/// the usual number of bookings.
+/// Recommends a promotion or a higher fare for a destination, if the whole forecast interval is more than 10 % below or
+/// above the usual number of bookings.
 struct FareAdvice {
     /// The number of days that advice covers.
     static let days = 28
@@ -12,9 +12,10 @@ struct FareAdvice {
 
     let kind: Advice.Kind
     let expected: Demand.Range
-    /// The average bookings in as many days, over the last year.
+    /// The average number of bookings in a period of the same length, over the last year.
     let usual: Double
-    /// A weekly backtest over the last year: how often this advice would have been given, and how often it was right.
+    /// The result of a weekly backtest over the last year: how often this advice would have been given (`times`), and
+    /// how often it would have been right.
     let trackRecord: (right: Int, times: Int)
     private let historyDays: Int
 

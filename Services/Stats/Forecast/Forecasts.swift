@@ -2,15 +2,15 @@ import CarameloContract
 import CarameloRuntime
 import CarameloTime
 
-/// Answers `query.forecast` and `query.advice` from the daily counts of bookings.
+/// Computes the replies to `query.forecast` and `query.advice` from the daily counts of bookings.
 struct Forecasts: Sendable {
     let projection: Projection
     let clock: LocalClock
 
-    /// The bookings that are expected from today on.
+    /// Forecasts the bookings from today on.
     /// - Parameters:
-    ///   - listsDestinations: whether each destination is forecast, too.
-    ///   - pageSize: of the list of destinations.
+    ///   - listsDestinations: whether to add a forecast for each destination.
+    ///   - pageSize: the page size for the list of destinations.
     func forecast(
         _ query: ForecastQuery, listsDestinations: Bool = true, pageSize: Int = Page.size
     ) async throws -> Forecast {
@@ -37,14 +37,14 @@ struct Forecasts: Sendable {
             destinations: page, next: next, rebuilding: counts.isRebuilding ? true : nil)
     }
 
-    /// What to buy, and which fares to change.
+    /// The reply to `query.advice`: how many candies to buy, and which fares to change.
     func advice(_ query: AdviceQuery) async throws -> Advice {
         let (candies, fares, isRebuilding) = try await advice()
         let (page, next) = Self.page(fares.map(Advice.Fare.init), after: query.after, size: Page.size)
         return Advice(candies: candies, fares: page, next: next, rebuilding: isRebuilding ? true : nil)
     }
 
-    /// The candies to buy, and the advice for each destination, by name.
+    /// The candies to buy, and the fare advice for each destination, ordered by name.
     func advice() async throws -> (
         candies: Advice.Candies, fares: [(destination: String, advice: FareAdvice)], isRebuilding: Bool
     ) {
@@ -61,7 +61,7 @@ struct Forecasts: Sendable {
         return (candies, fares, counts.isRebuilding)
     }
 
-    /// Runs `body` for each destination, and yields to other tasks in between.
+    /// Maps the destinations with `body`, and regularly yields to other tasks.
     private func mapYielding<Result>(
         _ histories: [(destination: String, counts: [Double])], _ body: (String, [Double]) -> Result
     ) async -> [Result] {
@@ -92,7 +92,7 @@ extension DailyCounts {
 }
 
 extension Forecast.Range {
-    /// - Parameter factor: what each booking brings.
+    /// - Parameter factor: the amount per booking.
     fileprivate init(_ range: Demand.Range, times factor: Double = 1) {
         self.init(expected: range.expected * factor, low: range.low * factor, high: range.high * factor)
     }

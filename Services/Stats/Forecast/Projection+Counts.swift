@@ -3,9 +3,9 @@ import CarameloRedis
 
 /// The bookings of each day before today, by destination.
 struct DailyCounts: Sendable {
-    /// By name; from the first day with a booking until yesterday.
+    /// Ordered by destination. Each history runs from the first day with a booking until yesterday.
     var histories: [(destination: String, counts: [Double])] = []
-    /// Sums of the latest 28 days with bookings.
+    /// The totals of the latest 28 days that had bookings.
     var recent = Recent()
     /// Whether statistics are being rebuilt.
     var isRebuilding = false
@@ -27,8 +27,8 @@ struct DailyCounts: Sendable {
         return sum
     }
 
-    /// The days, counted back from today, with no booking at all although their weekday usually has some. Either sales
-    /// had paused, or the data is missing.
+    /// The days without any booking whose weekday usually has bookings, as numbers of days before today. On such a day,
+    /// either sales had paused or the data is missing.
     var pauses: Set<Int> {
         let sum = sum
         return Set(
@@ -52,12 +52,12 @@ struct DailyCounts: Sendable {
 }
 
 extension Projection {
-    /// One script call then takes a few milliseconds, during which Redis is blocked.
+    /// With this limit a script call takes a few milliseconds, during which Redis is blocked.
     private static let destinationsPerCall = 32
 
-    /// Reads the bookings of each day.
+    /// Reads the number of bookings on each day.
     /// - Parameters:
-    ///   - destination: nil for all that have had bookings.
+    ///   - destination: nil for all destinations that have had bookings.
     ///   - today: the first day that is left out.
     func dailyCounts(of destination: String?, before today: Day) async throws -> DailyCounts {
         let reply = try await checkingAvailability {
@@ -87,8 +87,8 @@ extension Projection {
         return counts
     }
 
-    /// The counts from the first day with a booking on.
-    /// - Parameter years: each as `Scripts/counts.lua` returns it.
+    /// The daily counts, beginning with the first day that has a booking.
+    /// - Parameter years: the counts of each year, as `Scripts/counts.lua` returns them.
     private static func history(_ years: [RedisReply], _ first: Day, before today: Day) -> [Double] {
         let numbers = years.map { year in
             (year.string ?? "").utf8.split(separator: UInt8(ascii: " ")).map { digits in

@@ -1,16 +1,17 @@
-/// Exponential smoothing of daily counts, with a level, an offset per weekday, and a fading memory of the last day's
-/// deviation.
+/// Exponential smoothing of daily counts. The state is a level, an offset for each weekday, and the last day's
+/// deviation, whose effect decays over time.
 ///
-/// A weekday is the day's number modulo 7, so no calendar is needed. A day whose count is not known is NaN.
+/// A weekday is the day's index modulo 7, so no calendar is needed. A day whose count is unknown is NaN.
 struct Smoothing {
-    /// How fast the level and the offsets follow, and how much of the deviation is left a day later.
+    /// The smoothing factors of the level and the offsets, and the fraction of the deviation that remains after a day.
     struct Weights: Equatable {
         let level: Double
         let offsets: Double
         let decayRate: Double
     }
 
-    /// The candidates for `decayRate`. The level and the offsets don't depend on it, so all are tried at once.
+    /// The three candidates for `decayRate`; the fourth lane is unused. The level and the offsets do not depend on the
+    /// rate, so all candidates are evaluated in one pass.
     private static let decayRates = SIMD4<Double>(0, 0.5, 0.8, 0)
     /// The candidates for `level` and `offsets`. (0, 0) is left out: with few bookings it would forecast 0 for ever.
     private static let candidates: [(level: Double, offsets: Double)] = [
@@ -18,7 +19,7 @@ struct Smoothing {
     ]
     /// The forecast horizons, in days, at which the weights are scored.
     private static let horizons = [0, 2, 6, 13, 27]
-    /// The days before this one only initialise the state.
+    /// The first days only initialise the state, and their forecasts are not scored.
     static let warmUpDays = 14
 
     private(set) var level: Double
@@ -26,7 +27,7 @@ struct Smoothing {
     /// The deviation of the last day, for each of ``decayRates``.
     private var deviation = SIMD4<Double>.zero
 
-    /// The start values for a history, which must begin with a known day.
+    /// Creates the initial state for a history, whose first day must be known.
     init(startOf history: [Double]) {
         func known(_ days: Int) -> [(offset: Int, element: Double)] {
             history.prefix(days).enumerated().filter { !$0.element.isNaN }
@@ -45,7 +46,7 @@ struct Smoothing {
         self.offsets = offsets
     }
 
-    /// Advances by one day.
+    /// Advances the state by one day with that day's count.
     mutating func update(_ count: Double, day: Int, _ weights: (level: Double, offsets: Double)) {
         if count.isNaN {
             deviation *= Self.decayRates
@@ -58,12 +59,12 @@ struct Smoothing {
         deviation = SIMD4(repeating: count - level - offsets[weekday])
     }
 
-    /// The deviation that is left, for one of the memories.
+    /// The last day's deviation, for the decay rate in `weights`.
     func deviation(_ weights: Weights) -> Double {
         deviation[(0..<3).first { Self.decayRates[$0] == weights.decayRate } ?? 0]
     }
 
-    /// The weights that would have forecast a history best.
+    /// The candidate weights with the smallest total absolute error over the history.
     static func weights(for history: [Double]) -> Weights {
         let start = Smoothing(startOf: history)
         let decayFactors = horizons.map { horizon in

@@ -2,7 +2,7 @@ import CarameloClient
 import CarameloContract
 import CarameloLocking
 
-/// Whether the assistant is running. The result is cached, because open pages poll every few seconds.
+/// Checks whether the assistant is running. The result is cached, because open pages poll every few seconds.
 final class AssistantPresence: Sendable {
     private let lastCheck = Locked<(isRunning: Bool, at: ContinuousClock.Instant)?>(nil)
 

@@ -4,11 +4,11 @@ import CarameloWebPages
 /// A bar chart over time, as SVG. Coordinates are percentages, so it fits any screen while its texts keep their size.
 struct BarChart {
     struct Bar {
-        /// Below the axis.
+        /// The text below the axis.
         let label: String
         /// The tooltip.
         let title: String
-        /// Nil in the future.
+        /// Nil for a day in the future.
         let value: Double?
         var forecast: (low: Double, expected: Double, high: Double)?
     }
@@ -21,7 +21,7 @@ struct BarChart {
     /// Formats a value on the vertical axis.
     let axis: (Double) -> String
 
-    /// Where the values begin and end, in percent of the height.
+    /// The top and bottom of the plot area, in percent of the height.
     private static let top = 5.0
     private static let bottom = 88.0
     private static let maxLabels = 5

@@ -1,7 +1,7 @@
 import CarameloHTML
 import CarameloWebPages
 
-/// An entry of a description list; nothing if the value is missing.
+/// Renders an entry of a description list, or nothing if the value is nil.
 @HTMLBuilder func fact(_ name: String, _ value: String?) -> HTML {
     if let value {
         tag("div") {
@@ -11,7 +11,8 @@ import CarameloWebPages
     }
 }
 
-/// A phone number. Only a plain number becomes a link: the digits of an extension or a remark would dial a stranger.
+/// Renders a phone number. Only a plain number becomes a link, because the digits of an extension or a remark would
+/// dial a wrong number.
 func phoneLink(_ phone: String) -> HTML {
     let number = phone.filter { !" -.()".contains($0) }
     let digits = number.dropFirst(number.hasPrefix("+") ? 1 : 0)

@@ -10,7 +10,8 @@ struct FlightFilter {
     private let origins: Set<String>
     private let destinations: Set<String>
 
-    /// - Parameter sample: flights whose places are suggested, and may be typed in any letter case and without accents.
+    /// - Parameter sample: flights whose airports are offered as suggestions. These names may be typed in any letter
+    ///   case and without accents.
     init(_ form: Form, days: ClosedRange<Day>, sample: [Flight]) {
         self.days = days
         origins = Set(sample.compactMap(\.origin))

@@ -5,7 +5,7 @@ import CarameloTime
 import CarameloWebPages
 import CarameloWorkbook
 
-/// Flights, on the page and as a file.
+/// A list of flights, as an HTML table and as a download.
 struct FlightTable {
     private let flights: [Flight]
     private let filter: FlightFilter
@@ -76,7 +76,7 @@ struct FlightTable {
         }
     }
 
-    /// A status of a later release is shown as it is on the wire.
+    /// An unknown status from a later release is shown as its raw value.
     private func status(of flight: Flight) -> String {
         switch flight.status {
         case .scheduled: context.localized("scheduled", "programado")
@@ -127,12 +127,12 @@ struct FlightTable {
     }
 }
 
-/// `Bogotá → Cali`, or only the destination if there is no origin.
+/// Formats a route: `Bogotá → Cali`, or only the destination if there is no origin.
 func route(from origin: String?, to destination: String) -> String {
     origin.map { "\($0) → \(destination)" } ?? destination
 }
 
 extension Flight {
-    /// The share of the seats that are taken, rounded down so that 100 means full; nil if cancelled or without seats.
+    /// The load factor in percent, rounded down so that 100 means full; nil if the flight is cancelled or has no seats.
     var loadPercent: Int? { status == .cancelled || seats == 0 ? nil : 100 * seatsTaken / seats }
 }

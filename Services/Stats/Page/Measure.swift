@@ -3,12 +3,12 @@ import CarameloLanguages
 import CarameloWebPages
 import CarameloWorkbook
 
-/// A statistic on the page: its name, and its value in a report.
+/// A statistic that the pages show, with its name and its value in a report. The raw value is used in URLs.
 enum Measure: String, CaseIterable {
     case revenue = "takings"
     case bookings, cancellations, children, candies, pets, points
 
-    /// The heading of amounts that later cancellations and exchanges reduce, unlike the revenue.
+    /// The heading for amounts that later cancellations and exchanges reduce. The revenue is never reduced afterwards.
     static let stillBooked = LocalizedText("Value still booked", "Valor vigente")
     static let reductionNote = LocalizedText(
         "Bookings, children, candies, pets, points and the value still booked omit what was cancelled or exchanged later. "

@@ -7,7 +7,7 @@ import CarameloWorkbook
 
 /// A table on a page, which can also be downloaded.
 struct PageTable {
-    /// The contents of the table and its downloads. The title is also the file name.
+    /// The contents of the table and of its downloads. The title is also the file name.
     var sheet: Spreadsheet
     /// The link of each row's first cell.
     var links: [String] = []
@@ -35,7 +35,8 @@ struct PageTable {
     /// The links to the table's files.
     var buttons: HTML { TableFile.buttons(path, query) }
 
-    /// On the page, the heading of amounts names their currency. Files keep the plain headings, which programs read.
+    /// The headings on the page, where a column of amounts also names its currency. Downloads keep the plain headings,
+    /// because programs read them.
     private var headings: [String] {
         sheet.headings.enumerated().map { column, heading in
             guard case .amount? = sheet.rows.first?.dropFirst(column).first else { return heading }

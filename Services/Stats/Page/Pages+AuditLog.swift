@@ -6,7 +6,7 @@ import CarameloWebPages
 
 /// The audit log of fares and flights.
 extension Pages {
-    /// The latest changes of a flight, or of a destination's fare and time zone; nothing if there are none.
+    /// Lists the latest changes of a flight, or of a destination's fare and time zone; empty if there are none.
     func changes(_ query: ChangesQuery, of flight: Flight? = nil, _ context: RequestContext) async -> HTML {
         let changes = await queries.read(query)?.changes ?? []
         let times = times(of: flight, context)
@@ -18,12 +18,12 @@ extension Pages {
         }
     }
 
-    /// `2026-11-21 05:00, operator: departure 2026-12-01 09:30 → 2026-12-01 15:30`
+    /// Describes a change, such as `2026-11-21 05:00, operator: departure 2026-12-01 09:30 → 2026-12-01 15:30`.
     private func sentence(_ change: SaleChange, _ times: RouteTimes, _ context: RequestContext) -> String {
         let before = change.before
         let after = change.after
         func part(_ name: String, _ old: String?, _ new: String?) -> String? {
-            // The entry of a cancellation has no new values, but removes nothing.
+            // The entry of a cancellation has no new values, which does not mean that the old values were removed.
             let isOmittedByCancellation = new == nil && after.cancelled == true
             if old == new || isOmittedByCancellation { return nil }
             let new = new ?? context.localized("(none)", "(sin valor)")

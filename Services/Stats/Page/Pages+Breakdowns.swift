@@ -8,7 +8,7 @@ import CarameloWorkbook
 
 /// Sales by publisher, and rejections by reason.
 extension Pages {
-    /// All publishers with bookings.
+    /// The page of all publishers that have bookings.
     func publishers(_ context: RequestContext) async throws -> Response {
         try await breakdown(context, listsPublishers: true) { publisherTable($0, $1, context) }
     }
@@ -34,7 +34,7 @@ extension Pages {
         }
     }
 
-    /// Both tables for the first page.
+    /// The tables of publishers and of rejections for the overview page.
     /// - Parameter limit: the maximum number of publishers to show. A link leads to all of them.
     func breakdowns(_ current: Report, _ selection: PeriodSelection, _ context: RequestContext, limit: Int) -> HTML {
         let count = current.publishers?.count ?? 0
@@ -62,7 +62,7 @@ extension Pages {
         }
     }
 
-    /// The last row has what the others leave out, so that the rows add up to the total.
+    /// The table of sales by publisher. A last row has all remaining sales, so that the rows add up to the total.
     private func publisherTable(
         _ current: Report, _ selection: PeriodSelection, _ context: RequestContext, limit: Int = .max
     )

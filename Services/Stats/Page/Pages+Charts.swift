@@ -4,7 +4,7 @@ import CarameloLanguages
 import CarameloWebPages
 
 extension Pages {
-    /// A chart shows at least this many days, since today alone says little.
+    /// A chart shows at least this many days, because a single day shows no trend.
     private static let minDays = 14
 
     /// The chart of a measure over time. A chart by day continues with the forecast, if there is one.
@@ -44,7 +44,7 @@ extension Pages {
     ) -> [BarChart.Bar] {
         var expected: [Day: Forecast.DayRange] = [:]
         let factor = forecast.flatMap(measure.perBooking)
-        // Without any history there is nothing to show.
+        // Without any history there is no forecast to show.
         if factor != nil, let forecast, forecast.historyDays > 0 {
             for day in forecast.daily { expected[day.day] = day }
         }

@@ -61,7 +61,8 @@ extension Pages {
             + complaintsText
     }
 
-    /// The balance of each month or day; and of each destination, unless one is chosen.
+    /// The table with the balance of comments for each period and, unless a destination is selected, for each
+    /// destination.
     private func commentTable(_ all: OpinionAnswer?, _ selection: PeriodSelection, _ context: RequestContext) async
         -> PageTable
     {
@@ -98,7 +99,7 @@ extension Pages {
 
 extension CommentFigures {
     fileprivate var count: Int { positive + neutral + negative }
-    /// The percentage of praise minus that of complaints, from -100 to 100.
+    /// The percentage of positive comments minus the percentage of negative comments, from -100 to 100.
     fileprivate var balance: Int { count == 0 ? 0 : (positive - negative) * 100 / count }
 }
 

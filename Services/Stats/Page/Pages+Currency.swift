@@ -3,9 +3,9 @@ import CarameloContract
 import CarameloRuntime
 import CarameloWebPages
 
-/// A page takes its currency from the source of its amounts, so that a wrong `CURRENCY` relabels nothing.
+/// Each page takes its currency from the source of its amounts, so that a wrong `CURRENCY` cannot mislabel them.
 extension Pages {
-    /// For a page whose amounts come from Redis.
+    /// Wraps the handler of a page whose amounts come from Redis.
     func showingStatistics(_ page: @escaping Routes.Handler) -> Routes.Handler {
         { context in
             var found = try await projection.storedCurrency()
@@ -14,7 +14,7 @@ extension Pages {
         }
     }
 
-    /// For a page whose amounts come from booking-intake. Such a page also works without Redis.
+    /// Wraps the handler of a page whose amounts come from booking-intake. Such a page also works without Redis.
     func showingSales(_ page: @escaping Routes.Handler) -> Routes.Handler {
         { context in
             var found = await currency.find(asking: queries.connection)

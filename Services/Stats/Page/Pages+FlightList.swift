@@ -10,7 +10,7 @@ extension Pages {
     private static let daysAhead = 30
     private static let flightsPerPage = 25
 
-    /// One page of the flights, by default of the coming days; or the flight that the URL names.
+    /// Shows one page of the flight list, by default for the coming days. If the URL has an `id`, shows that flight.
     func flights(_ context: RequestContext) async throws -> Response {
         if let id = context.query["id"] { return try await flight(id, context) }
         let selection = try PeriodSelection(context.query, today: today)
@@ -49,7 +49,7 @@ extension Pages {
         }
     }
 
-    /// The address of the flights to a destination, with the changes of its fare.
+    /// The URL of the list of flights to a destination, which also shows the changes of the destination's fare.
     func flightsPath(_ destination: String) -> String {
         let form: Form = ["destination": destination]
         return form.link("/flights")
@@ -72,8 +72,8 @@ extension Pages {
         table.download.buttons
     }
 
-    /// Nil if booking-intake does not reply.
-    /// - Throws: a `CommandReply` if the URL has an invalid place or cursor.
+    /// Queries one page of flights; returns nil if booking-intake does not reply.
+    /// - Throws: a `CommandReply` if the URL has an invalid airport or cursor.
     private func flightPage(_ query: FlightsQuery) async throws(CommandReply) -> FlightList? {
         switch await queries.ask(query) {
         case .success(let page): return page

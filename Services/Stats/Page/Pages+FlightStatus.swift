@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloWebPages
 
-/// The words for a flight's status.
+/// The texts about a flight's status.
 extension Pages {
     /// The departure and the seats, in sentences.
     func summary(of flight: Flight, _ context: RequestContext) -> String {
@@ -27,7 +27,7 @@ extension Pages {
         }
     }
 
-    /// Says who is on the list of a cancelled flight.
+    /// The note that explains who is on the passenger list of a cancelled flight.
     func lostSeatsNote(_ context: RequestContext) -> String {
         context.localized(
             "Their bookings were cancelled with the flight. Those who were moved are on the list of their new flight.",

@@ -8,7 +8,7 @@ import CarameloWebPages
 
 /// The page of one flight, with its passengers.
 extension Pages {
-    /// The text for an empty list, or a note that booking-intake did not reply.
+    /// Renders `text` in place of an empty list or, if `noReply` is true, a note that booking-intake did not reply.
     func emptyState(noReply: Bool, _ text: String, _ context: RequestContext) -> HTML {
         tag("p", ["class": "empty"]) {
             noReply
@@ -19,7 +19,7 @@ extension Pages {
         }
     }
 
-    /// The time in `REPORT_TIME_ZONE`: `2026-12-01 09:30`.
+    /// Formats a time in `REPORT_TIME_ZONE`: `2026-12-01 09:30`.
     func time(_ time: Timestamp) -> String { forecasts.clock.wallTime(time).withoutZone }
 
     func times(of flight: Flight?, _ context: RequestContext) -> RouteTimes {
@@ -34,7 +34,7 @@ extension Pages {
         case .failure: return missingFlight(id, isUnknown: false, context)
         }
         let format = context.query["file"]
-        // A plain download is the gate's list, so it must never have those who lost their seats.
+        // The default download is the boarding list, so it must never include passengers who have lost their seats.
         let lostSeat = flight.status == .cancelled && (format == nil || context.query["lost_seat"] != nil)
         guard let table = await PassengerTable(of: id, lostSeat: lostSeat, queries, context) else {
             return missingFlight(id, isUnknown: false, context)
@@ -98,5 +98,5 @@ extension Pages {
     }
 }
 
-/// The address of a flight's page.
+/// The URL of a flight's page.
 func flightPath(_ flightID: String) -> String { (["id": flightID] as Form).link("/flights") }

@@ -5,9 +5,9 @@ import CarameloLanguages
 import CarameloRuntime
 import CarameloWebPages
 
-/// Whether all is well: what `bookings health` shows.
+/// The health page, which shows the same report as `bookings health`.
 extension Pages {
-    /// Reads nothing from Redis, so it works while Redis is the problem.
+    /// This page reads nothing from Redis, so it also works while Redis is down.
     func health(_ context: RequestContext, _ replies: HealthReplies) -> Response {
         let view = HealthView(report: HealthReport(replies, in: context.language), context: context)
         return context.page(context.localized("Health", "Estado")) {
@@ -23,6 +23,7 @@ extension Pages {
     }
 }
 
+/// Renders the sections of a health report.
 private struct HealthView {
     let report: HealthReport
     let context: RequestContext
@@ -66,7 +67,7 @@ private struct HealthView {
     var servers: HTML {
         let headings = [context.localized("Server", "Servidor"), context.localized("State", "Estado")]
         let rows = report.servers.map { server in
-            // A finding has the detail of a failure.
+            // The detail of a failure is shown in its finding instead.
             let note = server.state == .ok ? server.detail : nil
             return [nameCell(server.name, of: server.service), state(server.state, note: note)]
         }
@@ -141,7 +142,7 @@ private struct HealthView {
         }
     }
 
-    /// Sets what stands between backticks as code.
+    /// Renders the text between backticks as code.
     private func withCode(_ text: String) -> HTML {
         let parts = text.split(separator: "`", omittingEmptySubsequences: false).map(String.init)
         return HTML(

@@ -6,7 +6,7 @@ import CarameloRuntime
 import CarameloWebPages
 
 extension Pages {
-    /// The statistics of some days at a glance.
+    /// The overview page, with the statistics of the selected period.
     func overview(_ context: RequestContext) async throws -> Response {
         let selection = try PeriodSelection(context.query, today: today)
         let current = try await report(selection.days, context, listsPublishers: true)
@@ -76,14 +76,14 @@ extension Pages {
         }
     }
 
-    /// The fields and the button of a form that chooses days.
+    /// The date fields and the submit button of a form that selects a period.
     @HTMLBuilder func dateFields(_ days: ClosedRange<Day>, _ context: RequestContext) -> HTML {
         field(context.localized("From", "Desde"), "from", days.lowerBound.description, type: "date")
         field(context.localized("To", "Hasta"), "to", days.upperBound.description, type: "date")
         button(context.localized("Show", "Mostrar"))
     }
 
-    /// Says which days the statistics are compared with, and offers others.
+    /// Names the comparison period, and links to the alternative comparison.
     func comparisonMenu(_ selection: PeriodSelection, _ context: RequestContext) -> HTML {
         let fields = context.query.without("before").without("lang")
         let range = context.formatter.range(selection.comparisonDays)
@@ -98,6 +98,7 @@ extension Pages {
         }
     }
 
+    /// A warning that the statistics are incomplete; empty unless they are being rebuilt.
     /// - Parameter isRebuilding: the field `rebuilding` of a reply.
     @HTMLBuilder func rebuildingNote(_ isRebuilding: Bool?, _ context: RequestContext) -> HTML {
         if isRebuilding == true {
@@ -108,7 +109,7 @@ extension Pages {
         }
     }
 
-    /// A tile for each measure, compared with the previous period. It links to the measure's rows.
+    /// A tile for each measure, with its comparison to the previous period. Each tile links to the measure's table.
     private func tiles(_ current: Report, _ previous: Report, _ selection: PeriodSelection, _ context: RequestContext)
         -> HTML
     {
@@ -134,8 +135,8 @@ extension Pages {
         }
     }
 
-    /// The change in percent. It is omitted for today, which is incomplete. It is also omitted if the previous period
-    /// had less than a tenth, since that period probably predates most records.
+    /// The change in percent. It is omitted for today, which is incomplete. It is also omitted if the previous value is
+    /// less than a tenth of the current value, because that period probably predates most of the data.
     private func comparison(_ current: Int, _ previous: Int, _ selection: PeriodSelection, _ context: RequestContext)
         -> String
     {

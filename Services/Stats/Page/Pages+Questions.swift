@@ -21,12 +21,12 @@ extension Pages {
         }
     }
 
-    /// The answer to the question of the form.
+    /// Handles a question that was submitted with the form.
     func ask(_ context: RequestContext) async throws -> Response {
         try await answer(context, to: context.form["question"] ?? "", before: context.form.all("before"))
     }
 
-    /// The answer to a suggestion, whose link has the question.
+    /// Handles a suggested question, which is in the link's query. Without a question, shows the form.
     func askSuggestion(_ context: RequestContext) async throws -> Response {
         guard let question = context.query["question"] else {
             return context.page(context.localized("Ask", "Preguntar")) {
@@ -37,7 +37,7 @@ extension Pages {
         return try await answer(context, to: question, before: [])
     }
 
-    /// The answer or the refusal, and a field for the next question.
+    /// Asks the assistant, and shows its answer or refusal with a field for the next question.
     private func answer(_ context: RequestContext, to question: String, before: [String]) async throws -> Response {
         let query = try AskQuery.read(JSON.encode(AskQuery(question: question, before: before)))
         var text = context.localized(

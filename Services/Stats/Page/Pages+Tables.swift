@@ -5,9 +5,9 @@ import CarameloRuntime
 import CarameloWebPages
 import CarameloWorkbook
 
-/// The rows behind the statistics.
+/// The pages that show the statistics as tables.
 extension Pages {
-    /// All statistics of each day, week or month, with a chart of one of them.
+    /// The page with all measures for each day, week or month, and a chart of the selected measure.
     func rows(_ context: RequestContext) async throws -> Response {
         let selection = try PeriodSelection(context.query, today: today)
         let measure = context.query["figure"].flatMap(Measure.init) ?? .bookings
@@ -58,7 +58,7 @@ extension Pages {
         )
     }
 
-    /// All destinations with bookings.
+    /// The page of all destinations that have bookings.
     func destinations(_ context: RequestContext) async throws -> Response {
         let selection = try PeriodSelection(context.query, today: today)
         let current = try await report(selection.days, context)

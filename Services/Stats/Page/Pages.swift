@@ -7,8 +7,8 @@ import CarameloTime
 import CarameloWebPages
 import Logging
 
-/// The statistics page, for people who run the business. Statistics come from Redis; bookings, flights, comments
-/// and the ledger from booking-intake.
+/// The web pages of stats, for the people who run the business. Statistics come from Redis. Bookings, flights, comments
+/// and the ledger come from booking-intake.
 struct Pages: Sendable {
     let projection: Projection
     let forecasts: Forecasts
@@ -19,7 +19,7 @@ struct Pages: Sendable {
     let assistant = AssistantPresence()
     let ledgerDownloads = DownloadSlots(limit: 4)
     let logger: Logger
-    /// Where people reach dead-letter's page, without a slash at the end; nil if that is not set.
+    /// The public URL of dead-letter's page, without a trailing slash; nil if it is not configured.
     let deadLetterPageURL: String?
     private let site: WebSite
 
@@ -53,6 +53,7 @@ struct Pages: Sendable {
             hint: "The command line (bookings report) works without it.", service: service)
     }
 
+    /// The routes of all pages.
     var all: ServicePlan.Pages {
         site.pages { site in
             site.get("/", showingStatistics(overview))
@@ -84,7 +85,7 @@ extension RequestContext {
     /// An amount with the code of its currency: `$1,234 COP` or `EUR 89.90`.
     func price(_ hundredths: Int) -> String { formatter.amount(hundredths) + (currency == .cop ? " \(currency)" : "") }
 
-    /// The only destination that the page shows; nil for all.
+    /// The destination by which the page is filtered; nil for all destinations.
     var destination: String? { query["destination"].map(Text.nfc) }
 
     /// The URL of a page for the same period and destination, with further parameters.

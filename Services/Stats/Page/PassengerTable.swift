@@ -7,18 +7,19 @@ import CarameloLedger
 import CarameloWebPages
 import CarameloWorkbook
 
-/// The passengers of a flight, on the page and as a file.
+/// The passengers of a flight, as an HTML table and as a download.
 struct PassengerTable {
     private(set) var passengers: [Passenger]
-    /// The passengers whose flights are out of order.
+    /// The passengers who can no longer take their flights in the booked order.
     let outOfOrder: [Passenger]
     private let flightID: String
     private let lostSeat: Bool
     private let context: RequestContext
 
-    /// Reads all passengers. Nil if any page is missing: at the gate a partial list would look complete.
-    /// - Parameter lostSeat: whether to list those whose bookings ended with the flight. They stay in the order of
-    ///   booking, which keeps a family together for one call. The gate's list is sorted by name.
+    /// Reads all passengers. Returns nil if any page is missing, because a partial list would look complete at the
+    /// gate.
+    /// - Parameter lostSeat: whether to list the passengers whose bookings were cancelled with the flight. That list is
+    ///   in booking order, which keeps a family together for one phone call. The boarding list is sorted by name.
     init?(of flightID: String, lostSeat: Bool, _ queries: QueryClient, _ context: RequestContext) async {
         self.flightID = flightID
         self.lostSeat = lostSeat
@@ -33,7 +34,8 @@ struct PassengerTable {
         passengers = named.sorted { $0.name < $1.name }.map(\.passenger)
     }
 
-    /// What the confirmed passengers have paid, with taxes. Nil if no passenger has a price, as in the replies of release 0.5.
+    /// The total that the confirmed passengers have paid, including taxes. Nil if no passenger has a price, as in the
+    /// replies of release 0.5.
     var revenue: Int? {
         let prices = passengers.compactMap(\.totalPrice)
         return prices.isEmpty && !passengers.isEmpty ? nil : prices.checkedSum
@@ -47,7 +49,7 @@ struct PassengerTable {
         }
     }
 
-    /// The passengers whose flights are out of order, with the same conflict in one table.
+    /// The passengers whose flights are out of order, with a table for each conflict.
     @HTMLBuilder var outOfOrderHTML: HTML {
         let byConflict = Dictionary(grouping: outOfOrder) { ($0.outOfOrder ?? []).warning(in: context.language) }
         for (warning, passengers) in byConflict.sorted(by: { $0.key < $1.key }) {
@@ -57,7 +59,8 @@ struct PassengerTable {
         if lostSeat, passengers.isEmpty { download.buttons }
     }
 
-    /// The gate's list, or the list of all passengers to call. The latter has a note if a passenger still has a seat.
+    /// The boarding list or, with `lostSeat`, the list of all passengers to call. In the latter, a passenger whose
+    /// flights are out of order has a note.
     var download: PageTable {
         let hasNotes = lostSeat && !outOfOrder.isEmpty
         let headings = headings + (hasNotes ? [context.localized("Note", "Nota")] : [])

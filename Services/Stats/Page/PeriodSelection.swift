@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloLanguages
 import CarameloWebPages
 
-/// The period that a page shows, as its URL selects it.
+/// The period that a page shows, and the period that it is compared with, as selected by the URL.
 struct PeriodSelection {
     enum Span: String, CaseIterable {
         case today, week, month, year
@@ -26,7 +26,7 @@ struct PeriodSelection {
         }
     }
 
-    /// Nil for custom dates.
+    /// The preset that ends today; nil for custom dates.
     let span: Span?
     let days: ClosedRange<Day>
     let today: Day
@@ -56,7 +56,6 @@ struct PeriodSelection {
         days = min(both.0, both.1)...max(both.0, both.1)
     }
 
-    /// The days to compare with.
     var comparisonDays: ClosedRange<Day> {
         if comparesWithLastYear { return days.lowerBound.aYearBefore...days.upperBound.aYearBefore }
         return days.lowerBound.advanced(by: -length)...days.lowerBound.advanced(by: -1)
@@ -65,7 +64,7 @@ struct PeriodSelection {
     var length: Int { days.upperBound.daysSince1970 - days.lowerBound.daysSince1970 + 1 }
     var includesToday: Bool { days.contains(today) }
 
-    /// The unit of charts and tables, so that they stay readable; nil if even the months are too many.
+    /// The unit for charts and tables, chosen so that they stay readable; nil if the period has more than 100 months.
     var unit: ReportUnit? {
         switch length {
         case ...62: .day
@@ -83,7 +82,7 @@ struct PeriodSelection {
 }
 
 extension Day {
-    /// The same date, or 28 February.
+    /// The same date a year earlier. 29 February becomes 28 February.
     fileprivate var aYearBefore: Day {
         Day(year: year - 1, month: month, day: day) ?? Day(year: year - 1, month: month, day: 28) ?? self
     }

@@ -3,26 +3,28 @@ import CarameloClient
 import CarameloConnections
 import CarameloLanguages
 
-/// The options of all commands that query services. It connects, prints errors and sets the exit status.
+/// The options that all commands share for querying the services. This type also connects to the broker, prints errors
+/// and sets the exit status.
 package struct BrokerOptions: ParsableArguments, Sendable {
-    /// The broker's URL; nil for that of `AMQP_URL`.
+    /// The broker's URL; nil to use `AMQP_URL`.
     @Option(
         help: ArgumentHelp(
             "The broker, instead of AMQP_URL; - reads it from standard input, which hides the password from other users.",
             valueName: "amqp-url"))
     package var url: String?
 
-    /// In seconds; nil for the defaults.
+    /// The timeout in seconds; nil for the defaults.
     @Option(
         help: ArgumentHelp(
             "How long to wait for an answer, in seconds. (default: 30, for a command 60)", valueName: "seconds"))
     package var timeout: Double?
 
-    /// How long to wait for an answer.
+    /// The timeout for a query's reply.
     package var limit: Duration { .seconds(timeout ?? 30) }
-    /// How long to wait for the broker.
+    /// The timeout for connecting to the broker.
     package var connectLimit: Duration { .seconds(timeout ?? 10) }
-    /// The timeout for a command's reply. The services retry a command for 36 s if it may have come too early.
+    /// The timeout for a command's reply. It is longer, because the services retry a command for 36 s if the command
+    /// may have arrived too early.
     package var commandLimit: Duration { .seconds(timeout ?? 60) }
 
     package init() {}
@@ -36,9 +38,9 @@ package struct BrokerOptions: ParsableArguments, Sendable {
     /// Runs `work` with a connected client.
     /// - Parameters:
     ///   - name: the program's name.
-    ///   - publisher: in whose name it publishes; nil for its own.
-    ///   - hint: a line to print if no reply comes.
-    /// - Throws: the exit status of `work` or of an error, unless it is 0.
+    ///   - publisher: the name under which the client publishes; nil to use the program's name.
+    ///   - hint: a line to print if no reply arrives.
+    /// - Throws: the exit status of `work` or of an error, unless that status is 0.
     package func connected(
         as name: String, publisher: String? = nil, hint: String,
         _ work: (BookingClient) async throws(ClientError) -> ExitCode

@@ -1,14 +1,14 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Writes dead letters as a table. It writes page by page, so its columns have fixed widths.
+/// Prints dead letters as a table. The table is printed page by page, so its columns have fixed widths.
 package struct LetterRows {
     private var reasons: [String: Int] = [:]
     private var count = 0
 
     package init() {}
 
-    /// Writes some letters, and the headings before the first.
+    /// Prints a page of dead letters, and the headings before the first row.
     package mutating func write(_ letters: [LetterLine], to output: Output = .standard) {
         var text = ""
         if count == 0, !letters.isEmpty {
@@ -29,10 +29,10 @@ package struct LetterRows {
         output.write(text)
     }
 
-    /// Writes the last line, with counts.
+    /// Prints the summary line.
     /// - Parameters:
-    ///   - isAll: whether all letters were written.
-    ///   - total: how many there are, if that is known.
+    ///   - isAll: whether all dead letters were printed.
+    ///   - total: the number of all dead letters, if it is known.
     package func finish(isAll: Bool = true, total: Int? = nil, on output: Output = .standard) {
         guard count > 0 else { return output.line("No dead letters.") }
         guard isAll else {
@@ -47,6 +47,6 @@ package struct LetterRows {
 }
 
 extension String {
-    /// Cut or padded to a number of columns.
+    /// The printable text, truncated or padded to `width` columns.
     fileprivate func cell(_ width: Int) -> String { printable.cut(to: width).padded(to: width) }
 }

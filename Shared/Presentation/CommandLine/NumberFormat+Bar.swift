@@ -1,7 +1,7 @@
 import CarameloLanguages
 
 extension NumberFormat {
-    /// A bar for `value` where `maximum` takes `width` columns. It is empty for 0 only.
+    /// Draws a bar for `value`, on a scale where `maximum` fills `width` columns. Any positive value is visible.
     package static func bar(_ value: Int, of maximum: Int, width: Int) -> String {
         guard value > 0, maximum > 0 else { return "" }
         let eighths = max(1, Int((Double(value) / Double(max(value, maximum)) * Double(width) * 8).rounded()))

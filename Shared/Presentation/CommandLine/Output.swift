@@ -1,32 +1,31 @@
 import CarameloLanguages
 import Glibc
 
-/// A colour or weight on a terminal.
+/// A text colour or weight on a terminal. The raw value is the ANSI code.
 package enum Style: String, Sendable {
-    /// Bold.
     case bold = "1"
-    /// Less important.
+    /// For less important text.
     case dim = "2"
-    /// Went wrong.
+    /// For a failure.
     case red = "31"
-    /// Went well.
+    /// For a success.
     case green = "32"
-    /// Not decided.
+    /// For a warning, or a result that is still open.
     case yellow = "33"
-    /// A quantity.
+    /// For a quantity.
     case cyan = "36"
 }
 
-/// Where a program writes to, without a buffer.
+/// An unbuffered output stream: standard output or standard error.
 package struct Output: Sendable {
     private let descriptor: Int32
-    /// Whether it is a terminal, where lines can be rewritten.
+    /// Whether the stream is a terminal, where lines can be rewritten.
     package let isTerminal: Bool
     private let isColoured: Bool
 
-    /// Results.
+    /// Standard output, for results.
     package static let standard = Output(descriptor: STDOUT_FILENO)
-    /// Errors and hints.
+    /// Standard error, for errors and hints.
     package static let error = Output(descriptor: STDERR_FILENO)
 
     private init(descriptor: Int32) {
@@ -37,13 +36,13 @@ package struct Output: Sendable {
         isColoured = isTerminal && !isDumb && !isSet("NO_COLOR")
     }
 
-    /// The text in a style, if this output has colours.
+    /// Applies a style to the text, if this stream uses colours.
     package func styled(_ text: String, _ style: Style?) -> String {
         guard isColoured, let style, !text.isEmpty else { return text }
         return "\u{1b}[\(style.rawValue)m\(text)\u{1b}[0m"
     }
 
-    /// A progress bar of 30 columns for a share from 0 to 1.
+    /// Draws a progress bar of 30 columns for a fraction from 0 to 1.
     package func bar(_ share: Double) -> String {
         let done = NumberFormat.bar(Int(share * 1000), of: 1000, width: 30)
         return styled(done, .green) + styled(String(repeating: "·", count: max(0, 30 - done.columns)), .dim)
@@ -56,8 +55,8 @@ package struct Output: Sendable {
 
     package func write(_ text: String) { write(Array(text.utf8)) }
 
-    /// Writes bytes unchanged. If that fails, for example on a full disk, the program exits with status 74: somebody
-    /// may be saving results before deleting the originals.
+    /// Writes bytes unchanged. If writing to standard output fails, for example on a full disk, the program exits with
+    /// status 74, because the user may be saving results before deleting the originals. A closed pipe is ignored.
     package func write(_ bytes: [UInt8]) {
         var rest = bytes[...]
         while !rest.isEmpty {

@@ -1,15 +1,14 @@
 import CarameloLanguages
 
-/// Shows the progress in one line of a terminal; elsewhere it writes a line for each quarter.
+/// Shows progress in a single line on a terminal. On other outputs it prints a line for every 25 %.
 package struct ProgressBar {
     private let title: String
     private let total: Int
     private let output: Output
     private var shown = -1
 
-    /// An empty bar.
     /// - Parameters:
-    ///   - title: stands before the bar.
+    ///   - title: the text before the bar.
     ///   - total: the number of steps.
     package init(_ title: String, total: Int, output: Output) {
         self.title = title
@@ -19,7 +18,7 @@ package struct ProgressBar {
 
     /// Shows how many steps are done, and a note.
     package mutating func show(_ done: Int, note: String = "") {
-        // It is written only when it looks different.
+        // Redraw only when the bar has visibly changed.
         let steps = output.isTerminal ? 200 : 4
         let step = total == 0 ? steps : done * steps / total
         guard step != shown else { return }

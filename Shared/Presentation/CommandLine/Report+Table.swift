@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloLanguages
 
 extension Report {
-    /// Writes the statistics as tables for people, with a bar for each destination.
+    /// Prints the statistics as human-readable tables, with a bar for each destination.
     package func write(to output: Output) {
         output.warnIfRebuilding(rebuilding)
         writeStatistics(to: output)

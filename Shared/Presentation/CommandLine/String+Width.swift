@@ -1,14 +1,14 @@
 extension String {
-    /// The width on a terminal: one column for each character, two for wide ones.
+    /// The width on a terminal: two columns for a wide character, and one column for any other character.
     package var columns: Int { reduce(0) { $0 + ($1.isWide ? 2 : 1) } }
 
-    /// Filled up with spaces to a number of columns, on the right or, for numbers, on the left.
+    /// Pads the text with spaces to `width` columns. Pass `onLeft` to right-align a number.
     package func padded(to width: Int, onLeft: Bool = false) -> String {
         let space = String(repeating: " ", count: max(0, width - columns))
         return onLeft ? space + self : self + space
     }
 
-    /// Cut to a number of columns, with an ellipsis at the cut.
+    /// Truncates the text to `width` columns, ending with an ellipsis.
     package func cut(to width: Int) -> String {
         guard columns > width else { return self }
         var kept = ""
@@ -23,7 +23,7 @@ extension String {
 }
 
 extension Character {
-    /// Whether terminals give it two columns: East Asian ideographs, syllables and full-width forms, and emoji.
+    /// Whether the character takes two columns, as East Asian ideographs, syllables, full-width forms and emoji do.
     fileprivate var isWide: Bool {
         guard let scalar = unicodeScalars.first else { return false }
         switch scalar.value {

@@ -1,8 +1,8 @@
 import CarameloLanguages
 
-/// Rows under headings, each column as wide as its widest cell.
+/// A text table for terminals. Each column is as wide as its widest cell.
 package struct Table: Sendable {
-    /// A column's heading, and whether it has numbers, which are aligned on the right.
+    /// A column's heading and alignment. Numbers are right-aligned.
     package struct Column: Sendable {
         let heading: String
         let isNumber: Bool
@@ -16,7 +16,7 @@ package struct Table: Sendable {
         let text: String
         let style: Style?
 
-        /// Replaces what is not printable, so texts from messages are safe.
+        /// Unprintable characters are replaced, so untrusted text from messages is safe to pass.
         package init(_ text: String, _ style: Style? = nil) {
             self.text = text.printable
             self.style = style
@@ -30,19 +30,19 @@ package struct Table: Sendable {
 
     package init(_ columns: [Column]) { self.columns = columns }
 
-    /// Adds a row, a cell for each column.
+    /// Adds a row, which must have a cell for each column.
     package mutating func add(_ cells: [Cell]) { rows.append(cells) }
 
     package var isEmpty: Bool { rows.isEmpty }
 
-    /// Writes headings and rows.
-    /// - Parameter indent: spaces before each line.
+    /// Prints the headings and the rows.
+    /// - Parameter indent: the number of spaces before each line.
     package func write(to output: Output, indent: Int = 0) {
         let widths = columns.indices.map { index in
             rows.reduce(columns[index].heading.columns) { max($0, $1[index].text.columns) }
         }
         func line(_ cells: [Cell]) {
-            // Nothing is written behind the last text.
+            // Omit trailing empty cells and padding.
             let last = cells.lastIndex { !$0.text.isEmpty } ?? 0
             let padded = cells.prefix(last + 1).indices.map { index in
                 let width = index == last && !columns[index].isNumber ? 0 : widths[index]

@@ -1,7 +1,7 @@
 import CarameloClient
 import CarameloContract
 
-/// Advice that follows the reason for which a server has refused something.
+/// Advice for errors in which a server has refused a request, and notes about restricted replicas.
 extension HealthChecks {
     /// Nil if the error names no known reason.
     func advice(for error: String) -> String? {

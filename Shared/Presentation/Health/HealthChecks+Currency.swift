@@ -1,8 +1,8 @@
 import CarameloContract
 
-/// Findings about services whose `CURRENCY` is not the installation's.
+/// Findings about services whose `CURRENCY` differs from the installation's currency.
 extension HealthChecks {
-    /// booking-intake is the reference, because it starts only with the currency of its database.
+    /// booking-intake is the reference, because it refuses to start unless its setting matches its database.
     var currencyFindings: [Finding] {
         guard let intake = replies.answers[.bookingIntake] else { return [] }
         let expected = Currency(known: intake.currency)

@@ -6,7 +6,7 @@ extension HealthChecks {
     var stalls: [ServiceHealth.Stall] {
         var seen: Set<String> = []
         return HealthReporter.allCases.filter { !isFailing($0.rawValue) }.flatMap { reporter in
-            // Single mails fail for reasons of their recipients, which notifier 0.6 reports as stalls.
+            // notifier 0.6 reports failures of single mails as stalls, although their recipients are the cause.
             (replies.answers[reporter]?.stalls ?? []).filter { reporter != .notifier || $0.seconds != nil }
         }.filter { queues[$0.queue]?.consumers != 0 && seen.insert($0.queue).inserted }
     }
@@ -43,7 +43,7 @@ extension HealthChecks {
         return Finding(level: .problem, code: "messages_fail", service: service, text: text, fix: advice)
     }
 
-    /// Only a note: any publisher can fill a queue of its own, and no other work waits for that queue.
+    /// This is only a note, because any publisher can fill its own queue, and no other work waits for that queue.
     private func finding(about refusal: ServiceHealth.Refusal) -> Finding {
         let key = refusal.routingKey
         let text = localized(

@@ -3,7 +3,7 @@ import CarameloContract
 
 /// Findings about the errors that replicas also show at `/readyz`.
 extension HealthChecks {
-    /// A service whose server fails is left out, because the finding about that server quotes the errors.
+    /// A service with a failing server is left out, because the finding about that server quotes the same errors.
     var readinessFindings: [Finding] {
         HealthReporter.allCases.map(\.rawValue).filter { !isFailing($0) }.flatMap { service in
             distinctErrors(of: service).map { error in
@@ -22,7 +22,8 @@ extension HealthChecks {
                 + "Si RabbitMQ niega el acceso, `bookings broker setup` restablece los permisos")
     }
 
-    /// Missing parts are only a note if no work needs them.
+    /// Findings about missing queues and exchanges. A missing health queue, or a queue of a service that is not
+    /// installed, is only a note.
     var topologyFindings: [Finding] {
         let healthQueues = HealthReporter.allCases.map(QueueName.health)
         let unused = missing.filter { healthQueues.contains($0) || !isInstalled(HealthStep.service(consuming: $0)) }
@@ -34,7 +35,7 @@ extension HealthChecks {
         HealthReporter(rawValue: service).flatMap { replies.answers[$0]?.problems } ?? []
     }
 
-    /// Each error once, with the first part that has met the error.
+    /// The service's errors without duplicates, each prefixed by the first component that reported it.
     func distinctErrors(of service: String) -> [String] {
         var seen: Set<String> = []
         return problems(of: service).filter { seen.insert($0.error).inserted }.map { "\($0.part): \($0.error)" }
@@ -54,7 +55,8 @@ extension HealthChecks {
         return Finding(level: level, code: "topology_missing", service: nil, text: text, fix: setupAdvice)
     }
 
-    /// A note about a running service that the query did not reach, usually for lack of a permission or a binding.
+    /// A note about a running service that the health query did not reach, usually because a permission or a binding is
+    /// missing.
     private func notReached(_ reporter: HealthReporter) -> Finding? {
         guard let error = replies.failures[reporter], replies.answers[reporter] == nil, replies.isListening(reporter),
             !isUnresponsive(reporter)

@@ -19,7 +19,7 @@ extension HealthChecks {
         }
     }
 
-    /// Only a note, because the services work and cannot tell when the recovery is complete.
+    /// Lost data is only a note, because the services work and cannot tell when the recovery is complete.
     var lossFindings: [Finding] {
         guard let loss = replies.answers[.bookingIntake]?.loss else { return [] }
         let text = localized(
@@ -62,7 +62,8 @@ extension HealthChecks {
         }
     }
 
-    /// Why no service has replied. An error that names a cause counts before a timeout.
+    /// The finding that explains why no service has replied. An error with a known cause takes precedence over a
+    /// timeout.
     var noReply: Finding {
         let errors = HealthReporter.allCases.compactMap { replies.failures[$0] }
         let causes = errors.compactMap { cause(of: $0, service: nil) }
@@ -80,7 +81,7 @@ extension HealthChecks {
                     + "`dead-letter doctor` detecta colas y enlaces faltantes, y `bookings broker setup` los crea"))
     }
 
-    /// The finding for an error that is not the service's fault; nil for any other.
+    /// The finding for an error that the broker has caused; nil for any other error.
     func cause(of error: ClientError, service: String?) -> Finding? {
         func problem(_ code: String, _ text: String, _ fix: String) -> Finding {
             Finding(level: .problem, code: code, service: service, text: text, fix: fix)

@@ -3,7 +3,7 @@ import CarameloLanguages
 
 /// Findings about services and their queues' consumers.
 extension HealthChecks {
-    /// A shorter backlog is gone before anybody could act on it.
+    /// A backlog with fewer messages is processed before anybody could react to it.
     private static let longBacklog = 1_000
 
     var serviceFindings: [Finding] {
@@ -20,7 +20,7 @@ extension HealthChecks {
         return HealthReporter(rawValue: service).map(replies.isListening) ?? false
     }
 
-    /// The most telling problem of a service: the others follow from it.
+    /// The most fundamental problem of a service. Its other problems are consequences, and are not reported.
     private func problem(of service: String) -> Finding? {
         let names = workQueues(of: service)
         let idle = names.filter { queues[$0]?.consumers == 0 }
@@ -30,7 +30,7 @@ extension HealthChecks {
         let hasReplied = reporter.flatMap { replies.answers[$0] } != nil
         if !hasReplied, !isConsuming, !idle.isEmpty { return stopped(service, reporter, idle) }
         if let reporter, isUnresponsive(reporter) { return unresponsive(reporter, isConsuming: isConsuming) }
-        // A service gives up its queues while its server fails, and that has a finding already.
+        // A service stops consuming while its server fails, and that failure already has a finding.
         if isFailing(service) { return nil }
         if !idle.isEmpty { return unconsumed(service, idle) }
         return unknown.isEmpty ? nil : unreportedQueues(service, unknown)
@@ -96,7 +96,7 @@ extension HealthChecks {
         return Finding(level: .note, code: "backlog", service: step.service, text: text, fix: fix)
     }
 
-    /// Such as `; 4 messages wait`. Empty if none is known to wait.
+    /// A clause such as `; 4 messages wait`; empty if no message is known to be waiting.
     private func backlog(in names: [String]) -> String {
         switch messages(in: names) ?? 0 {
         case 0: ""

@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Pending bookings, commands, dead letters, quarantines and retries, and the findings about them.
+/// Counts of pending bookings, commands, dead letters, quarantined messages and retries, and the findings about them.
 extension HealthChecks {
     /// A command about an unknown booking waits this many seconds for its request before it is due.
     private static let requestWaitSeconds = 36
@@ -25,7 +25,8 @@ extension HealthChecks {
             count: waiting.count, since: waiting.since, seconds: seconds, oldest: waiting.oldest)
     }
 
-    /// Nil if nothing is overdue. It is only a note if the oldest of a moment ago is gone: a backlog is worked off.
+    /// The severity of overdue work; nil if nothing is overdue. It is only a note if the backlog has progressed since
+    /// the earlier reply.
     private func level(of kind: KeyPath<ServiceHealth, ServiceHealth.Waiting?>, grace: Int = 0) -> Finding.Level? {
         let now = waiting(kind, in: .bookingIntake)
         guard let seconds = now.seconds, seconds >= grace + ServiceHealth.stallSeconds else { return nil }
@@ -35,7 +36,8 @@ extension HealthChecks {
 
     private static func hasProgressed(from before: ServiceHealth.Waiting, to now: HealthReport.Waiting) -> Bool {
         if now.oldest != nil { return now.oldest != before.oldest }
-        // Commands have no id, and their age is rounded to seconds. A few may also pass one that stands.
+        // Commands have no id, so compare their age, which is rounded to seconds. If the age shows no progress, the
+        // count must have dropped substantially, because a few commands can overtake a stuck command.
         if let old = before.since, let new = now.since, new >= old.advanced(bySeconds: 2) { return true }
         return (before.count ?? 0) - (now.count ?? .max) >= 100
     }
@@ -70,7 +72,7 @@ extension HealthChecks {
     private var levelOfCommands: Finding.Level? {
         if let level = level(of: \.due) { return level }
         guard let level = level(of: \.commands, grace: Self.requestWaitSeconds) else { return nil }
-        // These commands wait for requests. A backlog of requests that does not move has a finding of its own.
+        // These commands are waiting for their requests. A stuck backlog of requests has its own finding.
         return step(.requests).state == .busy || self.level(of: \.pending) == .note ? .note : level
     }
 
@@ -86,7 +88,7 @@ extension HealthChecks {
             level: level, code: "command_waits", service: nil, text: text, fix: level == .note ? backlogAdvice : fix)
     }
 
-    /// Only a note: a publisher's typo makes a letter, and stops nothing.
+    /// This is only a note, because a publisher's typo is enough to cause a dead letter, and other work continues.
     private var openLetters: Finding? {
         guard let count = letters.count, count > 0 else { return nil }
         let text =
@@ -119,7 +121,7 @@ extension HealthChecks {
         return Finding(level: .note, code: "retries", service: nil, text: text, fix: fix)
     }
 
-    /// Such as `3 in retry.30s, 1 in retry.2min`; nil if none of the queues is known to have a message.
+    /// A list such as `3 in retry.30s, 1 in retry.2min`; nil if none of the queues is known to have a message.
     private func messageCounts(_ names: [String]) -> String? {
         let parts = names.compactMap { name -> String? in
             guard let count = queues[name]?.messages, count > 0 else { return nil }

@@ -2,13 +2,14 @@ import CarameloClient
 import CarameloContract
 import CarameloLanguages
 
-/// Judges the services' replies. This file has the states of steps and servers; its extensions have the findings.
+/// Evaluates the services' replies to the health query. This file determines the states of steps and servers, and the
+/// extensions produce the findings.
 struct HealthChecks {
     typealias Finding = HealthReport.Finding
 
     let replies: HealthReplies
     let formatter: Words
-    /// By name.
+    /// The queues, by name.
     let queues: [String: ServiceHealth.Queue]
     /// The names of the exchanges and queues that a service has found missing.
     let missing: Set<String>
@@ -23,7 +24,7 @@ struct HealthChecks {
     func step(_ step: HealthStep) -> HealthReport.Step {
         let names = step.queues
         let counts = names.map { missing.contains($0) ? 0 : queues[$0]?.consumers }
-        // One queue without a consumer stops the step, whatever the others have.
+        // One queue without a consumer stops the step, even if the other queues' counts are unknown.
         let isMinimumKnown = counts.contains(0) || !counts.contains(nil)
         let consumers = isMinimumKnown ? counts.compactMap(\.self).min() : nil
         let messages = messages(in: names)
@@ -38,7 +39,7 @@ struct HealthChecks {
             step: step, service: step.service, state: state, consumers: consumers, messages: messages)
     }
 
-    /// The first dependency in a reply is the service's own server.
+    /// The states of a service's servers. The first dependency in a reply is the service's main server.
     func servers(of reporter: HealthReporter) -> [HealthReport.Server] {
         let own = reporter.server(in: formatter.language)
         let dependencies = replies.answers[reporter]?.dependencies ?? []
@@ -52,14 +53,14 @@ struct HealthChecks {
         }
     }
 
-    /// Whether a service that can be asked does not reply, or has a problem with a server.
+    /// Whether a service reports a problem with a server, or is unresponsive.
     func isFailing(_ service: String) -> Bool {
         guard let reporter = HealthReporter(rawValue: service) else { return false }
         return replies.answers[reporter]?.dependencies.contains { $0.problem != nil } ?? isUnresponsive(reporter)
     }
 
-    /// Whether a service should have replied, but has not. A service that can't be asked, such as pricing 0.5, is
-    /// assessed by its queues.
+    /// Whether a service should have replied, but has not. A service that has no health query, such as pricing 0.5, is
+    /// assessed by its queues instead.
     func isUnresponsive(_ reporter: HealthReporter) -> Bool {
         guard replies.answers[reporter] == nil, !missing.contains(QueueName.health(of: reporter)) else { return false }
         if reporter.hasServer { return true }
@@ -67,7 +68,7 @@ struct HealthChecks {
         return replies.isListening(reporter)
     }
 
-    /// The ready messages of some queues; nil unless all are known.
+    /// The total number of ready messages in these queues; nil unless the counts of all queues are known.
     func messages(in names: [String]) -> Int? {
         let counts = names.compactMap { queues[$0]?.messages }
         return names.isEmpty || counts.count < names.count ? nil : counts.reduce(0, +)
@@ -76,7 +77,7 @@ struct HealthChecks {
     var quarantines: [String] { queues.keys.filter { $0.hasSuffix(QueueName.quarantine(of: "")) }.sorted() }
     var retryQueues: [String] { queues.keys.filter { $0.hasPrefix("retry.") }.sorted() }
 
-    /// The existing queues that a running service always consumes, without the one in which it is asked how it is.
+    /// The existing queues that a running service always consumes. Health queues and quarantines are excluded.
     func workQueues(of service: String) -> [String] {
         let others = Set(quarantines + HealthReporter.allCases.map(QueueName.health))
         let ofSteps = HealthStep.allCases.flatMap(\.queues)

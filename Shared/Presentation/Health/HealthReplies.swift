@@ -2,31 +2,31 @@ import CarameloClient
 import CarameloContract
 import CarameloLanguages
 
-/// What the services have replied to `query.health.SERVICE`, or why they have not.
+/// Collects the services' replies to `query.health.SERVICE`, and the errors of the queries that failed.
 package struct HealthReplies: Sendable {
     package var answers: [HealthReporter: ServiceHealth] = [:]
     package var failures: [HealthReporter: ClientError] = [:]
-    /// The currencies of all replicas that have replied. ``answers`` has only that of one replica.
+    /// The currencies of all replicas that have replied. ``answers`` has the currency of only one replica per service.
     package var currencies: [HealthReporter: Set<Currency>] = [:]
-    /// booking-intake's reply of a moment before, which shows whether what waits in it moves on.
+    /// booking-intake's first reply, if it was queried again. The comparison shows whether its backlogs make progress.
     package var earlier: ServiceHealth?
 
-    /// A service gives its server 2 s, so this leaves time for its reply.
+    /// The default timeout. A service waits up to 2 s for its server, so this leaves enough time for the reply.
     package static let timeout = Duration.seconds(5)
 
     package init() {}
 
-    /// How often a problem that may pass by itself is checked again, at intervals of a second.
+    /// How many times a transient problem is checked again, at intervals of one second.
     private static let maxRechecks = 5
-    /// The findings of such problems.
+    /// The codes of the findings that may be transient.
     private static let transientProblems = ["no_consumer", "queue_unknown", "booking_waits", "command_waits"]
-    /// The maximum number of replicas that are asked for each service.
+    /// The maximum number of replicas that are queried for each service.
     private static let maxReplicas = 32
 
-    /// Asks all replicas of all services.
+    /// Queries all replicas of all services.
     ///
-    /// After a problem, the services that replied are asked again. A queue has no consumer for a moment when another
-    /// replica takes it over, and one reply can't tell a backlog that moves from one that stands.
+    /// If there is a problem, the services that replied are queried again. A queue briefly has no consumer while
+    /// another replica takes it over, and a single reply cannot distinguish a moving backlog from a stuck backlog.
     package init(asking client: BookingClient, timeout: Duration = Self.timeout) async {
         do throws(ClientError) {
             try await client.connect(timeout: timeout)
@@ -38,7 +38,7 @@ package struct HealthReplies: Sendable {
         // On a slow broker, the first replies can be late.
         if answers.isEmpty { await ask(timedOut, by: client, timeout: timeout * 2) }
         await ask(answers.keys.filter { replicas(of: $0) > 1 }, by: client, timeout: timeout)
-        // These queries are sent separately, because a login with the permissions of 0.5 loses its connection over them.
+        // These queries are sent separately, because they close the connection of a user with the permissions of 0.5.
         await ask(HealthReporter.allCases.filter { !$0.hasServer && isListening($0) }, by: client, timeout: timeout)
         await ask(
             timedOut.filter { queues[QueueName.health(of: $0)].map { $0.consumers != 0 } ?? false }, by: client,
@@ -71,7 +71,7 @@ package struct HealthReplies: Sendable {
         min(max(queues[QueueName.health(of: reporter)]?.consumers ?? 1, 1), Self.maxReplicas)
     }
 
-    /// Sends a query for each known replica. The broker delivers the queries to the replicas in turn.
+    /// Sends a query for each known replica. The broker distributes the queries to the replicas round-robin.
     private mutating func ask(_ reporters: [HealthReporter], by client: BookingClient, timeout: Duration) async {
         let tasks = reporters.flatMap { repeatElement($0, count: replicas(of: $0)) }.map { reporter in
             (reporter, Task { await Self.reply(of: reporter, by: client, timeout: timeout) })
@@ -104,7 +104,7 @@ package struct HealthReplies: Sendable {
         }
     }
 
-    /// Each queue is taken from the first reply that knows its numbers.
+    /// The queues by name. Each queue is taken from the first reply that has its counts.
     var queues: [String: ServiceHealth.Queue] {
         let all = HealthReporter.allCases.flatMap { answers[$0]?.queues ?? [] }
         return Dictionary(all.map { ($0.queue, $0) }) { first, next in first.consumers == nil ? next : first }
@@ -112,7 +112,7 @@ package struct HealthReplies: Sendable {
 }
 
 extension ServiceHealth {
-    /// This reply with the problems that another replica of the service reports.
+    /// Merges the problems that another replica of the service reports into this reply.
     fileprivate func addingProblems(of other: ServiceHealth) -> ServiceHealth {
         var merged = self
         if other.dependencies.contains(where: { $0.problem != nil }) { merged.dependencies = other.dependencies }

@@ -1,9 +1,9 @@
 import CarameloContract
 import CarameloLanguages
 
-/// The words that the command and the page share.
+/// The texts that `bookings health` and the health page share.
 extension HealthReport {
-    /// The verdict in a sentence.
+    /// The overall status in one sentence.
     package var summary: LocalizedText {
         let problems = findings.count { $0.level == .problem }
         return switch status {
@@ -16,7 +16,7 @@ extension HealthReport {
         }
     }
 
-    /// What waits, by name. Only a booking's id is of use to people.
+    /// The kinds of waiting work, with their names. Only pending bookings have an id that is useful to the reader.
     package var waiting: [(name: LocalizedText, waiting: Waiting, requestID: String?)] {
         [
             (LocalizedText("pending bookings", "reservas pendientes"), pending, pending.oldest),
@@ -42,7 +42,7 @@ extension HealthReport.State {
 }
 
 extension HealthReport.Waiting {
-    /// How long the oldest has waited, such as `4 min`. The units are the same in both languages.
+    /// How long the oldest item has waited, such as `4 min`. The units are the same in both languages.
     package var age: String? {
         seconds.map { seconds in
             switch seconds {

@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloLanguages
 
-/// Whether all is well, and what to do if not. `bookings health` and the page `/health` show it, and it encodes as the
-/// command's `--json`. A number that is unknown is nil.
+/// The health of an installation, with advice for each problem. `bookings health` and the page `/health` show this
+/// report, and its encoding is the output of `bookings health --json`. A number that is unknown is nil.
 package struct HealthReport: Encodable, Sendable {
     package enum Status: String, Encodable, Sendable {
         /// No finding is a problem.
@@ -18,7 +18,8 @@ package struct HealthReport: Encodable, Sendable {
         case busy
         /// A queue has no consumer.
         case stopped
-        /// A server fails; or the service of a step does not reply, makes no progress, or its server fails.
+        /// For a server, the server fails. For a step, the service does not reply, makes no progress, or has a failing
+        /// server.
         case failing
         /// An optional service is not running.
         case off
@@ -27,18 +28,18 @@ package struct HealthReport: Encodable, Sendable {
         package var isProblem: Bool { self == .stopped || self == .failing }
     }
 
-    /// A step of a booking's way.
+    /// The state of one step in processing a booking.
     package struct Step: Encodable, Sendable {
         package let step: HealthStep
         package let service: String
         package let state: State
-        /// The fewest that one of its queues has.
+        /// The smallest number of consumers among the step's queues.
         package let consumers: Int?
-        /// The messages that are ready in its queues.
+        /// The number of ready messages in the step's queues.
         package let messages: Int?
     }
 
-    /// A server or store, as the service that needs it sees it.
+    /// The state of a server or store, as seen by the service that uses it.
     package struct Server: Encodable, Sendable {
         package let name: String
         package let service: String
@@ -46,26 +47,27 @@ package struct HealthReport: Encodable, Sendable {
         package let detail: String?
     }
 
-    /// Things that wait outside the queues of the steps.
+    /// Work that waits outside the steps' queues, such as pending bookings or dead letters.
     package struct Waiting: Encodable, Sendable {
         package var count: Int?
         package var since: Timestamp?
-        /// How long the oldest has waited, by its service's clock.
+        /// How long the oldest item has waited, by the clock of the reporting service.
         package var seconds: Int?
-        /// The oldest one's id.
+        /// The id of the oldest item.
         package var oldest: String?
     }
 
+    /// A problem or a note, with advice.
     package struct Finding: Encodable, Sendable {
         package enum Level: String, Encodable, Sendable { case problem, note }
 
         package let level: Level
         /// The kind of finding, for scripts.
         package let code: String
-        /// The service that it is about, if it is one.
+        /// The service that the finding concerns; nil if it concerns no single service.
         package let service: String?
         package let text: String
-        /// What to do. Commands stand between backticks.
+        /// The recommended action. Commands are enclosed in backticks.
         package let fix: String
 
         private enum CodingKeys: String, CodingKey {
@@ -82,12 +84,12 @@ package struct HealthReport: Encodable, Sendable {
     package let letters: Waiting
     package let quarantined: Waiting
     package let retries: Waiting
-    /// The release of each replica that has replied, by service.
+    /// The release of each service that has replied, by service name.
     package let versions: [String: String]
-    /// Problems first, causes before their effects.
+    /// Problems come before notes, and causes before their effects.
     package let findings: [Finding]
 
-    /// - Parameter language: that of the findings and the servers' names.
+    /// - Parameter language: the language of the findings and of the servers' names.
     package init(_ replies: HealthReplies, in language: Language) {
         let checks = HealthChecks(replies, in: language)
         steps = HealthStep.allCases.map(checks.step)

@@ -1,13 +1,13 @@
 import CarameloContract
 import CarameloLanguages
 
-/// The steps of a booking's way, in order, and the assistant beside them.
+/// The steps in processing a booking, in order, followed by the dead letters and the assistant.
 package enum HealthStep: String, Encodable, Sendable, CaseIterable {
     case requests, pricing, confirmation, changes, candies, statistics, mails
     case deadLetters = "dead_letters"
     case assistant
 
-    /// The queues whose consumers and backlog the step shows. All are one service's.
+    /// The queues whose consumers and backlog the step shows. They all belong to the same service.
     var queues: [String] {
         switch self {
         case .requests: [QueueName.requests, QueueName.groups, QueueName.records, QueueName.holds]
@@ -27,7 +27,7 @@ package enum HealthStep: String, Encodable, Sendable, CaseIterable {
     /// Whether an installation may lack the service.
     var isOptional: Bool { self == .assistant }
 
-    /// A queue's name begins with its service.
+    /// The service that consumes a queue. A queue's name normally begins with the name of that service.
     static func service(consuming queue: String) -> String {
         queue == QueueName.deadLetters ? HealthReporter.deadLetter.rawValue : String(queue.prefix { $0 != "." })
     }

@@ -3,11 +3,11 @@ import CarameloContract
 
 /// The dead letters about one booking.
 package struct BookingLetters: Sendable {
-    /// The letters without their bodies, the latest first.
+    /// The dead letters without their bodies, latest first.
     package private(set) var found: [LetterLine] = []
-    /// Whether some letters that contain the id were not examined, because of their size or the page limit.
+    /// Whether some dead letters that contain the id were not examined, because of their size or the page limit.
     package private(set) var hasUnexamined = false
-    /// Why the search has ended early.
+    /// The error that ended the search early, if any.
     package private(set) var failure: QueryFailure?
 
     init(of requestID: String, maxPages: Int, _ queries: QueryClient) async {

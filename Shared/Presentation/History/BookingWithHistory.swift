@@ -1,7 +1,8 @@
 import CarameloClient
 import CarameloContract
 
-/// What the services know about one booking. `bookings status` and the booking's page both show it.
+/// Everything that the services know about one booking: its status, history, group and dead letters. `bookings status`
+/// and the booking's page both show it.
 package struct BookingWithHistory: Sendable {
     package let requestID: String
     package let status: Result<BookingStatus, QueryFailure>
@@ -13,14 +14,15 @@ package struct BookingWithHistory: Sendable {
     package let letters: BookingLetters
 
     private static let maxHistoryPages = 20
-    /// A short id occurs in many letters by chance.
+    /// The search must be limited, because a short id occurs in many dead letters by chance.
     private static let maxLetterPages = 5
 
     /// Sends the queries, concurrently where possible.
     /// - Parameters:
     ///   - known: the booking, if the caller has already queried it.
-    ///   - readsAllPages: lifts the page limits of the history and the dead letters, for a client with a deadline.
-    ///   - readsGroup: false leaves ``group`` empty, for a caller that queries the whole trip.
+    ///   - readsAllPages: removes the page limits for the history and the dead letters. Use it with a client that has a
+    ///     deadline.
+    ///   - readsGroup: pass false to leave ``group`` empty, if the caller queries the whole trip instead.
     package init(
         of requestID: String, known: BookingStatus? = nil, readsAllPages: Bool = false, readsGroup: Bool = true,
         _ queries: QueryClient

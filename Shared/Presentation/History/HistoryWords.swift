@@ -2,7 +2,8 @@ import CarameloContract
 import CarameloLanguages
 import CarameloTime
 
-/// The words for a booking's history. A step or reason of a later release is shown as it is on the wire.
+/// Formats a booking's history in one language. An unknown step or reason from a later release is shown as its raw
+/// value.
 package struct HistoryWords {
     private let language: Language
     private let clock: LocalClock
@@ -10,8 +11,8 @@ package struct HistoryWords {
 
     /// - Parameters:
     ///   - clock: the installation's time zone.
-    ///   - outcome: the booking, whose origin has the time zone of the departures.
-    ///   - flight: the booking's flight, which names the origin while the booking is pending.
+    ///   - outcome: the booking. Departures are shown in the time zone of its origin.
+    ///   - flight: the booking's flight, which provides the origin while the booking is pending.
     package init(language: Language, clock: LocalClock, of outcome: BookingOutcome? = nil, flight: Flight? = nil) {
         self.language = language
         self.clock = clock
@@ -26,7 +27,7 @@ package struct HistoryWords {
         LocalizedText(english, spanish)(in: language)
     }
 
-    /// What has happened, who has caused it and why: `Cancelled by operator: the flight was cancelled`.
+    /// Describes a step with its author and its reason: `Cancelled by operator: the flight was cancelled`.
     package func headline(_ step: HistoryStep) -> String {
         let author = step.by.map { localized(" by \($0)", " por \($0)") } ?? ""
         return name(of: step) + author + (reason(of: step).map { ": \($0)" } ?? "")
@@ -60,10 +61,10 @@ package struct HistoryWords {
         }
     }
 
-    /// Erasure leaves an empty text.
+    /// Returns the text, or a placeholder for the empty text that an erasure leaves.
     package func orErased(_ text: String) -> String { text.isEmpty ? localized("(erased)", "(borrado)") : text }
 
-    /// Why a booking was rejected or cancelled.
+    /// Describes the reason why a booking was rejected or cancelled.
     package func reason(ofOutcome reason: String) -> String { LocalizedText(reason: reason)(in: language) }
 
     /// What a pending booking waits for, as a sentence.
@@ -85,7 +86,7 @@ package struct HistoryWords {
         return localized("These commands wait for it: \(list).", "Estas órdenes la esperan: \(list).")
     }
 
-    /// See ``BookingLetters/hasUnexamined``.
+    /// The note to show if ``BookingLetters/hasUnexamined`` is true.
     package var unexaminedLetters: String {
         localized(
             "Not all dead letters that contain this id could be examined.",
@@ -142,6 +143,6 @@ package struct HistoryWords {
 }
 
 extension HistoryStep {
-    /// Whether it is the confirmation of a booking that another system has made.
+    /// Whether the step is the confirmation of a backfilled booking, which another system has sold.
     var isRecord: Bool { step == .confirmed && reason == "recorded" }
 }

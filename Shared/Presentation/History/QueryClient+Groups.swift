@@ -15,7 +15,8 @@ extension QueryClient {
                 let found = try await filter(page.bookings, byGroup: groupID)
                 members += found
                 after = page.next
-                // A group's numbers are close together. A page without members only continues the search by name.
+                // A group's booking numbers are close together. After the members, the search returns only matches by
+                // name.
                 let isPastGroup = found.isEmpty && !members.isEmpty
                 if after == nil || isPastGroup { break }
             }

@@ -14,8 +14,8 @@ extension QueryClient {
         return passengers
     }
 
-    /// The passengers of a flight whose flights are out of order, including those who were moved off a cancelled
-    /// flight.
+    /// The passengers of a flight who can no longer take their flights in the booked order. For a cancelled flight,
+    /// this includes passengers who were moved to other flights.
     package func passengersOutOfOrder(of flightID: String) async -> [Passenger]? {
         var query = PassengersQuery(flightID: flightID)
         query.outOfOrder = true

@@ -1,6 +1,6 @@
 import CarameloContract
 
-/// The symbols and names by which people mark amounts.
+/// Recognizes currency marks, which are the codes and symbols that people write next to an amount, and currency names.
 extension Currency {
     private static let dollars =
         "AUD BBD BMD BND BSD BZD CAD FJD GYD HKD JMD KYD LRD NAD NZD SBD SGD SRD TTD TWD USD XCD"
@@ -22,7 +22,7 @@ extension Currency {
         "sol": "PEN", "real": "BRL", "bolivar": "VED VES", "mexicano": "MXN", "argentino": "ARS", "chileno": "CLP",
     ]
 
-    /// The ISO 4217 codes that are recognized anywhere in a text. Other codes may be words or airports.
+    /// The ISO 4217 codes that are recognized anywhere in a text. Other codes could be ordinary words or airport codes.
     private static let commonCodes = Set(
         "cop usd eur gbp chf cad aud nzd jpy cny inr mxn brl ars clp uyu pyg ves crc dop gtq hnl pab sek nok dkk pln zar"
             .split(separator: " ").map(String.init))
@@ -56,17 +56,18 @@ extension Currency {
             || [start, end].contains { Currency($0)?.isMarked(by: key) == true }
     }
 
-    /// The marks in a heading or a title: currency signs anywhere, and the mark of ``unit(in:)``.
+    /// The currency marks in a heading or a title: the result of ``unit(in:)``, and every currency sign.
     package static func marks(in text: String) -> [String] {
         let signs = text.indices.filter { text[$0].isCurrencySymbol }.map { index in
-            // `US$` and `R$`, but not `TOTAL$`
+            // Keep the letters of `US$` and `R$`, but not the letters of `TOTAL$`.
             let letters = String(text[..<index].reversed().prefix(while: \.isUppercase).reversed())
             return (text[index] == "$" && letters.count <= 2 ? letters : "") + String(text[index])
         }
         return [unit(in: text)].compactMap(\.self) + signs
     }
 
-    /// A code or a symbol that stands alone, in brackets, or after `in`. Elsewhere, its letters may be a word.
+    /// The first currency code or symbol that is the whole text, is in parentheses, or follows `in` or `en`. In any
+    /// other position, its letters could be an ordinary word.
     package static func unit(in text: String) -> String? {
         let parts = text.replacing("(", with: " (").split(separator: " ").map(String.init)
         let units = zip([""] + parts, parts).filter { before, part in
@@ -77,7 +78,8 @@ extension Currency {
         }
     }
 
-    /// Splits an amount into its number, which begins and ends with a digit, and the texts around it, without blanks.
+    /// Splits an amount into its number, which begins and ends with a digit, and the texts before and after the number.
+    /// White space is removed from those two texts.
     package static func parts(of amount: String) -> (before: String, number: String, after: String) {
         let before = amount.prefix { !$0.isNumber }
         let rest = amount[before.endIndex...]
@@ -86,6 +88,6 @@ extension Currency {
         return (before.filter { !$0.isWhitespace }, String(number), after.filter { !$0.isWhitespace })
     }
 
-    /// A mark in upper case, without blanks and without the full stops of abbreviations.
+    /// Normalizes a mark for lookup: upper case, without white space and full stops.
     private static func key(of mark: String) -> String { mark.uppercased().filter { $0 != "." && !$0.isWhitespace } }
 }

@@ -1,7 +1,8 @@
 import CarameloContract
 
 extension Currency {
-    /// The digits and separators of an amount, and the two ways to read them. All values are in hundredths.
+    /// The digits and separators of an amount. The last separator can be read in two ways: as a thousands separator
+    /// (``asGrouped``) or as the decimal mark (``asDecimal``). All values are in hundredths.
     struct Number {
         private static let maxDigits = 15
 
@@ -21,7 +22,7 @@ extension Currency {
             guard groups.count == separators.count + 1 else { return nil }
         }
 
-        /// Reads `1.208E+06`, as programs write large numbers.
+        /// Parses scientific notation such as `1.208E+06`, which programs use for large numbers.
         static func withExponent(_ text: String) -> Int? {
             guard text.contains(where: "eE".contains), text.allSatisfy("0123456789.eE+-".contains) else { return nil }
             return Double(text).flatMap { Int(exactly: ($0 * 100).rounded()) }
@@ -32,7 +33,7 @@ extension Currency {
         /// Whether ``asDecimal`` has to round.
         var isRounded: Bool { groups[groups.count - 1].count > 2 }
 
-        /// The value if all separators separate thousands.
+        /// The value if every separator is a thousands separator.
         var asGrouped: Int? { Self.whole(groups[...], separators[...]) }
 
         /// The value if the last separator is the decimal mark. It is rounded half up.
@@ -44,6 +45,8 @@ extension Currency {
             return whole + (thousandths + 5) / 10
         }
 
+        /// The value of an integer with thousands separators; nil if the grouping is invalid or there are too many
+        /// digits.
         private static func whole(_ groups: ArraySlice<Substring>, _ separators: ArraySlice<Character>) -> Int? {
             if let last = separators.last {
                 // Apostrophes and spaces may separate millions from thousands, as in `1'450.000`.

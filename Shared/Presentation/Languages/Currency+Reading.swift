@@ -1,36 +1,36 @@
 import CarameloContract
 
-/// The only reader of amounts, for options, timetables and imports. An amount may have a mark of this currency, which
-/// never changes the number. Any other mark is refused.
+/// The parser for all amounts in options, timetables and imports. An amount may have this currency's code or symbol
+/// (its mark), which never changes the value. An amount with any other mark is refused.
 extension Currency {
     /// Where an amount comes from, which determines the notations that are accepted.
     package enum AmountSource: Sendable {
         /// A list of past sales, which may have exponents and more than two decimals.
         case record
-        /// A list of prices. It may not have exponents, because a spreadsheet drops digits when it saves `4.1E+05`.
+        /// A list of prices. Exponents are refused, because a spreadsheet drops digits when it saves `4.1E+05`.
         case priceList
-        /// An option. The amount must begin with a digit, and is never rounded.
+        /// A command-line option. The number must begin with a digit, and is never rounded.
         case option
     }
 
-    /// Why a text is not read as an amount.
+    /// The reason why a text cannot be read as an amount.
     package enum AmountProblem: Error, Equatable {
         case malformed
         case foreignMark(String)
         case unknownMark
         /// `kr.50`: the full stop may end the abbreviation or begin the decimals.
         case pointAfterMark
-        /// `1.234`, with both values in hundredths.
+        /// The text is ambiguous, as `1.234` is. Both possible values are in hundredths.
         case twoReadings(decimal: Int, grouped: Int)
-        /// `1.450` in a column of thousands.
+        /// The text is ambiguous in a column of thousands or millions, as `1.450` is.
         case twoReadingsInScale
     }
 
-    /// Reads `395600`, `$ 395.600,50`, `kr. 499` and `1'450.000`, in hundredths.
+    /// Parses an amount such as `395600`, `$ 395.600,50`, `kr. 499` or `1'450.000`, and returns it in hundredths.
     ///
-    /// Three final digits after a point or a comma may be decimals or a group of thousands. They are a group if the
-    /// currency ``hasNegligibleCents``, and ambiguous otherwise.
-    /// - Parameter unit: the hundredths that the number 1 stands for.
+    /// Three final digits after a point or a comma may be decimals or a group of thousands. They are read as thousands
+    /// if the currency ``hasNegligibleCents``. Otherwise the amount is refused as ambiguous.
+    /// - Parameter unit: the value of the number 1, in hundredths. Pass 100,000 for a column of thousands.
     package func amount(_ text: String, from source: AmountSource, unit: Int = 100) throws(AmountProblem) -> Int {
         let written = try number(in: text, from: source)
         if unit > 100, let point = written.lastIndex(where: ".,".contains), written[point...].count > 3 {
@@ -41,13 +41,13 @@ extension Currency {
         return product / 100
     }
 
-    /// Reads an amount of any notation; nil if the text has a problem.
+    /// Parses an amount in any notation; returns nil if the text is invalid or ambiguous.
     package func read(_ text: String) -> Int? { try? amount(text, from: .record) }
 
-    /// Reads an amount as an option's value; nil if the text has a problem.
+    /// Parses the value of a command-line option; returns nil if the text is invalid or ambiguous.
     package func read(typed text: String) -> Int? { try? amount(text, from: .option) }
 
-    /// A problem as the end of a sentence that begins with the amount.
+    /// Describes a problem, as the end of a sentence that begins with the amount.
     package func describe(_ problem: AmountProblem) -> String {
         func plain(_ amount: Int) -> String { number(amount).filter { $0 != "," } }
         return switch problem {
@@ -63,7 +63,7 @@ extension Currency {
         }
     }
 
-    /// Checks and removes the marks.
+    /// Checks the currency marks, and returns the number without them.
     private func number(in text: String, from source: AmountSource) throws(AmountProblem) -> String {
         var (before, number, after) = Self.parts(of: text)
         guard !number.isEmpty else { throw .malformed }
@@ -74,7 +74,7 @@ extension Currency {
             if Self.isMark(mark), !mark.contains(where: "-−(),".contains) { throw .foreignMark(mark) }
             throw mark.contains(where: \.isLetter) ? .unknownMark : .malformed
         }
-        // Programs write zero as `$.00`.
+        // `$.00` is accepted, because programs write zero in that way.
         if followsPoint, !before.isEmpty, number.contains(where: { $0 != "0" }) { throw .pointAfterMark }
         return number
     }

@@ -1,7 +1,7 @@
 import CarameloContract
 
 extension Currency {
-    /// The marks in a number.
+    /// The separators for thousands and decimals.
     package enum Notation: Sendable {
         /// `1,234.50`
         case english
@@ -9,10 +9,10 @@ extension Currency {
         case spanish
     }
 
-    /// Whether texts for people can omit the hundredths, because nothing is priced in them.
+    /// Whether displayed amounts can omit the hundredths, because no price uses them.
     package var hasNegligibleCents: Bool { self == .cop }
 
-    /// An amount without its currency, for a column whose heading names the currency: `1,234.50`.
+    /// Formats an amount without its currency, for a column whose heading names the currency: `1,234.50`.
     /// - Parameter isShort: whether to round to whole units if the currency ``hasNegligibleCents``.
     package func number(_ amount: Int, _ notation: Notation = .english, isShort: Bool = false) -> String {
         let (group, point) = notation == .english ? (",", ".") : (".", ",")
@@ -22,12 +22,12 @@ extension Currency {
         return (amount < 0 ? "-" : "") + whole + (isRounded ? "" : "\(point)\(cents < 10 ? "0" : "")\(cents)")
     }
 
-    /// An amount with its currency: `$1,234.50` for pesos, and `EUR 1,234.50` for any other currency, because many
-    /// currencies share a symbol.
+    /// Formats an amount with its currency: `$1,234.50` for pesos, and `EUR 1,234.50` for any other currency, because
+    /// many currencies share a symbol.
     /// - Parameters:
     ///   - isShort: as in ``number(_:_:isShort:)``.
-    ///   - isCoded: whether pesos get their code, too.
-    ///   - space: separates the currency from the number.
+    ///   - isCoded: whether pesos are also written with their code instead of their symbol.
+    ///   - space: the separator between the currency and the number.
     package func write(
         _ amount: Int, _ notation: Notation = .english, isShort: Bool = false, isCoded: Bool = false,
         space: String = " ", minus: String = "-"

@@ -1,8 +1,8 @@
 import CarameloContract
 
-/// What the pages and the assistant say about a flight's availability.
+/// A flight's availability, as the pages and the assistant show it.
 extension Flight {
-    /// The seats that are neither taken nor held, also in a reply of 0.4 or earlier.
+    /// The seats that are neither taken nor held. Replies from release 0.4 or earlier lack `seatsFree`.
     package var availableSeats: Int { seatsFree ?? seats - seatsTaken }
 
     /// Whether `sale_ends_at` has passed.

@@ -4,7 +4,7 @@ package enum Language: String, Sendable, CaseIterable {
     case spanish = "es"
 }
 
-/// A text in each language. One that is written as a literal is the same in both.
+/// A text in English and in Spanish. A string literal is used for both languages.
 package struct LocalizedText: Sendable, Equatable, ExpressibleByStringLiteral {
     private let english: String
     private let spanish: String

@@ -1,7 +1,7 @@
 import CarameloContract
 
 extension BookingOutcome.Reason {
-    /// Why a booking was rejected, as the end of a sentence. Mails to customers have fuller words.
+    /// The reason for a rejection, as the end of a sentence. Mails to customers use longer texts.
     package var phrase: LocalizedText {
         switch self {
         case .invalidRequest: LocalizedText("the request is invalid", "la solicitud no es válida")
@@ -19,7 +19,8 @@ extension BookingOutcome.Reason {
 }
 
 extension LocalizedText {
-    /// The words for a reason or refusal as it is on the wire. A reason of a later release is shown unchanged.
+    /// Creates the text for the raw value of a reason or refusal. An unknown reason from a later release is shown
+    /// unchanged.
     package init(reason: String) {
         switch SaleRefusal(rawValue: reason) {
         case .wrongOrigin: self = LocalizedText("the flight has another origin", "el vuelo sale de otro lugar")

@@ -1,4 +1,4 @@
-/// Numbers for people.
+/// Formats numbers for display, in English.
 package enum NumberFormat {
     /// A count such as `1,234,567`.
     package static func count(_ number: Int) -> String {

@@ -1,8 +1,8 @@
 import CarameloContract
 import CarameloTime
 
-/// Writes a departure in the origin's time zone, and an arrival in the destination's. If the clocks of the origin, the
-/// destination and the installation differ, each time names its place.
+/// Formats a departure in the origin's time zone, and an arrival in the destination's time zone. If the UTC offsets of
+/// the origin, the destination and the installation are not all equal, each time names its airport.
 package struct RouteTimes: Sendable {
     package enum End: Sendable { case origin, destination }
 
@@ -10,8 +10,8 @@ package struct RouteTimes: Sendable {
     private let airports: [End: (name: String?, clock: LocalClock)]
     private let formatter: Words
 
-    /// A booking's own places take precedence over those of its flight.
-    /// - Parameter clock: the installation's time zone, which applies to a place without a zone.
+    /// The booking's origin and destination take precedence over the flight's.
+    /// - Parameter clock: the installation's time zone, which applies to an airport without a zone.
     package init(of outcome: BookingOutcome? = nil, flight: Flight? = nil, clock: LocalClock, language: Language) {
         installation = clock
         formatter = Words(language: language)
@@ -40,8 +40,8 @@ package struct RouteTimes: Sendable {
         return "\(formatter.long(local.day)), \(local.minute) (\(name), \(local.zone))"
     }
 
-    /// The line `2026-12-01 23:30 – 00:40 (+1)`, or the lines `2026-12-01 11:00 (Tenerife time)` and
-    /// `– 14:50 (Madrid time)`.
+    /// Formats a departure and an arrival, either as the single line `2026-12-01 23:30 – 00:40 (+1)`, or as the two
+    /// lines `2026-12-01 11:00 (Tenerife time)` and `– 14:50 (Madrid time)`.
     package func span(from departsAt: Timestamp, to arrivesAt: Timestamp?) -> [String] {
         let departure = short(departsAt, at: .origin)
         guard let arrivesAt else { return [departure] }
@@ -56,7 +56,7 @@ package struct RouteTimes: Sendable {
         airports.values.contains { $0.clock.offset(at: time) != installation.offset(at: time) }
     }
 
-    /// A flight without an origin has no place to name, so its label is the offset.
+    /// The suffix that says whose local time is shown. If the airport has no name, the suffix is the UTC offset.
     private func label(_ time: Timestamp, at end: End) -> String {
         clocksDiffer(at: time) ? " (\(localTime(at: end) ?? clock(at: end).wallTime(time).zone))" : ""
     }

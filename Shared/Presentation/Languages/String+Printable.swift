@@ -1,6 +1,6 @@
 extension String {
-    /// The text without characters that could move the cursor, or change colours or the direction of writing. Use it
-    /// for texts from messages.
+    /// The text with a replacement character for each character that could move the cursor, or change the colour or the
+    /// direction of writing. Use it before printing untrusted text from messages.
     package var printable: String {
         String(
             String.UnicodeScalarView(

@@ -1,7 +1,7 @@
 import CarameloContract
 import CarameloTime
 
-/// Numbers and dates as readers of a language write them.
+/// Formats numbers, amounts and dates in one language.
 package struct Words: Sendable {
     package let language: Language
     package let currency: Currency
@@ -29,7 +29,7 @@ package struct Words: Sendable {
         currency.write(hundredths, isSpanish ? .spanish : .english, isShort: true, space: "\u{a0}", minus: "−")
     }
 
-    /// A number on an axis, short: `800`, `1.5 M` for millions.
+    /// An abbreviated number for a chart's axis: `800`, or `1.5 M` for millions.
     package func short(_ number: Double) -> String {
         guard number >= 1_000_000 else { return count(Int(number.rounded())) }
         let tenths = Int((number / 100_000).rounded())
@@ -60,7 +60,7 @@ package struct Words: Sendable {
     /// The name of a month from 1 to 12.
     package func name(ofMonth month: Int) -> String { word(month - 1, of: Self.months) }
 
-    /// The months, from 1, by their names in lower case in both languages.
+    /// The numbers of the months (1 to 12), by their lower-case names in both languages.
     package static let monthNumbers = Dictionary(
         uniqueKeysWithValues: Language.allCases.flatMap { language in
             (1...12).map { (Words(language: language).name(ofMonth: $0).lowercased(), $0) }

@@ -58,7 +58,7 @@ package struct LedgerColumns: Sendable {
     }
 }
 
-/// An amount of the ledger's rows, which can be summed.
+/// A column of amounts in the ledger, which can be summed.
 package enum LedgerAmount: CaseIterable, Sendable {
     case fare, discount, tax, petTax, total
 
@@ -93,7 +93,7 @@ extension LedgerEntry.Kind {
 }
 
 extension LedgerEntry {
-    /// Why the row exists; nil for an ordinary sale.
+    /// The cause of the entry, such as an exchange or a cancellation; nil for an ordinary sale.
     package var cause: LocalizedText? {
         if isExchange { return LocalizedText("exchange", "cambio") }
         if recorded == true { return LocalizedText("imported history", "historial importado") }

@@ -1,7 +1,8 @@
 import CarameloContract
 import CarameloTime
 
-/// A departure in the time of its origin. Its offset is shown if the installation's clocks show another time.
+/// Formats a departure in the local time of its origin. The UTC offset is added if it differs from the installation's
+/// offset.
 package struct LedgerDeparture {
     private let local: WallTime
     private let suffix: String

@@ -1,19 +1,20 @@
 import CarameloLocking
 import CarameloRuntime
 
-/// Somebody who visits a page.
+/// The identity and permissions of the person or program that has sent a request.
 package struct Visitor: Sendable {
     /// The name for the audit log; `nil` without a login.
     package var name: String?
-    /// The CSRF token that their forms must carry; `nil` without a session.
+    /// The CSRF token that the visitor's forms must carry; `nil` without a session.
     var formToken: String?
     var mayRead = false
     package var mayChange = false
 }
 
-/// Decides who may see and change what.
+/// Authenticates requests by a trusted proxy's header, the admin token or a session cookie, and protects forms against
+/// CSRF.
 struct Authenticator: Sendable {
-    /// Why somebody is not let in.
+    /// The reason why a request is refused.
     enum Refusal: Error {
         case noToken
         case noSession
@@ -33,7 +34,7 @@ struct Authenticator: Sendable {
     /// - Throws: ``ConfigurationError`` if the token is too short or a proxy's address is invalid.
     init(_ settings: Settings) throws(ConfigurationError) {
         proxies = try TrustedProxies(settings)
-        // Trim the token, as forms and headers do.
+        // Trim the token, because submitted tokens are trimmed too.
         let token = settings.text("HTTP_ADMIN_TOKEN", default: "").trimmed
         guard token.isEmpty || token.utf8.count >= Self.minTokenLength else {
             throw ConfigurationError("HTTP_ADMIN_TOKEN", "is shorter than \(Self.minTokenLength) characters")
@@ -42,12 +43,14 @@ struct Authenticator: Sendable {
         isLocal = IPAddress.isLoopback(settings.httpHost)
     }
 
-    /// Whether a token is configured, so that one can log in here.
+    /// Whether a token is configured. Without a token, nobody can log in.
     var hasToken: Bool { signer != nil }
 
-    /// The address whose wrong tokens are counted.
+    /// The client's address, under which failed logins are counted.
     func address(of request: Request) -> String { proxies.client(of: request) }
 
+    /// Identifies the sender of a request. If no token is configured, only local requests may read, and only users of a
+    /// trusted proxy may make changes.
     func visitor(_ request: Request) throws(Refusal) -> Visitor {
         if let name = proxies.user(of: request) { return Visitor(name: name, mayRead: true, mayChange: true) }
         guard let signer else { return Visitor(mayRead: isLocal && Self.isLocalRequest(request)) }
@@ -64,14 +67,14 @@ struct Authenticator: Sendable {
         return visitor
     }
 
-    /// Begins a session for somebody who knows the token.
+    /// Checks the token, and begins a session.
     func logIn(_ name: String, token: String, from address: String) throws(Refusal) -> Session {
         guard let signer else { throw .noToken }
         try check(token, signer, from: address)
         return Session(of: name, signer: signer)
     }
 
-    /// The header that sets the cookie of somebody who has logged in, or deletes it; none where nobody can log in.
+    /// The header that sets the session cookie, or deletes it if `session` is nil; empty if no token is configured.
     func cookie(_ session: Session?, isSecure: Bool) -> [(name: String, value: String)] {
         signer.map { [("Set-Cookie", Session.header(session?.value, signer: $0, isSecure: isSecure))] } ?? []
     }
@@ -86,16 +89,17 @@ struct Authenticator: Sendable {
         throttle.recordSuccess(client)
     }
 
-    /// Refuses a form that was not made here for this session (CSRF). A request that carries the admin token is exempt.
+    /// Refuses a form that was not issued for this session (CSRF). A request without a session, such as a request with
+    /// the admin token, needs no CSRF token.
     func check(_ form: Form, of visitor: Visitor, _ request: Request) throws(Refusal) {
         try checkOrigin(request)
         guard let expected = visitor.formToken else { return }
         guard Signer.areEqual(form["form"] ?? "", expected) else { throw .forged }
     }
 
-    /// Refuses a form that another site made a browser send.
+    /// Refuses a cross-site form submission.
     func checkOrigin(_ request: Request) throws(Refusal) {
-        // The browser sets this header, and no site can change it. It is absent over plain HTTP.
+        // The browser sets this header, and a site cannot change it. It is absent over plain HTTP.
         if let site = request.header("sec-fetch-site") {
             guard site == "same-origin" || site == "none" else { throw .forged }
             return
@@ -107,8 +111,8 @@ struct Authenticator: Sendable {
         guard origin.contains("://"), hosts.contains(host) else { throw .forged }
     }
 
-    /// Whether the request comes from a browser on this machine and uses a local host name. A web site may point other
-    /// names here (DNS rebinding), and a proxy forwards requests from anywhere.
+    /// Whether the request uses a local host name and has not been forwarded. Another web site can point its own name
+    /// at this machine (DNS rebinding), and a proxy forwards requests from anywhere.
     private static func isLocalRequest(_ request: Request) -> Bool {
         let isForwarded = request.headerNames.contains { $0 == "forwarded" || $0.hasPrefix("x-forwarded-") }
         guard !isForwarded, let host = request.host else { return false }
@@ -116,7 +120,8 @@ struct Authenticator: Sendable {
     }
 }
 
-/// Throttles an address after wrong tokens. From the third on, the delay doubles each time, up to five minutes.
+/// Delays further logins from an address after wrong tokens. From the third failure on, the delay doubles each time, up
+/// to five minutes.
 private final class LoginThrottle: Sendable {
     private struct Entry {
         var failures = 0
@@ -128,7 +133,7 @@ private final class LoginThrottle: Sendable {
     private static let maxAddresses = 10_000
     private let entries = Locked<[[UInt8]: Entry]>([:])
 
-    /// How many seconds an address has to wait; `nil` if it may try.
+    /// The number of seconds that an address must still wait; `nil` if it may try now.
     func wait(of address: [UInt8]) -> Int? {
         let rest = entries.withLock { $0[address].map { $0.until - .now } } ?? .zero
         return rest > .zero ? Int(rest.components.seconds) + 1 : nil

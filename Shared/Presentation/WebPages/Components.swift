@@ -1,21 +1,22 @@
 import CarameloContract
 import CarameloHTML
 
+/// The visual emphasis of a button. The raw value is its CSS class.
 package enum ButtonRole: String, Sendable {
-    /// What most people want to do next.
+    /// The action that most users want next.
     case primary
-    /// Another way to go on.
+    /// An alternative action.
     case secondary
-    /// Something that may do harm.
+    /// An action that may cause damage.
     case danger
-    /// Something that is seldom wanted.
+    /// An action that is rarely needed.
     case plain
 }
 
-/// A button that sends its form.
+/// A submit button.
 /// - Parameters:
-///   - name: the field that says which button was pressed, with `value`.
-///   - path: where it sends the form to, if not to the form's own path.
+///   - name: the name of the field that is submitted with `value`, to identify the pressed button.
+///   - path: the path to which the form is submitted, instead of the form's own action.
 ///   - skipsChecks: whether required fields may be empty.
 package func button(
     _ text: String, _ role: ButtonRole = .secondary, name: String? = nil, value: String? = nil, to path: String? = nil,
@@ -34,17 +35,17 @@ package func linkButton(_ text: String, _ href: String, _ role: ButtonRole = .se
     tag("a", ["class": "button \(role.rawValue)", "href": href]) { text }
 }
 
-/// Buttons beside each other, below what they are about.
+/// A row of buttons.
 package func actions(@HTMLBuilder _ buttons: () -> HTML) -> HTML { tag("div", ["class": "actions"], buttons) }
 
 package func link(_ text: String, _ href: String) -> HTML { tag("a", ["href": href]) { text } }
 
-/// A field that people don't see.
+/// A hidden form field.
 package func hidden(_ name: String, _ value: String?) -> HTML {
     tag("input", ["type": "hidden", "name": name, "value": value])
 }
 
-/// A label, the field that it names, and a hint below it.
+/// Wraps a field with its label and an optional hint.
 private func labelled(_ label: String, _ id: String, hint: String?, _ field: () -> HTML) -> HTML {
     tag("div", ["class": "field"]) {
         tag("label", ["for": "f-\(id)"]) { label }
@@ -53,7 +54,8 @@ private func labelled(_ label: String, _ id: String, hint: String?, _ field: () 
     }
 }
 
-/// An input field.
+/// An input field with a label.
+/// - Parameter more: further attributes. Only the attributes that this function names are used.
 package func field(
     _ label: String, _ name: String, _ value: String? = nil, _ more: KeyValuePairs<StaticString, String?> = [:],
     type: String = "text", hint: String? = nil
@@ -81,7 +83,7 @@ package func codeField(_ label: String, _ name: String, _ text: String, lines: I
     }
 }
 
-/// A field with a list of choices.
+/// A drop-down list with a label.
 package func choiceField(_ label: String, _ name: String, _ choices: [String], chosen: String?) -> HTML {
     labelled(label, name, hint: nil) {
         tag("select", ["id": "f-\(name)", "name": name]) {
@@ -92,7 +94,7 @@ package func choiceField(_ label: String, _ name: String, _ choices: [String], c
     }
 }
 
-/// A box to tick, or one of several choices of the same name.
+/// A checkbox or, with `isOneOfSeveral`, a radio button.
 package func tickBox(
     _ label: String, _ name: String, _ value: String = "1", isTicked: Bool = false, isRequired: Bool = false,
     isOneOfSeveral: Bool = false, explanation: String = ""
@@ -115,10 +117,10 @@ package func tickBox(
     }
 }
 
-/// A message about something that went wrong, which screen readers say at once.
+/// An error message, which screen readers announce immediately.
 package func alert(_ text: String) -> HTML { tag("p", ["class": "alert", "role": "alert"]) { text } }
 
-/// How long ago a time is; the time itself shows under the mouse.
+/// A relative time such as `5 min ago`, with the exact time as its tooltip.
 package func time(_ time: Timestamp) -> HTML {
     tag("time", ["datetime": time.description, "title": "\(time.plain) UTC"]) { time.ago }
 }
@@ -132,7 +134,7 @@ extension Timestamp {
     /// Date and time to the second, in UTC.
     fileprivate var plain: String { String(description.prefix(19).replacing("T", with: " ")) }
 
-    /// How long ago it is; the date if that is more than a week.
+    /// The relative time, or the date if the time is more than a week ago.
     fileprivate var ago: String {
         let seconds = (Timestamp.now.milliseconds - milliseconds) / 1_000
         return switch seconds {
@@ -152,9 +154,9 @@ extension Problem {
 }
 
 extension String {
-    /// With a capital letter and a full stop.
+    /// The text with a capital first letter and a final full stop.
     package var sentence: String { prefix(1).uppercased() + dropFirst() + (hasSuffix(".") ? "" : ".") }
 
-    /// Without white space at either end.
+    /// The text without leading and trailing white space.
     package var trimmed: String { Text.trimmed(self) }
 }

@@ -1,12 +1,12 @@
 import CarameloContract
 import CarameloHTML
 
-/// The fields of a query or a form, in their order.
+/// The fields of a URL's query or of a submitted form, in order.
 package struct Form: Sendable, ExpressibleByDictionaryLiteral {
     package private(set) var fields: [(name: String, value: String)] = []
 
-    /// Reads a query or a form (`application/x-www-form-urlencoded`). Percent signs that encode nothing stay as they
-    /// are.
+    /// Parses a query or a form (`application/x-www-form-urlencoded`). A percent sign that begins no valid escape is
+    /// kept.
     package init(_ text: some StringProtocol) {
         for field in text.utf8.split(separator: UInt8(ascii: "&")) {
             let parts = field.split(separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false)
@@ -14,16 +14,16 @@ package struct Form: Sendable, ExpressibleByDictionaryLiteral {
         }
     }
 
-    /// Fields with these values; those without a value are left out.
+    /// Creates a form with these fields. Fields whose value is nil are left out.
     package init(dictionaryLiteral fields: (String, String?)...) {
         for (name, value) in fields { if let value { self.fields.append((name, value)) } }
     }
 
-    /// A field for each value, all of the same name.
+    /// Creates a form with a field of the same name for each value.
     package init(_ name: String, _ values: [String]) { fields = values.map { (name, $0) } }
 
-    /// Reads a form with files (`multipart/form-data`): each part becomes a field with its content as text.
-    /// - Parameter type: the header `Content-Type`. The result is `nil` if it names another kind of form.
+    /// Parses a form with files (`multipart/form-data`). Each part becomes a field with its content as text.
+    /// - Parameter type: the `Content-Type` header. The result is `nil` if the header names another kind of form.
     init?(_ body: [UInt8], multipart type: String) {
         guard type.hasPrefix("multipart/form-data"), let mark = type.firstRange(of: "boundary=") else { return nil }
         let boundary = Array("--".utf8) + Array(type[mark.upperBound...].filter { $0 != "\"" }.utf8)
@@ -52,7 +52,7 @@ package struct Form: Sendable, ExpressibleByDictionaryLiteral {
         fields.first { $0.name == name }.flatMap { $0.value.isEmpty ? nil : $0.value }
     }
 
-    /// The other fields.
+    /// The form without the fields of this name.
     package func without(_ name: String) -> Form {
         var form = self
         form.fields.removeAll { $0.name == name }
@@ -61,13 +61,13 @@ package struct Form: Sendable, ExpressibleByDictionaryLiteral {
 
     package func all(_ name: String) -> [String] { fields.filter { $0.name == name }.map(\.value) }
 
-    /// The address of a page, with these fields as its query.
+    /// The URL of a page, with these fields as its query.
     package func link(_ path: String) -> String {
         let query = fields.map { "\($0.name.percentEncoded)=\($0.value.percentEncoded)" }.joined(separator: "&")
         return query.isEmpty ? path : "\(path)?\(query)"
     }
 
-    /// These fields for another form, where people don't see them.
+    /// These fields as hidden inputs, to be included in another form.
     package var hiddenFields: HTML { HTML(fields.map { hidden($0.name, $0.value) }) }
 
     private static func decoded(_ text: some Collection<UInt8>) -> String {

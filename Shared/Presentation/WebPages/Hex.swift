@@ -1,4 +1,4 @@
-/// Bytes as hexadecimal digits.
+/// Converts between bytes and hexadecimal digits.
 package enum Hex {
     private static let digits = Array("0123456789abcdef".utf8)
 
@@ -6,7 +6,7 @@ package enum Hex {
         String(decoding: bytes.flatMap { [digits[Int($0 >> 4)], digits[Int($0 & 15)]] }, as: UTF8.self)
     }
 
-    /// The bytes of some digits, among which there may be white space; `nil` for anything else.
+    /// Decodes hexadecimal digits, ignoring white space; returns `nil` for invalid input.
     package static func bytes(_ text: some Sequence<UInt8>) -> [UInt8]? {
         var values: [UInt8] = []
         for character in text where ![0x20, 0x09, 0x0a, 0x0d].contains(character) {

@@ -1,9 +1,9 @@
 import Glibc
 
-/// An IP address, however it is written. An IPv4 address that is mapped into IPv6 counts as IPv4: a socket that serves
-/// both kinds names its IPv4 clients so.
+/// An IPv4 or IPv6 address in binary form. An IPv4-mapped IPv6 address counts as IPv4, because a dual-stack socket
+/// reports its IPv4 clients in that form.
 struct IPAddress: Sendable, CustomStringConvertible {
-    /// 4 or 16.
+    /// 4 bytes for IPv4, and 16 bytes for IPv6.
     let bytes: [UInt8]
 
     init?(_ text: String) {
@@ -18,7 +18,8 @@ struct IPAddress: Sendable, CustomStringConvertible {
         }
     }
 
-    /// The host in `name:80`, `192.0.2.1:80` or `[2001:db8::1]:80`, with or without the port, or in a bare address.
+    /// Extracts the host from `name:80`, `192.0.2.1:80` or `[2001:db8::1]:80`. The port is optional, and a bare address
+    /// is returned unchanged.
     static func host(in authority: String) -> String {
         if IPAddress(authority) != nil { return authority }
         return String(
@@ -32,7 +33,7 @@ struct IPAddress: Sendable, CustomStringConvertible {
         return bytes.count == 4 ? bytes[0] == 127 : bytes == [UInt8](repeating: 0, count: 15) + [1]
     }
 
-    /// The part that one client can't choose. In IPv6 a machine may take any address of its /64 network.
+    /// The part of the address that a client cannot choose. In IPv6, a machine can use any address in its /64 network.
     var clientPrefix: [UInt8] { Array(bytes.prefix(8)) }
 
     var description: String {

@@ -1,7 +1,7 @@
 import CarameloLanguages
 
 extension Language {
-    /// What speakers of the language call it.
+    /// The language's name in the language itself.
     var ownName: String { self == .english ? "English" : "Español" }
 
     /// The cookie with the language that a visitor has chosen.

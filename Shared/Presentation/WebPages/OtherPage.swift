@@ -6,7 +6,7 @@ package enum OtherPage: String {
     case statistics = "FIGURES_PAGE_URL"
     case letters = "LETTERS_PAGE_URL"
 
-    /// The entry of the menu; none where the setting is empty.
+    /// The menu entry for the page; empty if the setting is not set.
     package func link(_ settings: Settings) throws(ConfigurationError) -> [(name: LocalizedText, path: String)] {
         let address = settings.text(rawValue, default: "")
         if address.isEmpty { return [] }

@@ -3,24 +3,23 @@ import CarameloHTML
 import CarameloLanguages
 import CarameloRuntime
 
-/// A request for a page, and the means to answer it.
+/// An HTTP request for a page, with its visitor, language and form, and the methods that build the response.
 package struct RequestContext: Sendable {
     private let site: WebSite
-    /// The part of the path that names something, such as a letter.
+    /// The path segment that matches `:id` in the route, such as the id of a dead letter.
     package let id: String
     package let query: Form
     package internal(set) var form = Form("")
     package internal(set) var visitor = Visitor()
-    /// The address that the request came from, as far as trusted proxies name it.
+    /// The client's address, taking trusted proxies into account.
     let address: String
-    /// Whether the browser came over TLS, according to the proxy.
+    /// Whether the browser has connected over TLS, according to the proxy.
     let isSecure: Bool
     package let language: Language
-    /// The currency of the page's amounts. A site that shows amounts sets it before it writes the page.
+    /// The currency of the page's amounts. A site that shows amounts sets it before rendering the page.
     package var currency = Currency.cop
-    /// The language that the visitor has just chosen by a link.
+    /// The language that this request selects with the parameter `lang`. It is then stored in a cookie.
     let chosenLanguage: Language?
-    /// The path of the page.
     package let path: String
     private let newIdempotencyKey = MessageID.random()
 
@@ -43,7 +42,7 @@ package struct RequestContext: Sendable {
     /// The author of a change: the person who is logged in, or the name that a program gives in the field `by`.
     package var author: String? { visitor.name ?? form["by"] }
 
-    /// The form's idempotency key: it takes effect once, however often it is sent.
+    /// The form's idempotency key, which lets a form take effect only once, however often it is submitted.
     package var action: String { form["action"] ?? newIdempotencyKey }
 
     /// A text in the visitor's language.
@@ -51,12 +50,12 @@ package struct RequestContext: Sendable {
         LocalizedText(english, spanish)(in: language)
     }
 
-    // MARK: Answers
+    // MARK: Responses
 
-    /// A whole page.
+    /// Renders a complete page with the site's header and menu.
     /// - Parameters:
-    ///   - refresh: seconds after which a browser without scripts loads it again.
-    ///   - content: what stands below the menu.
+    ///   - refresh: the seconds after which a browser without JavaScript reloads the page.
+    ///   - content: the content below the menu.
     package func page(
         _ title: String, _ status: Response.Status = .ok, refresh: Int? = nil, @HTMLBuilder _ content: () -> HTML
     ) -> Response {
@@ -138,7 +137,7 @@ package struct RequestContext: Sendable {
         }
     }
 
-    /// A page that only says something.
+    /// Renders a page that has only a message, such as an error.
     package func notice(
         _ title: String, _ status: Response.Status, _ paragraphs: [String], list: [String] = []
     ) -> Response {
@@ -152,10 +151,10 @@ package struct RequestContext: Sendable {
         }
     }
 
-    /// A form that changes something. It carries a CSRF token and an idempotency key.
+    /// Renders a form that makes a change. The form carries a CSRF token and an idempotency key.
     /// - Parameters:
-    ///   - style: its class in the style sheet.
-    ///   - hasFile: whether one of its fields is a file.
+    ///   - style: the form's CSS class.
+    ///   - hasFile: whether one of the fields is a file.
     package func postForm(
         _ path: String, _ style: String = "stack", hasFile: Bool = false, @HTMLBuilder _ content: () -> HTML
     ) -> HTML {

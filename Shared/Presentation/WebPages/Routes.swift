@@ -2,7 +2,7 @@ import CarameloRuntime
 
 /// The pages of a site, by method and path. A path segment `:id` matches any text, which becomes ``RequestContext/id``.
 package struct Routes: Sendable {
-    /// What a visitor must be allowed to do.
+    /// The permission that a route requires.
     package enum Permission: Sendable { case anonymous, read, change }
 
     package typealias Handler = @Sendable (RequestContext) async throws -> Response
@@ -20,13 +20,13 @@ package struct Routes: Sendable {
 
     private var all: [Route] = []
 
-    /// A page. With the field `file` in its query it is a download, such as its table as CSV.
+    /// Adds a page. A request with the query parameter `file` counts as a download, such as the page's table as CSV.
     package mutating func get(_ path: String, _ handler: @escaping Handler, for permission: Permission = .read) {
         all.append(Route(path: path, permission: permission, handler: handler))
     }
 
-    /// A file, or data for a program. Without a login it answers 401: a script would follow a redirect and save the
-    /// login page.
+    /// Adds a download. Without a login, the response is 401 and not a redirect, because a script would follow the
+    /// redirect and save the login page.
     package mutating func download(_ path: String, _ handler: @escaping Handler) {
         all.append(Route(path: path, permission: .read, isDownload: true, handler: handler))
     }
@@ -35,14 +35,14 @@ package struct Routes: Sendable {
         all.append(Route(methods: ["POST"], path: path, permission: permission, handler: handler))
     }
 
-    /// The route that a request asks for; `nil` if there is none.
+    /// The route that matches a request, with the value of `:id`; `nil` if there is none.
     func find(_ request: Request) -> (route: Route, id: String)? {
         var found = matches(request.path).first { $0.route.methods.contains(request.method) }
         if Form(request.query)["file"] != nil { found?.route.isDownload = true }
         return found
     }
 
-    /// The methods that a path has.
+    /// The methods that are allowed for a path.
     func methods(at path: String) -> [String] { Set(matches(path).flatMap(\.route.methods)).sorted() }
 
     private func matches(_ path: String) -> [(route: Route, id: String)] {

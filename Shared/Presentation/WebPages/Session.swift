@@ -1,21 +1,22 @@
 import CarameloCCrypto
 import CarameloContract
 
-/// Somebody who has logged in.
+/// A login session.
 ///
-/// The cookie holds the whole session, signed with the token. So every replica accepts it, and so does every service
-/// with the same token. Changing the token ends all sessions.
+/// The cookie holds the whole session, signed with the admin token. So every replica accepts it, and so does every
+/// service with the same token. Changing the token ends all sessions.
 struct Session: Sendable {
-    /// The cookie's name. Browsers keep one cookie for all ports of a machine, so pages with different tokens need
-    /// different names.
+    /// The cookie's name, which depends on the token. Browsers share cookies between all ports of a host, so services
+    /// with different tokens need different names.
     static func cookie(_ signer: Signer) -> String { "caramelo-session-" + signer.signature("cookie").prefix(8) }
-    /// Seconds until one has to log in again.
+    /// The lifetime of a session, in seconds.
     private static let lifetime = 12 * 3_600
 
-    /// The person's name, for the record.
+    /// The person's name, for the audit log.
     let name: String
-    /// Proves that a form was made for this session.
+    /// The CSRF token, which proves that a form was issued for this session.
     let formToken: String
+    /// The cookie's value.
     let value: String
 
     init(of name: String, signer: Signer) {
@@ -24,7 +25,7 @@ struct Session: Sendable {
         self.init(name: name, contents: "\(end).\(nonce).\(Hex.text(name.utf8))", signer: signer)
     }
 
-    /// Reads a cookie; `nil` if it is forged or too old.
+    /// Parses a cookie; returns `nil` if its signature is wrong or it has expired.
     init?(cookie: String, signer: Signer) {
         guard let dot = cookie.lastIndex(of: ".") else { return nil }
         let parts = cookie[..<dot].split(separator: ".")
@@ -39,30 +40,30 @@ struct Session: Sendable {
         formToken = signer.signature("form", contents)
     }
 
-    /// The header that sets the cookie, or deletes it if there is no value.
-    /// - Parameter isSecure: whether the browser came over TLS.
+    /// The value of the `Set-Cookie` header that sets the cookie, or deletes it if `value` is nil.
+    /// - Parameter isSecure: whether the browser has connected over TLS.
     static func header(_ value: String?, signer: Signer, isSecure: Bool) -> String {
         "\(cookie(signer))=\(value ?? ""); Path=/; HttpOnly; SameSite=Lax; Max-Age=\(value == nil ? 0 : lifetime)"
             + (isSecure ? "; Secure" : "")
     }
 }
 
-/// Makes HMAC-SHA-256 codes with a key.
+/// Signs texts with HMAC-SHA-256.
 struct Signer: Sendable {
     private let key: [UInt8]
 
     init(key: String) { self.key = Array(key.utf8) }
 
-    /// The code of a text for one purpose, as hexadecimal digits.
+    /// The signature of a text, in hexadecimal. Each `purpose` gives a different signature.
     func signature(_ purpose: StaticString, _ text: String = "") -> String {
         let data = Array("\(purpose)\n\(text)".utf8)
         var signature = [UInt8](repeating: 0, count: 32)
-        // It only fails without memory.
+        // This fails only if memory is exhausted.
         guard caramelo_hmac(key, key.count, data, data.count, &signature) == 1 else { fatalError("no HMAC") }
         return Hex.text(signature)
     }
 
-    /// Compares two codes in constant time, so that nobody learns where they differ.
+    /// Compares two signatures in constant time, so that the timing does not reveal where they differ.
     static func areEqual(_ left: String, _ right: String) -> Bool {
         let left = Array(left.utf8)
         let right = Array(right.utf8)

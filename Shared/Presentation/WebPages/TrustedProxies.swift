@@ -3,7 +3,7 @@ import CarameloRuntime
 /// The proxies that are trusted to name the sender of a request: the addresses and networks in `HTTP_TRUSTED_PROXIES`.
 struct TrustedProxies: Sendable {
     private let networks: [(address: [UInt8], bits: Int)]
-    /// The header in which they name a user who has signed in with them; nil for none.
+    /// The header in which a proxy passes the name of its authenticated user; nil if that is not configured.
     private let userHeader: String?
 
     init(_ settings: Settings) throws(ConfigurationError) {
@@ -25,8 +25,8 @@ struct TrustedProxies: Sendable {
         }
     }
 
-    /// The address that a request came from. Behind a trusted proxy, that is the last address in `X-Forwarded-For` that
-    /// is not a trusted proxy's. The addresses before it may be forged.
+    /// The client's address. Behind a trusted proxy, this is the last address in `X-Forwarded-For` that does not belong
+    /// to a trusted proxy. The earlier addresses may be forged.
     func client(of request: Request) -> String {
         var client = IPAddress(request.address)
         var hops = request.headers("x-forwarded-for").flatMap { $0.split(separator: ",") }
@@ -37,7 +37,7 @@ struct TrustedProxies: Sendable {
         return client?.description ?? request.address
     }
 
-    /// The user that a trusted proxy has signed in; `nil` unless the connection comes from such a proxy.
+    /// The user that a trusted proxy has authenticated; `nil` unless the connection comes from such a proxy.
     func user(of request: Request) -> String? {
         guard let userHeader, isTrusted(IPAddress(request.address)),
             let name = request.header(userHeader)?.trimmed, !name.isEmpty

@@ -80,7 +80,7 @@ extension WebSite {
         }
     }
 
-    /// The page to open after the login: one of ours, never another site.
+    /// The page to open after the login. Anything except a local path becomes `/`, which prevents an open redirect.
     private static func localTarget(_ text: String?) -> String {
         guard let text, text.hasPrefix("/"), !text.hasPrefix("//"), !text.hasPrefix("/login"),
             text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7f && $0 != UInt8(ascii: "\\") })

@@ -3,9 +3,9 @@ import CarameloLanguages
 import CarameloRuntime
 import Logging
 
-/// The pages that a service has for people, on its operations port. All of them share a layout and a login.
+/// A service's web pages, which are served on its operations port and share a layout and a login.
 ///
-/// They are forms and links, and work without scripts.
+/// The pages consist of forms and links, and work without JavaScript.
 package struct WebSite: Sendable {
     let title: LocalizedText
     let menu: [(name: LocalizedText, path: String)]
@@ -17,11 +17,11 @@ package struct WebSite: Sendable {
 
     /// - Parameters:
     ///   - menu: the names and paths of the main pages. A page of another service has its full URL.
-    ///   - languages: the languages of all pages. The first is the default.
-    ///   - style: more CSS, for the service's own pages.
+    ///   - languages: the languages of all pages. The first language is the default.
+    ///   - style: additional CSS for the service's own pages.
     ///   - script: a script that every page loads.
     ///   - icon: the icon, as SVG.
-    ///   - hint: what people can do instead while no token is set.
+    ///   - hint: a sentence that names an alternative to the pages, shown while no token is set.
     /// - Throws: `ConfigurationError` if the token is too short or a proxy's address is invalid.
     package init(
         _ title: LocalizedText, menu: [(name: LocalizedText, path: String)], languages: [Language] = [.english],
@@ -40,7 +40,7 @@ package struct WebSite: Sendable {
         ]
     }
 
-    /// Answers the requests for the site's files, its login, and the pages that `add` names.
+    /// Returns the HTTP handler for the site's static files, its login, and the routes that `add` registers.
     package func pages(_ add: (inout Routes) -> Void) -> ServicePlan.Pages {
         var routes = Routes()
         routes.get("/login", logInForm, for: .anonymous)
@@ -60,25 +60,25 @@ package struct WebSite: Sendable {
         }
     }
 
-    // MARK: Answers
+    // MARK: Responses
 
-    /// The maximum size of a form. An edited message may have 64 KiB, triples when percent-encoded, and may be sent
-    /// twice.
+    /// The maximum size of a form. An edited message can have 64 KiB, percent-encoding can triple that, and a form can
+    /// contain the message twice.
     private static let maxFormBytes = 6 * Contract.maximumBodySize
     private static let maxFileBytes = 8 << 20
-    /// Of a form that needs no login.
+    /// The maximum size of a form that needs no login.
     private static let maxLoginBytes = 4 << 10
-    /// How long a visitor waits for a dependency that is unavailable.
+    /// How long a request waits for an unavailable dependency.
     private static let dependencyTimeout = Duration.seconds(20)
 
-    /// Forbids browsers everything that our pages don't need.
+    /// These headers disable all browser features that the pages do not need.
     private static let securityHeaders = [
         "Content-Security-Policy":
             "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src 'self'; "
             + "form-action 'self'; frame-ancestors 'none'; base-uri 'none'",
         "X-Content-Type-Options": "nosniff",
         "X-Frame-Options": "DENY",
-        // With no-referrer, browsers would send our forms without their origin.
+        // With no-referrer, browsers would submit the site's own forms without their origin.
         "Referrer-Policy": "same-origin",
         "Cross-Origin-Opener-Policy": "same-origin",
         "Cache-Control": "no-store",
@@ -111,8 +111,8 @@ package struct WebSite: Sendable {
         return response
     }
 
-    /// Retries the handler while a dependency is unavailable, as for a message. That is safe because forms are
-    /// idempotent.
+    /// Runs the handler, and retries it while a dependency is unavailable, as the runtime does for a message. Retrying
+    /// is safe because forms are idempotent.
     private func respond(_ context: RequestContext, _ handler: Routes.Handler) async throws -> Response {
         let deadline = ContinuousClock.now + Self.dependencyTimeout
         while true {
@@ -244,7 +244,7 @@ package struct WebSite: Sendable {
 }
 
 extension CommandReply {
-    /// Refuses a form because of one of its fields.
+    /// The reply that rejects a form because of an invalid field.
     package static func wrong(_ field: String, _ problem: String) -> CommandReply {
         .invalid([Problem(field: field, problem: problem, code: .notAllowed)])
     }

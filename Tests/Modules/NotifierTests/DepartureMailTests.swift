@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Mails about another departure", .enabled(if: MailServer.isThere, serverIsMissing))
 struct DepartureMailTests {
-    /// So many hours after ``evening`` is long ago.
+    /// An offset from ``evening``, in hours, that lies in the past.
     private static let past = -100_000
 
     private let server: MailServer

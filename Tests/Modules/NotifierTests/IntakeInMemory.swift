@@ -3,12 +3,12 @@ import Synchronization
 
 @testable import CarameloNotifier
 
-/// booking-intake and the broker, as notifier sees them.
+/// An in-memory fake of booking-intake and the broker.
 final class IntakeInMemory: Intake {
     struct State {
         var bookings: [String: BookingOutcome] = [:]
         var lost: Set<String> = []
-        /// Set while nothing is answered or published.
+        /// The duration of a simulated outage. While it is set, queries and reports fail.
         var outage: Duration?
         /// The request ids of the only trip. Empty for booking-intake 0.4, which returns no trips.
         var trip: [String] = []

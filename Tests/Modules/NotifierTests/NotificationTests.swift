@@ -111,13 +111,13 @@ struct NotificationTests {
 
     @Test("A server that is unavailable is waited for")
     func unavailable() async throws {
-        // No port that was in use before: the server of another test could get it.
+        // Avoid a port that was in use before, because the server of another test could get it.
         let notifications = try notifications(
             nil, ["SMTP_URL": "smtp://127.0.0.1:1", "MAIL_FROM": "bookings@example.com"])
         let error = await #expect(throws: DependencyUnavailable.self) { try await notifications.prepare() }
         #expect(error?.name == "SMTP")
         await #expect(throws: DependencyUnavailable.self) { try await notifications.handle([delivery(confirmed())]) }
-        // Nothing to mail, nothing to wait for.
+        // An event without an address needs no server.
         let dispositions = try await notifications.handle([delivery(confirmed(email: nil))])
         #expect(dispositions.map(summary) == ["done"])
     }

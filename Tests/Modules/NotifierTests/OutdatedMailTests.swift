@@ -9,7 +9,7 @@ import Testing
 struct OutdatedMailTests {
     private let server: MailServer
     private let intake = IntakeInMemory()
-    /// An hour ago, so that its events have waited.
+    /// Confirmed an hour ago, so that its events are old enough to be checked.
     private let booked = confirmed(at: Timestamp.now.advanced(bySeconds: -3_600)).on("AV1")
 
     init() throws { server = try MailServer() }
@@ -25,7 +25,7 @@ struct OutdatedMailTests {
 
     @Test("is not preceded by a question if the booking is fresh")
     func fresh() async throws {
-        // In the future, so that no slow start makes it old.
+        // The time is in the future, so that the event is still fresh after a slow start.
         let outcome = confirmed(at: Timestamp.now.advanced(bySeconds: 3_600)).on("AV1")
         _ = try await replica().disposition(on: delivery(outcome))
         #expect(intake.snapshot.queryCount == 0)
@@ -112,7 +112,7 @@ struct OutdatedMailTests {
         intake.store(current)
         _ = try await fast.disposition(
             on: isCancelled ? delivery(current) : delivery(booked.change(to: current, .flightRescheduled)))
-        // The slow replica had asked before the change.
+        // The slow replica has queried the booking before the change.
         intake.store(booked)
         _ = try await slow.disposition(on: delivery(booked))
         intake.store(current)

@@ -16,7 +16,7 @@ func mailSettings(_ environment: [String: String]) throws -> MailSettings? {
     try MailSettings(try Settings(environment: { environment[$0] }))
 }
 
-/// The notifications of a service that mails to a server, or does not.
+/// Creates notifier's handler. It sends mails to `server`, or only logs if `server` is nil.
 func notifications(
     _ server: MailServer?, _ more: [String: String] = [:], intake: IntakeInMemory = IntakeInMemory(),
     logger: Logger = Logger(label: "test")
@@ -29,7 +29,7 @@ func notifications(
         mail: settings, intake: intake, retrySchedule: RetrySchedule(fast: false), currency: .cop, logger: logger)
 }
 
-/// The words of a mail.
+/// The text of a notification's mail.
 func text(
     _ notification: Notification, _ locale: String = "es", _ more: [String: String] = [:]
 ) throws -> MailText {
@@ -40,7 +40,7 @@ func text(
 /// A message as the broker delivers it.
 func delivery(_ event: some Event) -> Delivery { delivery(JSON.encode(event), event.event) }
 
-/// A message of these bytes.
+/// A delivery with this body.
 func delivery(
     _ body: [UInt8], _ routingKey: String = RoutingKey.bookingConfirmed, isRedelivered: Bool = false
 ) -> Delivery {
@@ -96,7 +96,7 @@ extension BookingOutcome {
             new, at: occurredAt, departsAt: new.departsAt, change: number, reason: reason, before: before)
     }
 
-    /// `booking.cancelled` with its flight.
+    /// `booking.cancelled`, caused by the cancellation of the flight.
     var seatLost: BookingOutcome {
         var cancellation = cancelled(at: occurredAt)
         cancellation.reason = .flightCancelled
@@ -115,7 +115,7 @@ func rejected(_ reason: BookingOutcome.Reason, problems: [Problem]? = nil) -> Bo
     return outcome
 }
 
-/// What became of a message, in a word.
+/// A short name for a disposition; for a dead letter, its reason.
 func summary(_ disposition: Disposition) -> String {
     switch disposition {
     case .done: "done"
@@ -139,15 +139,15 @@ extension Notifications {
         try await handle(ReceivedEvent(CarameloNotifier.Notification(delivery), delivery))
     }
 
-    /// The disposition of the service on a message. One that is put back comes again, as from the broker: on a busy
-    /// machine a mail may wait too long for its connection.
+    /// Handles a message, and handles it again if it is requeued, as the broker would. On a busy machine a mail may
+    /// wait too long for its connection.
     func disposition(on delivery: Delivery) async throws -> Disposition {
         let disposition = try await handle(delivery)
         if case .requeue = disposition { return try await handle(delivery) }
         return disposition
     }
 
-    /// The dispositions of the service on a batch.
+    /// Handles a batch, and returns its dispositions.
     func handle(_ batch: [Delivery]) async throws -> [Disposition] {
         try await Subscription(each: "notifications", handle: disposition).handle(batch)
     }

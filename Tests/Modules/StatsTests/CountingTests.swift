@@ -18,7 +18,7 @@ struct CountingTests {
         let kept = ordersWithDuplicates([Kind.confirmed, .candies, .replayed])
         let cancelled = ordersWithDuplicates([Kind.confirmed, .candies, .cancelled])
         for (index, order) in (kept + cancelled).enumerated() {
-            // One booking a part, so that each is replayed by itself.
+            // Each part has one booking, so that each booking is replayed separately.
             let outcome = BookingOutcome.sample((index + 1) * RebuildRequest.partSize)
             let part = RebuildBookings(generation: generation, part: index + 1, outcomes: [outcome])
             let messages = order.map { kind in

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Deltas of one batch") struct DeltaTests {
     private let clock: LocalClock
-    // Places in the arguments of the script.
+    // Indices into the script's arguments.
     private let kind = 0
     private let bookings = 6
     private let amount = 7
@@ -16,7 +16,7 @@ import Testing
 
     @Test("A day without a midnight begins when the clocks go forward")
     func start() async {
-        // In a process of its own, because the time zone is that of the process.
+        // This runs in a separate process, because the time zone is process-wide.
         await #expect(processExitsWith: .success) {
             let chile = try LocalClock(timeZone: "America/Santiago")
             for (day, start) in [("2024-09-07", "2024-09-07T04:00:00Z"), ("2024-09-08", "2024-09-08T04:00:00Z")] {

@@ -43,7 +43,7 @@ import Testing
         return rows[0].indices.map { column in rows.map { $0[column] } }
     }
 
-    /// Days between two forecasts of a series. All of them take long.
+    /// The days between two forecasts of a series. Forecasting every day would take too long.
     private static let step = ProcessInfo.processInfo.environment["CARAMELO_TEST_ALL"] == nil ? 135 : 45
 
     @Test(

@@ -6,7 +6,7 @@ import Testing
 
 @testable import CarameloStats
 
-/// At its start stats warns of a Redis that may lose data.
+/// At startup, stats warns if Redis may lose data.
 @Suite("Redis durability", .enabled(if: TestEnvironment.hasDatabases, "\(TestEnvironment.databaseHint)"))
 struct DurabilityTests {
     private final class Lines: Sendable { let all = Mutex<[String]>([]) }

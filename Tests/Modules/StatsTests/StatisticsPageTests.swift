@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloStats
 
-/// What the statistics page writes, and which days it shows.
+/// The formats of the statistics page, and the selection of its period.
 @Suite struct StatisticsPageTests {
     private let today = Day("2026-12-22")
 
@@ -31,7 +31,7 @@ import Testing
         #expect(week.unit == .day && week.includesToday)
         let year = try selection(["from": "2024-02-01", "to": "2024-02-29", "before": "year"])
         #expect("\(year.comparisonDays)" == "2023-02-01...2023-02-28" && year.form["before"] == "year")
-        // Whichever was typed first; one alone is that day.
+        // The dates may come in either order, and a single date selects that day.
         let dates = try selection(["from": "2026-02-01", "to": "2025-12-01"])
         #expect(dates.days.lowerBound.description == "2025-12-01" && dates.unit == .week && dates.span == nil)
         #expect(try selection(["from": "2026-02-01"]).length == 1)

@@ -7,14 +7,14 @@ import Logging
 
 @testable import CarameloStats
 
-/// The handlers of stats with a Redis database of their own, and nothing else.
+/// Runs the handlers of stats against a separate Redis database, without a broker.
 struct StatsHarness {
     let redis: RedisConnection
     private let counting: Counting
 
     /// - Parameter currency: the setting `CURRENCY`.
     init(currency: Currency = .cop) async throws {
-        // A process has one time zone, so all tests take the same.
+        // The time zone is process-wide, so all tests use the same zone.
         let zone = "America/Bogota"
         let address = try RedisAddress(url: TestEnvironment.shared.redisURL(TestEnvironment.newNumber()))
         redis = RedisConnection(address: address)
@@ -56,7 +56,7 @@ struct StatsHarness {
         return try disposition.messages.bodies(RoutingKey.figuresReplay, as: RebuildRequest.self).first
     }
 
-    /// Answers the request for a rebuild of the first part, as booking-intake and candy-accounting do.
+    /// Replays the first part of a rebuild, as booking-intake and candy-accounting do.
     func replay(_ bookings: [BookingOutcome], generation: Int) async throws {
         let candies = RebuildCandies(generation: generation, part: 0, candies: bookings.map(\.sampleCandies))
         try await count([

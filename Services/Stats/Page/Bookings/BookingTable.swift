@@ -6,7 +6,7 @@ import CarameloHistory
 import CarameloTime
 import CarameloWebPages
 
-/// Bookings, each with a link to its page.
+/// A table of bookings, each with a link to its page.
 struct BookingTable {
     let bookings: [BookingStatus]
     let clock: LocalClock
@@ -38,8 +38,9 @@ struct BookingTable {
     }
 }
 
-/// A table whose cells need no headings to be understood. So on a phone a row takes only two or three lines.
-/// - Parameter style: a further class of the style sheet.
+/// Renders a table whose cells can be understood without headings, so that a row needs only two or three lines on a
+/// phone.
+/// - Parameter style: an additional CSS class.
 func peopleTable(_ headings: [String], style: String? = nil, @HTMLBuilder _ rows: () -> HTML) -> HTML {
     tag("table", ["class": style.map { "people \($0)" } ?? "people"]) {
         tag("thead") { tag("tr") { for heading in headings { tag("th", ["scope": "col"]) { heading } } } }
@@ -47,16 +48,16 @@ func peopleTable(_ headings: [String], style: String? = nil, @HTMLBuilder _ rows
     }
 }
 
-/// The address of a booking's page.
+/// The URL of a booking's page.
 func bookingPath(_ requestID: String) -> String { (["id": requestID] as Form).link("/booking") }
 
 extension RequestContext {
-    /// An erased passenger has an empty name, which can't be a link.
+    /// The name, or a placeholder for the empty name of an erased passenger, so that a link has some text.
     func name(ofPassenger name: String) -> String {
         name.trimmed.isEmpty ? localized("(no name)", "(sin nombre)") : name
     }
 
-    /// The number as mails write it, without separators.
+    /// The booking number as mails show it, without thousands separators.
     func number(ofBooking number: Int) -> String { localized("no.\u{a0}\(number)", "n.º\u{a0}\(number)") }
 
     func badge(of booking: BookingStatus) -> HTML {

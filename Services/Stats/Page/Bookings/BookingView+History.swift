@@ -5,7 +5,7 @@ import CarameloHistory
 import CarameloTime
 import CarameloWebPages
 
-/// What has happened to a booking, and what belongs to it.
+/// The sections for a booking's history, trip and dead letters.
 extension BookingView {
     var history: HTML {
         section(context.localized("History", "Historial")) {
@@ -27,7 +27,7 @@ extension BookingView {
         }
     }
 
-    /// Nothing if the trip consists of this booking alone.
+    /// The trip's section; empty if the trip consists of this booking alone.
     @HTMLBuilder var trip: HTML {
         let title = context.localized("Trip", "Viaje")
         if let bookedTrip {
@@ -41,7 +41,7 @@ extension BookingView {
         }
     }
 
-    /// Nothing if there are certainly none.
+    /// The section of dead letters; empty if the search was complete and found none.
     @HTMLBuilder var letters: HTML {
         let title = context.localized("Dead letters", "Mensajes fallidos")
         let letters = details.letters

@@ -6,7 +6,7 @@ import CarameloHistory
 import CarameloTime
 import CarameloWebPages
 
-/// The parts of a booking's page. A part whose query got no reply says so.
+/// Renders the sections of a booking's page. A section whose query got no reply shows a note instead.
 struct BookingView {
     let details: BookingWithHistory
     /// Nil if the booking has no flight or the query has failed.
@@ -14,7 +14,7 @@ struct BookingView {
     /// Nil if the query has failed.
     let bookedTrip: TripBookings?
     let clock: LocalClock
-    /// Where people reach dead-letter's page; nil if that is not set.
+    /// The public URL of dead-letter's page; nil if it is not configured.
     let deadLetterPageURL: String?
     let context: RequestContext
 
@@ -22,7 +22,7 @@ struct BookingView {
         HistoryWords(language: context.language, clock: clock, of: details.booking?.outcome, flight: bookedFlight)
     }
 
-    /// The booking as it is now.
+    /// The booking's current state.
     @HTMLBuilder var currentState: HTML {
         switch details.booking {
         case nil: noReplyNote(context.localized("The booking", "La reserva"), by: "booking-intake")
@@ -98,6 +98,7 @@ struct BookingView {
         }
     }
 
+    /// An entry that links to the booking on the other side of an exchange.
     @HTMLBuilder private func exchange(_ relation: String, _ requestID: String?) -> HTML {
         if let requestID {
             tag("div") {

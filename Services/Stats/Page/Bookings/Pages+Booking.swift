@@ -6,7 +6,7 @@ import CarameloHistory
 import CarameloWebPages
 import Logging
 
-/// The page of one booking, and its button.
+/// The page of one booking, and the action that resends its confirmation.
 extension Pages {
     func booking(_ context: RequestContext) async -> Response {
         guard let id = context.query["id"]?.trimmed else { return .redirect(to: "/find") }
@@ -20,7 +20,7 @@ extension Pages {
         let view = BookingView(
             details: details, bookedFlight: flight, bookedTrip: await trip, clock: forecasts.clock,
             deadLetterPageURL: deadLetterPageURL, context: context)
-        // A request that could not be read is no booking, but may be a dead letter.
+        // An unreadable request never becomes a booking, but it may be a dead letter.
         if details.isUnknown { return unknownBooking(id, context) { view.letters } }
         let title = context.localized("Booking ", "Reserva ") + (details.booking.map { String($0.number) } ?? id)
         return context.page(title, details.booking == nil ? .serviceUnavailable : .ok) {
@@ -67,7 +67,8 @@ extension Pages {
         }
     }
 
-    /// Sends `booking.resend`. The form's idempotency key is in the message id, so a form sent twice makes one mail.
+    /// Sends `booking.resend`. The message id contains the form's idempotency key, so a form that is submitted twice
+    /// causes one mail.
     func resend(_ context: RequestContext) async throws -> Response {
         let command = try BookingResend.read(JSON.encode(BookingResend(requestID: context.form["id"] ?? "")))
         let id = command.requestID

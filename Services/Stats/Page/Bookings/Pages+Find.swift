@@ -19,7 +19,7 @@ extension Pages {
         }
     }
 
-    /// One page of the bookings that match a text. The only match of a finished search is opened at once.
+    /// Shows one page of the bookings that match a text. If the whole search has exactly one match, redirects to it.
     func find(_ context: RequestContext) async -> Response {
         let text = context.query["text"]?.trimmed ?? ""
         if text.isEmpty { return searchPage(nil, context) { searchHint(context) } }
@@ -81,7 +81,7 @@ extension Pages {
         }
         if let next = found.next {
             tag("p", ["class": "note"]) {
-                // The cursor is a booking number, except within a large group: then it has 16 digits.
+                // The cursor is a booking number, except within a large group, where it has 16 digits.
                 if next.count < 16 {
                     context.localized(
                         "Searched back to booking \(next). ", "Se buscó hacia atrás hasta la reserva \(next). ")

@@ -2,10 +2,10 @@ import CarameloClient
 import CarameloContract
 
 extension QueryClient {
-    /// Every exchange lengthens a trip, so a page must limit what it reads.
+    /// Every exchange adds bookings to a trip, so the number of replies that are read must be limited.
     private static let maxTripPages = 5
 
-    /// The trip of a booking. `next` is set if later bookings are missing; the result is nil if a query has failed.
+    /// Reads the trip of a booking. `next` is set if later bookings are missing. Returns nil if a query fails.
     func trip(of requestID: String) async -> TripBookings? {
         var query = TripQuery(requestID: requestID)
         var trip: TripBookings?

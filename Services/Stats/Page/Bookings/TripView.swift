@@ -6,10 +6,10 @@ import CarameloLedger
 import CarameloTime
 import CarameloWebPages
 
-/// All bookings of a trip, with a table for each leg.
+/// Renders all bookings of a trip, with a table for each leg.
 struct TripView {
     let trip: TripBookings
-    /// The booking whose page this is. It gets no link.
+    /// The request id of the booking whose page is being shown. That booking gets no link.
     let current: String
     let clock: LocalClock
     let context: RequestContext
@@ -46,8 +46,8 @@ struct TripView {
 
     private var outcomes: [BookingOutcome] { trip.bookings.compactMap(\.outcome) }
 
-    /// The bookings of each flight, by departure. Those without a flight follow by destination. The reply does not
-    /// name the flight of a pending booking, so pending bookings form a leg of their own.
+    /// The bookings grouped by flight, in the order of departure. Bookings without a flight come last, grouped by
+    /// destination. The reply does not name the flight of a pending booking, so pending bookings form a separate leg.
     private var legs: [[BookingStatus]] {
         func rank(_ leg: [BookingStatus]) -> (Timestamp, Int) {
             (leg.compactMap { $0.outcome?.departsAt }.first ?? .latest, leg.first?.number ?? 0)

@@ -1,8 +1,8 @@
 import CarameloLocking
 
-/// Limits the number of concurrent downloads, and with it their memory.
+/// Limits the number of concurrent downloads, and so the memory that they use.
 final class DownloadSlots: Sendable {
-    /// The right to run one download. It ends with the last reference, so also if the response is never sent.
+    /// A permit for one download. It is released with its last reference, even if the response is never sent.
     final class Slot: Sendable {
         private let slots: DownloadSlots
 
@@ -16,7 +16,7 @@ final class DownloadSlots: Sendable {
 
     init(limit: Int) { self.limit = limit }
 
-    /// Nil if all slots are taken.
+    /// Acquires a slot; returns nil if all slots are in use.
     func take() -> Slot? {
         let isFree = taken.withLock { taken in
             guard taken < limit else { return false }

@@ -10,7 +10,7 @@ import Logging
 
 /// The download of the ledger.
 extension Pages {
-    /// The links to the ledger of a period. Showing them needs no query.
+    /// The section with the download links for a period's ledger. Rendering it needs no query.
     func ledgerSection(
         _ selection: PeriodSelection, _ context: RequestContext, @HTMLBuilder _ more: () -> HTML = { HTML() }
     )
@@ -59,9 +59,9 @@ extension Pages {
         return file.response(title: title, body)
     }
 
-    /// Sends a query about the ledger, which may take longer than the other queries of the pages.
+    /// Sends a query about the ledger, with a longer timeout than the pages' other queries.
     /// - Returns: nil if no reply arrives.
-    /// - Throws: booking-intake's refusal of the visitor's parameters.
+    /// - Throws: booking-intake's reply if it rejects the parameters as invalid.
     func askLedger<Query: Answerable>(_ query: Query) async throws(CommandReply) -> Query.Reply? {
         switch try? await queries.connection.ask(query, timeout: .seconds(15)) {
         case .answered(let reply): return reply
@@ -83,7 +83,8 @@ extension Pages {
         return context.localized("Ledger \(from) to \(to)", "Ventas \(from) a \(to)")
     }
 
-    /// The statistics tell the number of rows before the download begins. Without them, the writer enforces the limit.
+    /// Whether the ledger has too many rows for Excel, according to the statistics. If the statistics are unavailable,
+    /// the writer enforces the limit during the download.
     private func exceedsExcel(_ selection: PeriodSelection, _ context: RequestContext) async -> Bool {
         guard let report = try? await report(selection.days, context) else { return false }
         return (report.sold?.count ?? 0) + (report.refunded?.count ?? 0) > SpreadsheetWriter.maxWorkbookRows

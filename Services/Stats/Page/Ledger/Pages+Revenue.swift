@@ -9,7 +9,7 @@ import CarameloWorkbook
 
 /// The revenue of each route.
 extension Pages {
-    /// booking-intake scans the period's bookings for each visit, so this page does not refresh itself.
+    /// This page does not refresh itself, because booking-intake scans the period's bookings for each request.
     func revenue(_ context: RequestContext) async throws -> Response {
         let selection = try PeriodSelection(context.query, today: today)
         var query = RevenueQuery()
@@ -55,7 +55,7 @@ extension Pages {
 extension RevenueList {
     static let title = LocalizedText("Revenue by route", "Ingresos por ruta")
 
-    /// A row for each route. The last row has the total or, if routes are missing, their number.
+    /// A spreadsheet with a row for each route. The last row has the totals or, if routes are omitted, their number.
     func sheet(in language: Language) -> Spreadsheet {
         func row(_ name: String, _ routes: [RouteRevenue]) -> [Spreadsheet.Cell] {
             func sum(_ cell: (Int) -> Spreadsheet.Cell, _ value: (RouteRevenue) -> Int) -> Spreadsheet.Cell {

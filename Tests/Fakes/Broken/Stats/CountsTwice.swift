@@ -2,7 +2,8 @@ import CarameloContract
 import CarameloRedis
 import CarameloRuntime
 
-/// Replaces `stats`. It counts every delivery, so redelivered events count twice. The chaos command must notice.
+/// A deliberately broken replacement for `stats`. It counts every delivery, so redelivered events count twice. The
+/// chaos command must detect this.
 @main
 struct CountsTwice {
     static func main() async {
@@ -30,7 +31,8 @@ struct CountsTwice {
 /// The events in a Redis list.
 private actor Events {
     private let redis: RedisConnection
-    /// The start of the list. Decoding all events for each query would be slower than the queries arrive.
+    /// The events that have already been decoded. Decoding the whole list for each query could not keep up with the
+    /// queries.
     private var decoded: [BookingOutcome?] = []
 
     init(redis: RedisConnection) { self.redis = redis }
