@@ -16,7 +16,7 @@ import Testing
     @Test(arguments: [
         ("San Andrés", 10), ("San Andre\u{301}s", 10), ("李小龍", 6), ("👨‍👩‍👧", 2), ("", 0), ("Łukasz Żak", 10),
     ])
-    func charactersAreCountedAndNotBytes(text: String, columns: Int) {
+    func widthCountsCharactersNotBytes(text: String, columns: Int) {
         #expect(text.columns == columns)
         #expect(text.padded(to: 12).columns == 12)
     }
@@ -27,7 +27,7 @@ import Testing
         #expect("李小龍".cut(to: 5) == "李小…")
     }
 
-    @Test func strangersMoveNoCursor() {
+    @Test func controlCharactersAreReplaced() {
         #expect("a\u{1b}[31m\r\nb\u{202e}c\u{9b}d".printable == "a\u{fffd}[31m\u{fffd}\u{fffd}b\u{fffd}c\u{fffd}d")
         #expect("Niño 山田".printable == "Niño 山田")
     }

@@ -8,7 +8,7 @@ import Testing
         (0, "$0.00"), (5, "$0.05"), (39_560_000, "$395,600.00"), (-3_200_050, "-$32,000.50"),
         (Int.max, "$92,233,720,368,547,758.07"), (Int.min, "-$92,233,720,368,547,758.08"),
     ])
-    func amountsAreWrittenAsPeopleDo(hundredths: Int, text: String) {
+    func amountsAreFormatted(hundredths: Int, text: String) {
         #expect(Currency.cop.write(hundredths) == text)
     }
 
@@ -17,7 +17,7 @@ import Testing
         ("395600,50", 39_560_050), ("395.600,5", 39_560_050), ("395,600", 39_560_000), ("1.234.567", 123_456_700),
         ("1'450.000", 145_000_000), ("395.600", 39_560_000),
     ])
-    func amountsAreRead(text: String, hundredths: Int) {
+    func optionAmountsAreRead(text: String, hundredths: Int) {
         #expect(Currency.cop.read(typed: text) == hundredths)
     }
 
@@ -25,7 +25,7 @@ import Testing
         "", ".", ".5", "-1", "1.2.3", "1234,500", "1.2345", "1,2,3", "abc", "$", "1e3", "٣",
         "99999999999999999999",
     ])
-    func whatIsNoAmountIsRefused(text: String) {
+    func invalidOptionAmountsAreRefused(text: String) {
         #expect(Currency.cop.read(typed: text) == nil)
     }
 
@@ -37,11 +37,11 @@ import Testing
         ("1´450.000,5", 145_000_050), ("1.200'450.000", 120_045_000_000), ("1'450.50", 145_050),
         ("1 450 000", 145_000_000),
     ])
-    func amounts(text: String, hundredths: Int) { #expect(Currency.cop.read(text) == hundredths) }
+    func recordAmountsAreRead(text: String, hundredths: Int) { #expect(Currency.cop.read(text) == hundredths) }
 
     @Test(arguments: [
         "", "$", "gratis", "-5", "1.23.456", "1,2345,678", "1.234,567.8", "12,3a", "1e5x", "1'45", "1 450.000",
         "0x1e", "1.200'450", "89.90 100", ". 499",
     ])
-    func noAmounts(text: String) { #expect(Currency.cop.read(text) == nil) }
+    func invalidRecordAmountsAreRefused(text: String) { #expect(Currency.cop.read(text) == nil) }
 }

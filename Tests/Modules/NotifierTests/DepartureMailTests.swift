@@ -4,7 +4,7 @@ import Testing
 
 @testable import CarameloNotifier
 
-@Suite("Mails about another departure", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("Mails about a changed departure", .enabled(if: MailServer.isThere, serverIsMissing))
 struct DepartureMailTests {
     /// An offset from ``evening``, in hours, that lies in the past.
     private static let past = -100_000
@@ -41,7 +41,9 @@ struct DepartureMailTests {
         #expect(try texts().last?.contains("ANTES") == false)
     }
 
-    @Test("warn after an announced time, and announce no past time", arguments: [(26, 2, 28), (past, 1, 2)])
+    @Test(
+        "warn relative to the last announced time, and never announce a past time",
+        arguments: [(26, 2, 28), (past, 1, 2)])
     func oneByOne(first: Int, count: Int, earlier: Int) async throws {
         let replica = try notifications(server, intake: intake)
         for change in changes([first, -2]) {
@@ -62,7 +64,7 @@ struct DepartureMailTests {
             mail.sections[0].rows.first { $0.detail == .formerDeparture }?.value.contains("\(9 + hours):05") == true)
     }
 
-    @Test("are no part of a late confirmation if the flight has left")
+    @Test("do not add a warning to a late confirmation if the flight has departed")
     func lateConfirmation() async throws {
         intake.store(booked.on("AV1", hours: Self.past))
         _ = try await notifications(server, intake: intake).disposition(on: delivery(booked.on("AV1")))

@@ -49,7 +49,7 @@ struct FlightTextTests {
         #expect(mail.subject == "Reserva 1042 a San Andrés: nueva hora de vuelo" && mail.warning == nil)
     }
 
-    @Test("Who loses her seat reads which flight it was, and whom to ask for a refund")
+    @Test("The mail about a lost seat names the flight, and whom to ask for a refund")
     func seatLost() throws {
         let mail = try text(.outcome(booked.seatLost), "es", ["MAIL_CONTACT": "ayuda@example.com"])
         #expect(mail.subject == "Reserva 1042 a San Andrés: vuelo cancelado")
@@ -58,7 +58,7 @@ struct FlightTextTests {
         }
     }
 
-    @Test("A corrected address gets a confirmation with the price, and nothing of the former one")
+    @Test("A corrected address gets a confirmation with the price, and without the former name")
     func correctedAddress() throws {
         let corrected = confirmed(email: "ana@example.com", name: "Ana").on("AV20")
         let mail = try text(.change(booked.change(to: corrected, .requested)))
@@ -73,7 +73,7 @@ struct FlightTextTests {
         #expect(try text(.outcome(rejected(reason).on("example.net"))).text.contains("example.net") == isKnown)
     }
 
-    @Test("Lengths of time")
+    @Test("Durations are formatted in days, hours and minutes")
     func lengths() {
         let lengths = [1, 3_600, 5_400, 47 * 3_600, 49 * 3_600].map(English().length)
         #expect(lengths == ["1 minute", "1 hour", "1 hour 30 minutes", "47 hours", "2 days 1 hour"])

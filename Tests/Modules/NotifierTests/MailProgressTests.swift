@@ -50,7 +50,7 @@ struct MailProgressTests {
         await sending.value
     }
 
-    @Test("ignores retries of mails that others have passed, and short or old failures")
+    @Test("ignores a failed retry if a later mail has succeeded, and brief or expired failures")
     func timing() {
         let start = ContinuousClock.now
         var progress = MailProgress()

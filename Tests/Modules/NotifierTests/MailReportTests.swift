@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloNotifier
 
-@Suite("What becomes of mails", .enabled(if: MailServer.isThere, serverIsMissing))
+@Suite("The result of a mail", .enabled(if: MailServer.isThere, serverIsMissing))
 struct MailReportTests {
     private let server: MailServer
     private let intake = IntakeInMemory()
@@ -38,7 +38,7 @@ struct MailReportTests {
         #expect(!body.contains("@") && !body.lowercased().contains("juan"))
     }
 
-    @Test("is not reported if mails are only logged, which the service's health says")
+    @Test("is not reported if mails are only logged, and the health reply says so")
     func logged() async throws {
         let notifications = try notifications(nil, intake: intake)
         _ = try await notifications.disposition(on: delivery(confirmed()))
@@ -65,7 +65,7 @@ struct MailReportTests {
         #expect(await state(after: "ana")?.problem != nil)
     }
 
-    @Test("beyond the hourly limit: only first mails are dropped, and what the airline causes goes out")
+    @Test("follows the hourly limit: only first mails are dropped, and the airline's changes are always sent")
     func limit() async throws {
         let notifications = try notifications(server, ["MAIL_HOURLY_LIMIT": "1"], intake: intake)
         let (a, b, c) = (confirmed("a").on("AV1"), confirmed("b").on("AV1"), confirmed("c").on("AV1"))
@@ -85,7 +85,7 @@ struct MailReportTests {
             ])
     }
 
-    @Test("lets replies go to the contact, if that is an address")
+    @Test("has the contact as Reply-To, if the contact is an address")
     func replies() async throws {
         for contact in ["Ayuda <ayuda@example.com>", "601 555 0100"] {
             _ = try await notifications(server, ["MAIL_CONTACT": contact]).disposition(on: delivery(confirmed()))

@@ -42,7 +42,7 @@ struct MailTextTests {
                 """)
     }
 
-    @Test("A confirmation asks for a comment where there is a page for them")
+    @Test("A confirmation asks for a comment if a feedback page is configured")
     func comment() throws {
         let outcome = confirmed()
         func mail(_ outcome: BookingOutcome) throws -> MailText {
@@ -103,7 +103,7 @@ struct MailTextTests {
                 """)
     }
 
-    @Test("Every rejection says why", arguments: BookingOutcome.Reason.allCases)
+    @Test("Every rejection states its reason", arguments: BookingOutcome.Reason.allCases)
     func rejections(_ reason: BookingOutcome.Reason) throws {
         let problems = [Problem(field: "passenger_age", problem: "must be an integer from 0 to 130", code: .outOfRange)]
         let outcome = rejected(reason, problems: reason == .invalidRequest ? problems : nil)
@@ -127,7 +127,7 @@ struct MailTextTests {
         #expect(try mail(.welcome(customer), English()).greeting == "Hello Ana,")
     }
 
-    @Test("A name writes neither lines nor HTML")
+    @Test("A name cannot inject lines or HTML")
     func names() throws {
         let name = "<script>\r\n\r\n\"Total\": $ 0 & 'x'</p>"
         let mail = try mail(.outcome(confirmed(name: name)))
@@ -138,7 +138,7 @@ struct MailTextTests {
     }
 
     @Test(
-        "What somebody wrote is no link, and no longer than names are",
+        "A name cannot form a link, and is truncated to 64 characters",
         arguments: [
             ("Ana www.example.com", "Ana www. example. com"), ("https://example.com/x", "https: //example. com/x"),
             ("http://2130706433/", "http: //2130706433/"), ("example。com example．com", "example。 com example． com"),
@@ -167,7 +167,7 @@ struct MailTextTests {
         }
     }
 
-    @Test("Without a name")
+    @Test("The greeting omits a missing name")
     func nameless() throws {
         #expect(try mail(.outcome(confirmed(name: nil))).greeting == "Hola:")
         #expect(try mail(.outcome(confirmed(name: nil)), English()).greeting == "Hello,")
@@ -188,7 +188,7 @@ struct FormatTests {
         #expect(English().amount(minor, .cop) == english)
     }
 
-    @Test("Another currency goes by its code")
+    @Test("Other currencies are written with their code")
     func currency() { #expect(Spanish().amount(150, Currency(known: "EUR")) == "EUR 1,50") }
 
     @Test(

@@ -28,7 +28,7 @@ struct NotificationTests {
         #expect(mails[0].parts[1].text.contains("<td style=\"padding:.2em 0\">$ 395.600</td>"))
     }
 
-    @Test("A reason from a later version is a dead letter, not a mail that guesses")
+    @Test("A reason from a later version causes a dead letter instead of a mail")
     func laterReason() async throws {
         var outcome = rejected(.expired)
         outcome.rawReason = "no_visa"
@@ -40,7 +40,7 @@ struct NotificationTests {
         }
     }
 
-    @Test("Each message of a batch has its own fate")
+    @Test("Each message of a batch has its own disposition")
     func batch() async throws {
         let server = try MailServer()
         defer { server.stop() }
@@ -61,7 +61,7 @@ struct NotificationTests {
         #expect(try server.report().mails.map(\.to) == ["a@example.com", "b@example.com"])
     }
 
-    @Test("What was mailed before the server failed is not mailed again")
+    @Test("Mails that were sent before the server failed are not sent again")
     func failsMidway() async throws {
         let server = try MailServer()
         defer { server.stop() }
@@ -75,7 +75,7 @@ struct NotificationTests {
         #expect(try server.report().mails.count == 2)
     }
 
-    @Test("A mail of which the server says nothing is tried again, though not for days")
+    @Test("A mail that the server does not confirm is retried with the short schedule")
     func unanswered() async throws {
         let server = try MailServer()
         defer { server.stop() }
@@ -83,7 +83,7 @@ struct NotificationTests {
         #expect(try await notifications(server).handle([lost]).map(summary) == ["later"])
     }
 
-    @Test("An address gets so many mails an hour; more are tried later, and those that were not sent don't count")
+    @Test("Mails beyond an address's hourly limit are deferred, and unsent mails do not count")
     func limit() async throws {
         let server = try MailServer()
         defer { server.stop() }
@@ -98,7 +98,7 @@ struct NotificationTests {
         #expect(try server.report().mails.map(\.to) == ["a@example.com", "A@example.com", "b@example.com"])
     }
 
-    @Test("Without a domain of our own the sender's is used, which servers take")
+    @Test("EHLO uses the sender's domain if the host name has no domain")
     func clientName() async throws {
         let server = try MailServer(#"{"needs_domain": true}"#)
         defer { server.stop() }
@@ -109,7 +109,7 @@ struct NotificationTests {
             ])
     }
 
-    @Test("A server that is unavailable is waited for")
+    @Test("An unavailable server is reported as an unavailable dependency")
     func unavailable() async throws {
         // Avoid a port that was in use before, because the server of another test could get it.
         let notifications = try notifications(
@@ -135,7 +135,7 @@ struct SettingsTests {
     }
 
     @Test(
-        "A wrong value names its variable",
+        "The error for an invalid value names its variable",
         arguments: [
             ("SMTP_URL", "http://mail"), ("SMTP_URL", "smtp://mail?starttls=maybe"), ("MAIL_FROM", ""),
             ("MAIL_FROM", "Caramelo"), ("MAIL_FROM", "josé@example.com"), ("NOTIFY_LOCALE", "fr"),
@@ -152,7 +152,7 @@ struct SettingsTests {
         #expect(error?.variable == variable)
     }
 
-    @Test("The log shows little of customers' addresses, also where a server quotes them")
+    @Test("Logs mask customers' addresses, also in a server's reply")
     func masked() {
         #expect(Notification.outcome(confirmed()).metadata["email"] == "j***@example.com")
         #expect(Notification.outcome(confirmed(email: "no good@example.com")).metadata["email"] == "n***@example.com")
@@ -161,7 +161,7 @@ struct SettingsTests {
         #expect(reply.withMaskedAddresses == "550 5.1.1 <j***@example.com>: unknown (j***@other.example) at 10 @ night")
     }
 
-    @Test("Right values")
+    @Test("Valid values are accepted")
     func right() throws {
         let mail = try #require(
             try mailSettings([
@@ -171,7 +171,7 @@ struct SettingsTests {
         #expect(mail.sender.name == "Caramelo" && mail.style.wording.language == "en")
     }
 
-    @Test("The limit of mails begins anew each hour")
+    @Test("The mail limit resets every hour")
     func hours() {
         let start = ContinuousClock.now
         let limit = MailLimit(1, since: start)
@@ -185,7 +185,7 @@ struct SettingsTests {
         #expect(admit(3_602) == .send)
     }
 
-    @Test("The latest ids are remembered, and no more")
+    @Test("Only the most recent ids are remembered")
     func recent() {
         let recent = RecentIDs(limit: 3)
         for id in ["1", "2", "2", "3", "4", "5"] { recent.insert(id) }

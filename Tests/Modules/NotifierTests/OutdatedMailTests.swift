@@ -23,7 +23,7 @@ struct OutdatedMailTests {
             .map { String($0.dropFirst(property.count + 1)) }
     }
 
-    @Test("is not preceded by a question if the booking is fresh")
+    @Test("is not preceded by a query if the booking is fresh")
     func fresh() async throws {
         // The time is in the future, so that the event is still fresh after a slow start.
         let outcome = confirmed(at: Timestamp.now.advanced(bySeconds: 3_600)).on("AV1")
@@ -32,7 +32,7 @@ struct OutdatedMailTests {
         #expect(try calendar("SEQUENCE") == ["0"] && calendar("DTSTART") == ["20310315T020500Z"])
     }
 
-    @Test("is not one about a booking that the database has lost")
+    @Test("is not sent if the database has lost the booking")
     func lost() async throws {
         intake.lose(booked.requestID)
         _ = try await replica().disposition(on: delivery(booked))
@@ -51,7 +51,7 @@ struct OutdatedMailTests {
         #expect(try mails().map(\.messageID) == ["<request-1.cancelled@example.com>"])
     }
 
-    @Test("is a renewed confirmation with the price, at the present address")
+    @Test("is an updated confirmation with the price, sent to the current address")
     func updated() async throws {
         var current = booked.on("AV2", hours: -28)
         current.email = "juan2@example.com"
@@ -85,7 +85,9 @@ struct OutdatedMailTests {
         #expect(try calendar("DTSTART") == ["20310315T020500Z"])
     }
 
-    @Test("goes to no erased address, and a welcome to no corrected one", arguments: [nil, "ana@example.com"])
+    @Test(
+        "is not sent to an erased address, and a welcome mail is dropped after a correction",
+        arguments: [nil, "ana@example.com"])
     func erased(_ current: String?) async throws {
         intake.store(confirmed(email: current))
         let welcome = CustomerRegistered(
@@ -95,7 +97,7 @@ struct OutdatedMailTests {
         #expect(try mails().map(\.to) == (current.map { [$0] } ?? []))
     }
 
-    @Test("is no welcome if the booking is cancelled by then")
+    @Test("is not a welcome mail if the booking has been cancelled")
     func lateWelcome() async throws {
         intake.store(booked.seatLost)
         let welcome = CustomerRegistered(
@@ -105,7 +107,7 @@ struct OutdatedMailTests {
         #expect(try mails().count == 1 && calendar("STATUS") == ["CANCELLED"])
     }
 
-    @Test("follows an outdated one that has overtaken another replica's", arguments: [true, false])
+    @Test("is a follow-up if an outdated mail arrives after another replica's newer mail", arguments: [true, false])
     func race(_ isCancelled: Bool) async throws {
         let (slow, fast) = (try replica(), try replica())
         let current = isCancelled ? booked.seatLost : booked.on("AV1", hours: 2)
@@ -125,14 +127,14 @@ struct OutdatedMailTests {
         #expect(try Set(mails().map(\.messageID)).count == 3)
     }
 
-    @Test("is sent again if an outdated one may have gone out before a crash")
+    @Test("is sent again if an outdated mail may have been sent before a crash")
     func redelivered() async throws {
         intake.store(booked.seatLost)
         _ = try await replica().handle([delivery(booked.seatLost), delivery(JSON.encode(booked), isRedelivered: true)])
         #expect(try states() == ["vuelo cancelado", "vuelo cancelado"])
     }
 
-    @Test("waits a while for booking-intake, then goes unchecked and is compared later")
+    @Test("waits a limited time for booking-intake, is then sent unchecked, and is checked later")
     func outage() async throws {
         let replica = try replica()
         intake.store(booked.seatLost)

@@ -30,7 +30,7 @@ struct ThrottledMailTests {
         }
     }
 
-    @Test("use longer delays if they are many, or their address is paused")
+    @Test("use longer delays if there are many, or if their address is paused")
     func delays() {
         let queues = RetryQueues(RetrySchedule(fast: false))
         let start = ContinuousClock.now

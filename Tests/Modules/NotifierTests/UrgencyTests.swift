@@ -25,7 +25,7 @@ struct UrgencyTests {
         return messages.map(\.routingKey)
     }
 
-    @Test("are moved to their queue if booking-intake 0.4 has bundled them, and welcome mails to theirs")
+    @Test("are moved to their queue if booking-intake 0.4 has bundled them, and so are welcome mails")
     func sorting() async throws {
         let moved = booked.on("AV2")
         let urgent: [any Event] = [
@@ -62,7 +62,7 @@ struct UrgencyTests {
     }
 
     @Test(
-        "leave a true confirmation last if they overtake it, in the same replica or another",
+        "are followed by an updated confirmation if they overtake it, in the same replica or another",
         arguments: [BookingChanged.Reason.flightCancelled, .flightRescheduled], [true, false])
     func overtakenConfirmation(reason: BookingChanged.Reason, isSameReplica: Bool) async throws {
         let flight = reason == .flightCancelled ? "AV2" : "AV1"

@@ -51,7 +51,7 @@ struct BreakdownTests {
         }
     }
 
-    @Test("show as unknown what an earlier release has counted, and a reason of a later one")
+    @Test("show the reason as unknown for counts of an earlier release and for reasons of a later release")
     func unknownReasons() async throws {
         let stats = try await StatsHarness()
         #expect(try await stats.report().rejections == nil)
@@ -63,7 +63,7 @@ struct BreakdownTests {
         #expect(report.bookingsRejected == 7 && report.rejections == ["expired": 1, "unknown": 6])
     }
 
-    @Test("follow the filters of the report, and show a publisher no other")
+    @Test("follow the filters of the report, and show a publisher only its own sales")
     func filters() async throws {
         let stats = try await StatsHarness()
         let outcomes = [

@@ -51,7 +51,7 @@ struct CountingTests {
         #expect(try await stats.report().bookingsConfirmed == 2)
     }
 
-    @Test("count a booking to a destination for tests there alone")
+    @Test("count a booking to a test destination only under that destination")
     func testDestination() async throws {
         let stats = try await StatsHarness()
         var outcome = BookingOutcome.sample(1)

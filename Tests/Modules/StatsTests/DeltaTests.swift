@@ -52,7 +52,7 @@ import Testing
         #expect(grouped(deltas) == [["confirmed", "1 2 4", "250"], ["confirmed", "3", "100"]])
     }
 
-    @Test("are not added up where a booking comes again, or is cancelled")
+    @Test("are not added up if a booking is repeated or cancelled")
     func others() {
         let deltas = [delta(1), delta(1), delta(2), delta(2, .cancelled)]
         #expect(

@@ -18,7 +18,7 @@ import Testing
         let expected: [[Double]]
     }
 
-    @Test("are those of the reference, days that are unknown included")
+    @Test("match the reference vectors, including histories with unknown days")
     func vectors() throws {
         let data = try Data(contentsOf: Self.fixtures.appending(path: "vectors.json"))
         for vector in try JSONDecoder().decode(Vectors.self, from: data).vectors {
@@ -70,7 +70,7 @@ import Testing
         #expect(0.72...0.9 ~= Double(inside) / Double(count), "\(inside) of \(count)")
     }
 
-    @Test("a pause is unknown, and no sign that nobody books any more; a weekday without bookings is usual")
+    @Test("treat a pause in sales as unknown days, but not a weekday that never has bookings")
     func pauses() {
         var counts = DailyCounts()
         let days = (0..<200).map { $0 % 7 == 3 ? 0.0 : 20 } + Array(repeating: 0, count: 9)
@@ -96,7 +96,7 @@ import Testing
         #expect(found == lines)
     }
 
-    @Test("advise a higher fare while more than usual is expected, a promotion while less is, and nothing else")
+    @Test("advise a higher fare for high demand, a promotion for low demand, and otherwise no change")
     func advice() {
         func advice(_ counts: (Int) -> Double, days: Int = 300) -> FareAdvice {
             FareAdvice(Demand(history: (0..<days).map(counts), days: FareAdvice.days))

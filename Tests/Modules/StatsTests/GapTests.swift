@@ -8,7 +8,7 @@ struct GapTests {
     private let gaps = [NumberGap(first: 11, last: 100_002)]
 
     @Test(
-        "show a loss if a booking in one was counted",
+        "show a loss if a booking inside a gap was counted",
         arguments: [(10, false), (11, true), (500, true), (40_000, true), (100_002, true), (100_003, false)])
     func loss(number: Int, isLost: Bool) async throws {
         let stats = try await StatsHarness()

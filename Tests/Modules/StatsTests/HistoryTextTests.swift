@@ -4,7 +4,7 @@ import CarameloHistory
 import CarameloTime
 import Testing
 
-@Suite("The words of a booking's story") struct HistoryTextTests {
+@Suite("The texts of a booking's history") struct HistoryTextTests {
     private let english: HistoryWords
     private let spanish: HistoryWords
     /// 31 December, 21:00 in Bogotá.
@@ -54,7 +54,7 @@ import Testing
         #expect([english.headline(step)] + english.details(from: step.before, to: step.after) == lines)
     }
 
-    @Test func wordsOfALaterReleaseStayAsTheyAre() throws {
+    @Test func unknownStepsAreShownUnchanged() throws {
         let body = #"{"at": "2027-01-01T02:00:00Z", "step": "checked_in", "by": "gate", "reason": "on_time"}"#
         let step = try JSON.decode(HistoryStep.self, from: Array(body.utf8))
         #expect(english.headline(step) == "checked_in by gate: on_time")

@@ -17,13 +17,13 @@ import Testing
         return times.span(from: departure, to: departure.advanced(bySeconds: 2_400)).joined(separator: "|")
     }
 
-    @Test("name no place while all clocks agree")
+    @Test("name no airport if all offsets are equal")
     func equalClocks() throws {
         let text = try span(from: "A", nil, to: "Europe/Paris", at: "2027-01-10T22:30:00Z")
         #expect(text == "2027-01-10 23:30 – 00:10 (+1)")
     }
 
-    @Test("name both places if a clock differs")
+    @Test("name both airports if an offset differs")
     func differentClocks() throws {
         let west = try span(from: "A", nil, to: "Atlantic/Canary", at: "2027-01-10T23:10:00Z")
         #expect(west == "2027-01-11 00:10 (A time)|– 23:50 (−1) (B time)")

@@ -4,8 +4,8 @@ import CarameloHistory
 import CarameloTime
 import Testing
 
-@Suite("The words for refused sales and contact details") struct SaleTextTests {
-    @Test func everyRefusalHasWords() {
+@Suite("The texts for refused sales and contact details") struct SaleTextTests {
+    @Test func everyRefusalHasAText() {
         for reason in SaleRefusal.allCases.map(\.rawValue) {
             #expect(
                 LocalizedText(reason: reason)(in: .english) != LocalizedText(reason: reason)(in: .spanish), "\(reason)")

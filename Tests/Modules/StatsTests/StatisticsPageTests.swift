@@ -22,7 +22,7 @@ import Testing
         #expect(spanish.range(day.advanced(by: -30)...day) == "22 nov 2026 – 22 dic 2026")
     }
 
-    @Test func timesAndTheTimeBefore() throws {
+    @Test func periodsAndComparisonPeriods() throws {
         let today = try #require(today)
         func selection(_ query: Form) throws -> PeriodSelection { try PeriodSelection(query, today: today) }
         #expect(try selection([:]).days == today.advanced(by: -29)...today)

@@ -13,7 +13,7 @@ struct StoredCurrencyTests {
         return outcome
     }
 
-    @Test("is that of the events, whatever the setting, also if a rejection comes first")
+    @Test("comes from the events regardless of the setting, even if a rejection comes first")
     func events() async throws {
         let stats = try await StatsHarness(currency: .cop)
         let sale = booking(2, in: "EUR")
