@@ -13,8 +13,8 @@ struct Counting: Sendable {
     let usesFastRetry: Bool
     let logger: Logger
 
-    /// The subscription for events. Batches are large, because Redis needs only a third of the time per event in a
-    /// batch of 200.
+    /// The subscription for events. Batches are large, because a batch of 200 cuts Redis's time per event to a
+    /// third.
     var events: Subscription {
         Subscription(
             batches: QueueName.figures, reading: { try DeltaSet($0, clock) }, batchLimit: 512, workers: 1,

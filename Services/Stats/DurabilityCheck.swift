@@ -27,8 +27,9 @@ struct DurabilityCheck: Sendable {
         for requirement in Self.requirements {
             do throws(RedisError) {
                 let isSatisfied =
-                    if let value = try await configured(requirement.setting, redis) { value == requirement.value } else
-                    {
+                    if let value = try await configured(requirement.setting, redis) {
+                        value == requirement.value
+                    } else {
                         try await redis.command("INFO", requirement.section).string?
                             .split(whereSeparator: \.isNewline).contains { $0 == requirement.field } == true
                     }

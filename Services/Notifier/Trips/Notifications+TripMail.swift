@@ -58,8 +58,8 @@ extension Notifications {
         if event.kind == .resent {
             // A cancelled or rejected booking is resent together with the trip's other bookings that have the same
             // status.
-            let hasEndedAlike = current.status != .confirmed && current.status == event.booking.status
-            guard current.requestID == event.booking.requestID || current.isUpcoming || hasEndedAlike else {
+            let endedWithSameStatus = current.status != .confirmed && current.status == event.booking.status
+            guard current.requestID == event.booking.requestID || current.isUpcoming || endedWithSameStatus else {
                 return nil
             }
             let booking = current.status == .confirmed ? current : part.booking
