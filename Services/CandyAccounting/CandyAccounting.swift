@@ -3,7 +3,8 @@ import CarameloContract
 import CarameloRuntime
 import Metrics
 
-/// Calculates the candies for children: for `booking.confirmed` it publishes `candy.accounted`. Stateless.
+/// The service that calculates the candies for children. It consumes `booking.confirmed`, publishes `candy.accounted`,
+/// and stores nothing.
 @main
 struct CandyAccounting: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -38,7 +39,7 @@ struct CandyAccounting: AsyncParsableCommand {
     }
 }
 
-/// The rules for candies.
+/// The message handlers of candy-accounting, with the settings that decide who gets candies and what they cost.
 struct Candies: Sendable {
     let maximumAge: Int
     let perChild: Int
@@ -54,6 +55,7 @@ struct Candies: Sendable {
         self.currency = currency
     }
 
+    /// Publishes the candies for one booking, or for one part of a rebuild of the statistics.
     func account(_ event: ReceivedEvent<CandyEvent>) throws -> Disposition {
         let delivery = event.delivery
         switch event.message {
@@ -61,7 +63,7 @@ struct Candies: Sendable {
             return .done()
         case .rebuild(let bookings):
             if let refusal = try currency.refusal(of: bookings.outcomes) { return refusal }
-            // Published even without candies, since stats waits for every part.
+            // The part is published even if it has no candies, because stats waits for every part.
             var candies = RebuildCandies(
                 generation: bookings.generation, part: bookings.part,
                 candies: bookings.outcomes.compactMap(self.candies(of:)))
@@ -81,13 +83,15 @@ struct Candies: Sendable {
     /// Adds the age limit for candies to a checkpoint, so that stats can detect missing candies.
     func complete(_ received: Received<FiguresCheckpoint>) throws -> Disposition {
         var checkpoint = received.message
-        // stats would request the candies that are waiting again and again.
+        // A checkpoint in another currency is not forwarded. Otherwise stats would repeatedly request candies whose
+        // messages are still waiting in the queue.
         guard try currency.recordCurrency(of: checkpoint) else { return .done() }
         checkpoint.candyMaxAge = maximumAge
         return .done([.between(services: RoutingKey.figuresCheckpoint, checkpoint, causedBy: received.delivery)])
     }
 
-    /// Nil for a cancellation: stats itself subtracts exactly the candies that it counted.
+    /// The candies for a confirmed booking of a child; `nil` for any other outcome. A cancellation needs no event,
+    /// because stats subtracts the candies that it counted for the booking.
     private func candies(of outcome: BookingOutcome) -> CandyAccounted? {
         guard outcome.status == .confirmed, let age = outcome.passengerAge, age < maximumAge,
             let destination = outcome.destination

@@ -1,10 +1,11 @@
 import CarameloContract
 import CarameloRuntime
 
-/// A message from ``QueueName/candies``.
+/// A decoded message from the queue ``QueueName/candies``.
 enum CandyEvent: Sendable {
     case outcome(BookingOutcome)
-    /// The outcome of a passenger who is too old for candies. Five of six are, so their outcomes are not decoded.
+    /// The outcome for a passenger who is too old for candies. This applies to five out of six passengers, so these
+    /// outcomes are not fully decoded.
     case tooOld
     case rebuild(RebuildBookings)
 

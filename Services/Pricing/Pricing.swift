@@ -2,7 +2,8 @@ import ArgumentParser
 import CarameloContract
 import CarameloRuntime
 
-/// Step 2 of a booking: `booking.accepted` gets its price. Stateless: everything it needs is in the message.
+/// The service that performs the second step of a booking: it calculates the price for each `booking.accepted`. It is
+/// stateless, because the message contains everything that the calculation needs.
 @main
 struct Pricing: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -25,7 +26,8 @@ struct Pricing: AsyncParsableCommand {
     }
 }
 
-/// A price keeps the currency of its message, so a wrong `CURRENCY` is only logged.
+/// The message handlers of pricing. A price has the currency of its input message, so a wrong `CURRENCY` setting is
+/// only logged.
 private struct Prices: Sendable {
     let currency: CurrencyMismatch
 

@@ -15,14 +15,14 @@ package struct CollectedSpan: Decodable, Sendable {
 
     package let trace: String
     package let span: String
-    /// `tracestate`
+    /// The span's `tracestate`.
     package let state: String
     /// The parent span's id; empty if there is none.
     package let parent: String
     package let name: String
     /// 1 is internal, 4 producer, 5 consumer.
     package let kind: Int
-    /// Nanoseconds since 1970, as ``end``.
+    /// The start time, in nanoseconds since 1970. ``end`` has the same unit.
     package let start: UInt64
     package let end: UInt64
     package let failed: Bool
@@ -32,7 +32,8 @@ package struct CollectedSpan: Decodable, Sendable {
     package let resource: [String: String]
 }
 
-/// A trace collector that parses OTLP with OpenTelemetry's own messages. It ends when this object is released.
+/// A trace collector that parses OTLP with OpenTelemetry's own protobuf definitions. It stops when this object is
+/// released.
 package final class Collector: Sendable {
     private struct Start: Decodable { let port: Int }
 
@@ -54,7 +55,7 @@ package final class Collector: Sendable {
     private static let command: [String] = ["python3", projectFile("Tests/Fakes/Collector/collector.py").path]
 
     /// Starts a collector.
-    /// - Parameter manner: `silent`, `rejecting`, `busy` or `locked`, as `collector.py` explains. Without it all spans
+    /// - Parameter mode: `silent`, `rejecting`, `busy` or `locked`, as `collector.py` explains. By default all spans
     ///   are accepted.
     package init(_ mode: String? = nil) async throws {
         let output = URL(filePath: TestEnvironment.folder).appending(path: "collector-\(UUID()).jsonl")
@@ -79,7 +80,7 @@ package final class Collector: Sendable {
         try? FileManager.default.removeItem(at: output)
     }
 
-    /// The received spans, each once, even if a service sent it again because it got no answer.
+    /// The received spans, without the duplicates that a service sends when it gets no response.
     package func spans() throws -> [CollectedSpan] {
         var known: Set<String> = []
         return try Self.lines(output).dropFirst().compactMap { line in
@@ -88,7 +89,7 @@ package final class Collector: Sendable {
         }
     }
 
-    /// The complete lines of its output.
+    /// The complete lines of the collector's output.
     private static func lines(_ file: URL) throws -> [Substring] {
         let text = try String(contentsOf: file, encoding: .utf8)
         return text.split(separator: "\n", omittingEmptySubsequences: false).dropLast().map { $0 }

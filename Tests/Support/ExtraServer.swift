@@ -1,9 +1,10 @@
 import Foundation
 
-/// One more server on loopback for a single test, such as another Redis, a pooler or a proxy.
+/// An additional server on the loopback interface for a single test, such as another Redis, a pooler or a proxy.
 package final class ExtraServer: Sendable {
     package let port: Int
-    /// Its working folder. If this process is killed, the server ends with the shared ones.
+    /// The server's working folder. If the test process is killed, this server is stopped together with the shared test
+    /// servers.
     package let folder: String
     private let process: ChildProgram
 
@@ -28,7 +29,7 @@ package final class ExtraServer: Sendable {
 
     package func signal(_ number: Int32) { process.signal(number) }
 
-    /// Ends the server, with SIGKILL after 3 s, and removes its data.
+    /// Stops the server, with SIGKILL after 3 s, and removes its data.
     package func stop() {
         process.signal(SIGTERM)
         let end = ContinuousClock.now + .seconds(3)
@@ -80,7 +81,7 @@ package struct MovingAddress: Sendable {
     /// Closes the address and its connections.
     package func close() { proxy.stop() }
 
-    /// Makes the address silent, or lets it pass data again. Its connections stay open.
+    /// Freezes or resumes the proxy. While it is frozen, its connections stay open and pass no data.
     package func setSilent(_ isSilent: Bool) { proxy.signal(isSilent ? SIGSTOP : SIGCONT) }
 
     /// Moves the address. Open connections stay with the old server.

@@ -1,7 +1,7 @@
 import Foundation
 
-/// Lets three tests with services run at a time. More would slow each other down; fewer would leave the CPUs idle while
-/// they wait.
+/// A semaphore that lets three tests with services run at a time. More tests would slow each other down, and fewer
+/// tests would leave the CPUs idle while they wait.
 package actor Gate {
     private static let shared = Gate()
     @TaskLocal private static var isPassed = false
@@ -9,8 +9,9 @@ package actor Gate {
     private var freeSlots = 3
     private var waiting: [CheckedContinuation<Void, Never>] = []
 
-    /// Runs a test when it is its turn, and notes in `times.log` how long it took from then.
-    /// - Parameter isLong: it goes first, so that the run doesn't end with waiting for it.
+    /// Waits for a free slot, runs a test, and appends the test's duration to `times.log`.
+    /// - Parameter isLong: whether the test goes to the front of the queue, so that a long test does not start last and
+    ///   delay the end of the run.
     package static func pass(
         _ test: String = #function, _ file: String = #fileID, isLong: Bool = false, _ body: () async throws -> Void
     ) async throws {

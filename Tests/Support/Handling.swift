@@ -10,10 +10,10 @@ package struct SampleMessage: Sendable {
     package var message: AMQPMessage
     package var exchange = Exchange.bookings
     package var isRedelivered = false
-    /// How often it has come back from a retry queue.
+    /// The number of failed attempts. If it is positive, the message arrives as if from a retry queue.
     package var attempts = 0
 
-    /// A message that asks for an answer.
+    /// Creates a message with a `reply_to`.
     package init(_ key: String, _ body: [UInt8]) {
         self.key = key
         message = AMQPMessage(json: body, type: key, id: UUID().uuidString, time: Timestamp.now.unixSeconds)
@@ -26,7 +26,7 @@ package struct SampleMessage: Sendable {
 
     package init(_ event: some Event) { self.init(event.event, JSON.encode(event)) }
 
-    /// - Parameter place: tells it from the others of its batch.
+    /// - Parameter place: identifies the delivery within its batch.
     package func delivery(from queue: String, place: Int = 1, term: Int? = nil) -> Delivery {
         var message = message
         if attempts > 0 {
@@ -42,7 +42,7 @@ package struct SampleMessage: Sendable {
 }
 
 extension Disposition {
-    /// What is to be published.
+    /// The messages to publish.
     package var messages: [OutgoingMessage] { if case .done(let messages, _) = self { messages } else { [] } }
 
     package var replies: [Reply] {
@@ -56,10 +56,10 @@ extension Disposition {
 
     package var isRetry: Bool { if case .retry = self { true } else { false } }
 
-    /// Why it makes a dead letter; nil if it makes none.
+    /// The reason code of the dead letter; `nil` for other dispositions.
     package var deadLetterReason: String? { if case .deadLetter(let reason, _, _) = self { reason } else { nil } }
 
-    /// The only reply.
+    /// Decodes the reply, and throws unless there is exactly one reply.
     package func answer<Value: Decodable>(as type: Value.Type = CommandReply.self) throws -> Value {
         guard replies.count == 1 else { throw TestFailure("\(replies.count) replies in \(self)") }
         return try JSON.decode(type, from: replies[0].body)
@@ -73,12 +73,13 @@ extension [OutgoingMessage] {
     }
 }
 
-/// A broker in memory, for one round of background work.
+/// An in-memory broker that records the messages that one run of a background job publishes.
 package final class RecordingBroker: BackgroundBroker {
     private let published = Locked<[OutgoingMessage]>([])
     private let backlogs: [String: Int?]
 
-    /// - Parameter backlogs: the messages that wait in queues; nil where the broker can't tell. Other queues are idle.
+    /// - Parameter backlogs: the number of ready messages by queue, or `nil` for an unknown number. Other queues are
+    ///   idle.
     package init(backlogs: [String: Int?] = [:]) { self.backlogs = backlogs }
 
     package var messages: [OutgoingMessage] { published.withLock { $0 } }
@@ -95,7 +96,7 @@ package final class RecordingBroker: BackgroundBroker {
     package func isIdle(_ queue: String) -> Bool { waiting(in: queue) == 0 }
 }
 
-/// Lists all orders of the items, with each item twice: 90 for three items.
+/// Lists all orderings in which each item occurs twice. Three items have 90 such orderings.
 package func ordersWithDuplicates<Item>(_ items: [Item]) -> [[Item]] {
     func extend(_ rest: [(item: Item, left: Int)]) -> [[Item]] {
         if rest.allSatisfy({ $0.left == 0 }) { return [[]] }

@@ -8,7 +8,7 @@ package struct Pooler: Sendable {
 
     private let server: ExtraServer
 
-    /// - Parameter mode: `transaction` or `session`, after which another client gets the database session.
+    /// - Parameter mode: PgBouncer's `pool_mode`, which is `transaction` or `session`.
     package init(mode: String, sessions: Int = 2) async throws {
         server = try await ExtraServer { port, folder in
             let settings = """

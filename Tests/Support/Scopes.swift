@@ -3,7 +3,8 @@
 
 extension TestSystem {
     /// Runs `body` with a new system whose services are ready, and removes the system afterwards.
-    /// - Parameter isLong: the test waits for a minute or so, and begins before the others.
+    /// - Parameter isLong: whether the test takes about a minute or more, and should therefore start before other
+    ///   tests.
     package static func with(
         _ services: [String] = services, servers: Servers? = nil,
         hasBrokerUsers: Bool = TestEnvironment.hasBrokerUsers, environment: [String: String] = [:],

@@ -2,18 +2,19 @@ import CarameloAMQP
 import CarameloContract
 import Logging
 
-/// Gives this replica's messages to the others while it can't reach its server, or has no connection on which to
-/// publish their results. It consumes again when the cause is gone.
+/// Withdraws this replica from its queues while it cannot reach its server, or has no connection on which to publish
+/// results. Other replicas then receive the messages. Consuming resumes when the outage has ended.
 ///
-/// A probe decides that, not the handlers. A handler also waits for a lock or a slow mail, and would wait as long in
-/// any other replica.
+/// A probe decides whether the server is unavailable. A slow handler does not prove that: it may be waiting for a lock
+/// or a slow mail, and would wait just as long in any other replica.
 struct DependencyWatch: Sendable {
     let plan: ServicePlan
     let broker: BrokerAccess
 
     /// How long a subscription may make no progress before the server is probed.
     private static let stallLimit = Duration.seconds(1)
-    /// The seconds between two probes by ``ServicePlan/prepare``, which may be expensive.
+    /// The seconds between two checks if the plan has no probe. The check then calls ``ServicePlan/prepare``, which may
+    /// be expensive.
     private static let preparingInterval = 5
 
     private var service: ServiceContext { broker.service }
@@ -49,14 +50,17 @@ struct DependencyWatch: Sendable {
         }
     }
 
-    /// Why a subscription's events or replies cannot be published, such as the broker's connection limit.
+    /// The reason why a subscription's events or replies cannot be published, such as the broker's connection limit;
+    /// `nil` if they can be published.
     private func brokerOutage(of consumer: Consumer) -> String? {
-        // A lease is given up even by the only replica, so missing replies must not stop the ordered commands.
+        // Even the only replica gives up its lease when it withdraws. A queue with a lease therefore ignores the reply
+        // connections, so that their failure does not stop the ordered commands.
         let forReplies = consumer.subscription.lease == nil ? broker.replier.monitors : []
         return ([consumer.publisher.monitor] + forReplies).lazy.compactMap(\.outage).first
     }
 
-    /// Whether the probe's result matters to a subscription.
+    /// Whether the server must be probed for this consumer. Without a cheap probe, that is done only while the consumer
+    /// is withdrawn or stalled.
     private func needsProbe(_ consumer: Consumer) -> Bool {
         plan.probe != nil || consumer.workload.isWithdrawn || consumer.workload.timeWithoutProgress() >= Self.stallLimit
     }
@@ -73,7 +77,8 @@ struct DependencyWatch: Sendable {
         if !copies.isEmpty { Task { try await broker.publisher.publish(copies) } }
     }
 
-    /// Consumes again, unless a worker still waits on a dead connection: new messages would wait behind it.
+    /// Resumes consuming, unless a worker is still waiting on a dead connection. New messages would have to wait for
+    /// that worker.
     private func resume(_ consumer: Consumer) {
         guard consumer.workload.isWithdrawn, consumer.workload.batches.isEmpty else { return }
         consumer.workload.isWithdrawn = false
@@ -84,13 +89,14 @@ struct DependencyWatch: Sendable {
 }
 
 extension ConsumeRole {
-    /// Withdraws from the queue if another replica can take over. The last consumer keeps its messages, because the
-    /// broker counts each return.
-    /// - Returns: the queries that were read ahead, which the broker does not requeue; `nil` if it goes on consuming.
+    /// Withdraws from the queue if another replica can take over. The last consumer keeps its messages, because each
+    /// requeue raises a message's delivery count at the broker.
+    /// - Returns: the queries that were read ahead, which are already acknowledged and so are not requeued by the
+    ///   broker; `nil` if the replica keeps consuming.
     fileprivate mutating func withdrawIfReplaceable(on connection: inout AMQPConnection) throws(AMQPError)
         -> [Delivery]?
     {
-        // Nobody else consumes a queue with a lease while this replica does.
+        // A queue with a lease has only one consumer, so its consumer count says nothing about other replicas.
         if subscription.lease == nil {
             guard try counts(on: &connection)?.consumers ?? 0 > 1 else { return nil }
         }

@@ -3,7 +3,8 @@ import CarameloConnections
 import CarameloContract
 import CarameloLocking
 
-/// Neither publishes nor consumes, so a broker alarm does not block the connection.
+/// The role of a connection that only inspects and declares the topology. It neither publishes nor consumes, so a
+/// broker alarm does not block the connection.
 struct InspectionRole: ConnectionRole {
     let topology: TopologyDeclaration
     var mustDeclare = false
@@ -23,7 +24,7 @@ final class Inspector: Sendable {
     private let topology: TopologyDeclaration
     private let latest = Locked<[String: (counts: QueueCounts, at: ContinuousClock.Instant)]>([:])
 
-    /// For how long a survey reports earlier counts if the broker is too slow for new counts.
+    /// How long ``allQueueCounts(within:)`` reports cached counts while the broker is too slow to provide new counts.
     private static let maxAge = Duration.seconds(ServiceHealth.stallSeconds)
 
     init(_ service: ServiceContext) {
@@ -42,8 +43,8 @@ final class Inspector: Sendable {
         return counts
     }
 
-    /// The counts of all queues. The most outdated counts are refreshed first, so that repeated surveys of a slow broker
-    /// complete each other.
+    /// The counts of all queues. The oldest cached counts are refreshed first, so that repeated calls cover all queues
+    /// even if the broker is too slow for a single call to do so.
     func allQueueCounts(within timeout: Duration) async -> [ServiceHealth.Queue] {
         let queues = topology.reportedQueues
         let expiry = ContinuousClock.now - Self.maxAge
@@ -65,8 +66,9 @@ final class Inspector: Sendable {
         }
     }
 
-    /// Moves to the next node if this node is cut off from its cluster. RabbitMQ 4 can keep such a node running, and
-    /// its counts then hide the waiting messages from ``ConsumerWatch``. A fetch succeeds only with a majority.
+    /// A job that makes the connection move to the next broker node if its node is cut off from the cluster. RabbitMQ 4
+    /// can keep such a node running, and the node's counts then hide waiting messages from ``ConsumerWatch``. The job
+    /// tries a fetch, which succeeds only on a node that belongs to the cluster's majority.
     /// - Parameter queue: a queue that is usually empty, and whose order does not matter.
     func majorityJob(fetchingFrom queue: String) -> BackgroundJob {
         BackgroundJob("majority check", every: .seconds(15)) { [connection, topology] in

@@ -15,9 +15,10 @@ package struct ServerProbe: Sendable {
     }
 }
 
-/// Runs a check in the background, and tells whether this replica can reach its server.
+/// Runs a check in the background, and reports whether this replica can reach its server.
 ///
-/// It counts the caller's rounds, not seconds. So a process that was frozen does not blame the server.
+/// Time is measured in rounds, which are calls of ``round()``, and not in seconds. A process that was frozen therefore
+/// does not mistake the lost time for an outage of the server.
 final class Prober: Sendable {
     enum Status: Equatable {
         case unknown
@@ -28,27 +29,28 @@ final class Prober: Sendable {
     private struct State {
         var isRunning = false
         var roundsSinceStart = Int.max / 2
-        /// Rounds since the start of the first check that has not passed; `nil` if the last one has.
+        /// The rounds since the start of the first check after the last successful check; `nil` if no check is running
+        /// or has failed since then.
         var roundsWithoutSuccess: Int?
         var hasPassed = false
         var error: String?
     }
 
-    /// For how many rounds checks must fail or be silent before the server counts as unavailable.
+    /// The number of rounds for which checks must fail or hang before the server counts as unavailable.
     static let failureThreshold = 3
 
     private let check: @Sendable () async throws -> Void
     private let interval: Int
     private let state = Locked(State())
 
-    /// - Parameter interval: the rounds from the start of one check to the next.
+    /// - Parameter interval: the number of rounds from the start of one check to the start of the next check.
     init(interval: Int, check: @escaping @Sendable () async throws -> Void) {
         self.interval = interval
         self.check = check
     }
 
-    /// Starts a check if one is due, without waiting for it.
-    /// - Returns: what the checks have shown so far.
+    /// Counts a round, and starts a check if one is due. It does not wait for the check.
+    /// - Returns: the server's status according to the earlier checks.
     func round() -> Status {
         let (status, isDue) = state.withLock { state in
             state.roundsSinceStart += 1
@@ -67,12 +69,12 @@ final class Prober: Sendable {
             }
             return (status, isDue)
         }
-        // Not a child task: a driver's call can't be cancelled, and must not be waited for.
+        // The task is unstructured, because a driver's call cannot be cancelled, and the caller must not wait for it.
         if isDue { Task { await runCheck() } }
         return status
     }
 
-    /// Forgets what was found, when no round will follow for a while.
+    /// Discards the results of earlier checks. Call this when no round will follow for a while.
     func reset() {
         state.withLock { $0 = State(isRunning: $0.isRunning, roundsWithoutSuccess: $0.isRunning ? 0 : nil) }
     }

@@ -1,22 +1,24 @@
 import CarameloContract
 import CarameloLocking
 
-/// The batches that the workers of one subscription are handling, and whether this replica has withdrawn from the
-/// queue.
+/// Tracks the progress of one subscription in this replica: the batches that its workers are handling, recent failures,
+/// and whether the replica has withdrawn from the queue.
 final class Workload: Sendable {
     private struct State {
         var batches: [(start: ContinuousClock.Instant, deliveries: [Delivery])] = []
         var lastEnd: ContinuousClock.Instant?
         var isWithdrawn = false
         var failure: (error: String, until: ContinuousClock.Instant)?
-        /// The latest period in which messages were set aside again and again.
+        /// The latest period in which messages were set aside repeatedly.
         var setAside: ClosedRange<ContinuousClock.Instant>?
     }
     private let state = Locked(State())
 
-    /// From this many failures of one message on, health reports them. The third comes 6 s after the first.
+    /// The number of failures of one message from which the health report includes the failure. The third failure
+    /// occurs 6 s after the first.
     private static let minReportedFailures = 3
-    /// A message that was set aside has returned after this time.
+    /// A period of setting messages aside ends after this time without another such message. A message that was set
+    /// aside is delivered again within this time.
     private static let maxSetAsideGap = Duration.seconds(5)
 
     /// Records the start of a batch, which must not be empty.
@@ -36,37 +38,38 @@ final class Workload: Sendable {
     /// Whether a batch is in progress, or has ended in the last 40 s.
     var isActive: Bool { state.withLock { !$0.batches.isEmpty || $0.lastEnd.map { .now - $0 < .seconds(40) } == true } }
 
-    /// For how long batches have been in progress without one ending.
+    /// How long batches have been in progress without any batch ending; zero if no batch is in progress.
     func timeWithoutProgress(now: ContinuousClock.Instant = .now) -> Duration {
         state.withLock { state in state.batches.first.map { now - max($0.start, state.lastEnd ?? $0.start) } ?? .zero }
     }
 
-    /// Records that a message has failed, unless the failure may still be a passing one.
+    /// Records that a message has failed. The first failures are ignored, because they may be transient.
     /// - Parameters:
-    ///   - failures: how often the message has failed, this time included.
-    ///   - delay: the time until its next attempt, which any replica may make.
+    ///   - failures: how often the message has failed, including this time.
+    ///   - delay: the time until the message's next attempt, which any replica may make.
     func recordFailure(_ error: String, failures: Int, retryingIn delay: Duration) {
         guard failures >= Self.minReportedFailures else { return }
         let until = ContinuousClock.now + delay + .seconds(3)
         state.withLock { $0.failure = (String(error.prefix(300)), max(until, $0.failure?.until ?? until)) }
     }
 
-    /// Records that a message was set aside. If that goes on, health reports a stall.
+    /// Records that a message was set aside. If this keeps happening, the health report includes a stall.
     func recordSetAside(now: ContinuousClock.Instant = .now) {
         state.withLock { $0.setAside = min(Self.startIfOngoing($0.setAside, at: now) ?? now, now)...now }
     }
 
-    /// The start of a period that has not ended.
+    /// The start of `period`; `nil` if the period has ended.
     private static func startIfOngoing(
         _ period: ClosedRange<ContinuousClock.Instant>?, at now: ContinuousClock.Instant
     ) -> ContinuousClock.Instant? {
         period.flatMap { now - $0.upperBound < maxSetAsideGap ? $0.lowerBound : nil }
     }
 
-    /// What keeps the subscription from making progress; `nil` if nothing does.
+    /// The stall of the subscription; `nil` if the subscription is making progress.
     func stall(of subscription: Subscription, now: ContinuousClock.Instant = .now) -> ServiceHealth.Stall? {
         let (oldest, failure, setAside) = state.withLock { ($0.batches.first?.start, $0.failure, $0.setAside) }
-        // A batch delays the acknowledgement of all later ones. A single slow message, such as a mail, does not.
+        // A slow batch delays the acknowledgement of all later batches, so the oldest batch counts. Messages that are
+        // handled singly, such as mails, are acknowledged out of order.
         let busy = subscription.batchLimit == 1 ? timeWithoutProgress(now: now) : now - (oldest ?? now)
         let wait = max(busy, now - (Self.startIfOngoing(setAside, at: now) ?? now))
         if wait >= .seconds(ServiceHealth.stallSeconds), !isWithdrawn {
@@ -76,7 +79,8 @@ final class Workload: Sendable {
         return ServiceHealth.Stall(subscription.queue, error: failure.error)
     }
 
-    /// Whether the messages were given back. The queue is not consumed then, and workers give their batches up.
+    /// Whether this replica has requeued its messages and stopped consuming the queue. Workers then abandon their
+    /// batches.
     var isWithdrawn: Bool {
         get { state.withLock { $0.isWithdrawn } }
         set { state.withLock { $0.isWithdrawn = newValue } }

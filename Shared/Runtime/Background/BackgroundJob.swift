@@ -1,7 +1,7 @@
 import CarameloConnections
 import Logging
 
-/// Work that a service repeats beside its consumers. ``BackgroundWork`` reports repeated failures.
+/// Periodic work that a service runs alongside its consumers. ``BackgroundWork`` reports repeated failures.
 package struct BackgroundJob: Sendable {
     /// When a job runs again.
     package enum NextRun: Sendable, Equatable {
@@ -71,7 +71,7 @@ package struct BackgroundJob: Sendable {
             try? await clock.sleep(for: delay)
             return
         }
-        // Cancelling a wait for the signal would end its stream, so the timer rings the signal instead.
+        // Cancelling a wait for the signal would finish the signal's stream, so a timer sends the signal instead.
         let timer = Task.after(delay, clock: clock) { signal.ring() }
         for await _ in signal.wakeups { break }
         timer.cancel()

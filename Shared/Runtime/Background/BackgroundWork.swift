@@ -2,15 +2,15 @@ import CarameloLocking
 import Logging
 import Metrics
 
-/// Periodic background work that retries by itself, such as reconciliation. A single failure is usually a server
-/// restart, so only the third in a row and later ones are reported to the operator.
+/// Counts and reports the consecutive failures of periodic work, such as reconciliation. A single failure is usually
+/// caused by a server restart, so the first warning is logged at the third consecutive failure.
 package final class BackgroundWork: Sendable {
     private let name: String
     private let logger: Logger
     private let gauge: Gauge
     private let failures = Locked(0)
 
-    /// - Parameter name: what it does, in a word or two.
+    /// - Parameter name: one or two words that identify the work in logs and metrics.
     package init(_ name: String, logger: Logger) {
         self.name = name
         self.logger = logger
@@ -18,8 +18,8 @@ package final class BackgroundWork: Sendable {
         gauge.record(0)
     }
 
-    /// Does the work once.
-    /// - Returns: whether it succeeded.
+    /// Runs the work once, and records its success or failure.
+    /// - Returns: whether the work succeeded.
     @discardableResult
     nonisolated(nonsending) public func attempt(_ body: () async throws -> Void) async -> Bool {
         do {

@@ -4,9 +4,9 @@ import Logging
 import Synchronization
 
 extension BrokerAccess {
-    /// Restores or checks parts of the topology, in case somebody has deleted them. Each service is responsible for the
-    /// bindings of its queues; their consumers notice a deleted queue. A pause after each part lets the broker do other
-    /// work.
+    /// A job that redeclares or checks parts of the topology, in case somebody has deleted them. Each service is
+    /// responsible for the bindings of its own queues. A deleted queue is noticed by its consumer instead. The job
+    /// pauses after each part, so that the broker can do other work.
     var topologyJob: BackgroundJob {
         let own = Set(consumers.map(\.queue))
         let shared = Set(watchesSharedParts ? service.topology.sharedParts.map(\.name) : [])
@@ -22,8 +22,8 @@ extension BrokerAccess {
         }
     }
 
-    /// Checks the urgent parts of an operator's topology: those that are missing, and those whose absence the broker
-    /// would not report to a publisher.
+    /// A job that frequently checks two kinds of parts in a topology that the operator declares: missing parts, and
+    /// parts whose absence the broker would not report to a publisher.
     var missingPartsJob: BackgroundJob {
         let topology = service.topology
         let watched = topology.topology.isOperators && watchesSharedParts ? topology.silentlySkippedParts : []
@@ -32,10 +32,11 @@ extension BrokerAccess {
         }
     }
 
-    /// Only booking-intake publishes messages that have several destinations.
+    /// Whether this service checks the parts that several services share. Only booking-intake does, because only its
+    /// messages have several destinations.
     private var watchesSharedParts: Bool { service.name == HealthReporter.bookingIntake.rawValue }
 
-    /// Checks the quarantines of the consumed queues, because another process may have left messages there.
+    /// A job that checks the quarantines of the consumed queues, because another process may have left messages there.
     var quarantineJob: BackgroundJob {
         let hasStarted = Atomic(false)
         return BackgroundJob("quarantine check", every: .seconds(30), startsAtOnce: true) {

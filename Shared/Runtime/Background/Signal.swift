@@ -1,4 +1,4 @@
-/// Wakes one task. Rings are not counted: several before a wait end it once.
+/// Wakes one waiting task. Signals are coalesced: several signals that are sent before a wait cause a single wakeup.
 package struct Signal: Sendable {
     package let wakeups: AsyncStream<Void>
     private let continuation: AsyncStream<Void>.Continuation
@@ -7,6 +7,6 @@ package struct Signal: Sendable {
 
     package func ring() { continuation.yield() }
 
-    /// Ends ``wakeups``, after a ring that nobody has heard yet.
+    /// Finishes ``wakeups``. A pending wakeup is still delivered.
     func finish() { continuation.finish() }
 }

@@ -1,26 +1,27 @@
-/// Tracks which messages of a channel are handled, so that one acknowledgement covers many.
+/// Tracks which messages of a channel have been handled, so that one acknowledgement can cover many messages.
 ///
-/// Each event of a bundle has its own position ("place"). A message is done when all its events are.
+/// Deliveries are numbered with consecutive positions, starting at 1. Each event of a bundle has its own position, and
+/// a message is done when all of its positions are done.
 struct AckTracker {
-    /// All places up to this one are done.
+    /// All positions up to and including this position are done.
     private(set) var lowWaterMark = 0
-    /// Places above `lowWaterMark` that are done already.
+    /// The positions above `lowWaterMark` that are already done.
     private var doneOutOfOrder: Set<Int> = []
-    /// The last place given out.
+    /// The position of the latest delivery.
     private(set) var lastPosition = 0
-    /// The unacknowledged messages, oldest first, each with its places and the size of its body.
+    /// The unacknowledged messages, oldest first. Each has its first and last position, and the size of its body.
     private var unacknowledged: [(tag: UInt64, first: Int, last: Int, size: Int)] = []
     /// How many messages are unacknowledged.
     var count: Int { unacknowledged.count }
-    /// The size of their bodies together.
+    /// The total size of the unacknowledged messages' bodies, in bytes.
     private(set) var size = 0
-    /// The size of the largest body.
+    /// The size of the largest unacknowledged body, in bytes.
     var largestSize: Int { unacknowledged.map(\.size).max() ?? 0 }
     /// Whether all delivered messages are acknowledged.
     var isEmpty: Bool { unacknowledged.isEmpty }
 
-    /// Records a delivery of `count` events.
-    /// - Returns: the place of the first event; the others follow it.
+    /// Records the delivery of a message that contains `count` events.
+    /// - Returns: the position of the first event. The other events have the following positions.
     @discardableResult
     mutating func record(_ tag: UInt64, _ count: Int, size: Int = 0) -> Int {
         defer { lastPosition += count }
@@ -29,8 +30,8 @@ struct AckTracker {
         return lastPosition + 1
     }
 
-    /// Records places as done.
-    /// - Returns: the tag up to which messages can be acknowledged; `nil` while an earlier one is still being handled.
+    /// Records positions as done.
+    /// - Returns: the tag up to which messages can be acknowledged; `nil` while the oldest message is not done.
     mutating func finish(_ positions: [Int]) -> UInt64? {
         // Messages usually finish in order, and then nothing needs to be stored.
         for position in positions where position > lowWaterMark {
@@ -43,21 +44,21 @@ struct AckTracker {
         return done.last?.tag
     }
 
-    /// Whether no message would be left if these places were done.
+    /// Whether all messages would be done if these positions were done.
     func isEmpty(after positions: [Int]) -> Bool {
         lowWaterMark + doneOutOfOrder.union(positions).count(where: { $0 > lowWaterMark }) == lastPosition
     }
 
-    /// Records all places as done, including those that are still being handled.
-    /// - Returns: as ``finish(_:)``.
+    /// Records all positions as done, including those of messages that are still being handled.
+    /// - Returns: the same as ``finish(_:)``.
     mutating func finishAll() -> UInt64? {
         lowWaterMark = lastPosition
         doneOutOfOrder = []
         return finish([])
     }
 
-    /// Takes the messages that are done while an earlier one is still being handled.
-    /// - Returns: their tags, to be acknowledged singly.
+    /// Removes the messages that are done while an earlier message is still being handled.
+    /// - Returns: the tags of the removed messages, which must be acknowledged individually.
     mutating func takeDoneOutOfOrder() -> [UInt64] {
         let done = unacknowledged.filter {
             $0.first <= $0.last && ($0.first...$0.last).allSatisfy(doneOutOfOrder.contains)

@@ -2,17 +2,18 @@ import CarameloAMQP
 import CarameloContract
 import Glibc
 
-/// Consumes one queue. It reports the broker's frames to a ``ConsumerStateMachine`` and performs the resulting actions.
+/// The role of a connection that consumes one queue. It reports the broker's frames to a ``ConsumerStateMachine``, and
+/// performs the resulting actions.
 ///
-/// Each queue has its own connection, because the broker closes the whole connection when a consumer starts or stops
-/// on a queue without a leader.
+/// Each queue has its own connection, because the broker closes the whole connection when a consumer starts or stops on
+/// a queue without a leader.
 struct ConsumeRole: ConnectionRole {
-    /// The broker's error in that case.
+    /// The error with which the broker closes the connection if the queue has no leader.
     static let noLeader = AMQPError.Code.server(541)
     /// Milliseconds for which acknowledgements are collected. The broker flushes each acknowledgement to disk, and on a
     /// busy disk that delays the next service's messages.
     private static let ackDelayMilliseconds: Int32 = 50
-    /// Reading ahead pauses when no batch has ended for so long, which leaves the queries to other replicas.
+    /// Reading ahead pauses when no batch has ended for this long, so that other replicas receive the queries.
     private static let maxStall = Duration.milliseconds(500)
 
     let subscription: Subscription
@@ -41,7 +42,8 @@ struct ConsumeRole: ConnectionRole {
 
     var queue: String { subscription.queue }
     var maxIdleMilliseconds: Int32 { machine.isIdle ? heartbeatCheckMilliseconds : Self.ackDelayMilliseconds }
-    /// The broker drops a frozen consumer within three heartbeats, which must be well before its lease is taken over.
+    /// A consumer with a lease uses a short heartbeat interval. The broker drops a frozen consumer within three
+    /// heartbeats, and that must happen well before another replica takes over the lease.
     var heartbeatSeconds: Int32 { subscription.lease == nil ? AMQPConnection.Limits.heartbeatSeconds : 5 }
 
     mutating func open(on connection: inout AMQPConnection) throws(AMQPError) {
@@ -96,7 +98,9 @@ struct ConsumeRole: ConnectionRole {
         channelClosed()
     }
 
-    /// Starts a stopped consumer, unless its queue is missing, or the replica has withdrawn or needs a lease.
+    /// Starts a stopped consumer, unless its queue is missing, the replica has withdrawn, or the queue requires a
+    /// lease.
+    /// - Parameter slowly: whether to begin with the slow start that ``ConsumerStateMachine`` describes.
     mutating func start(on connection: inout AMQPConnection, slowly: Bool = true) throws(AMQPError) {
         guard machine.state == .stopped, topology.missing.queue(queue) == nil else { return }
         // The broker refuses `basic.get` (405) if the queue has a single active consumer.
@@ -109,7 +113,7 @@ struct ConsumeRole: ConnectionRole {
         if let tag = tag.take() { try connection.cancel(tag, channel: machine.channel) }
     }
 
-    /// Requeues the unhandled messages, and stops consuming until ``DependencyWatch`` resumes.
+    /// Requeues the unhandled messages, and stops consuming until ``DependencyWatch`` restarts the consumer.
     mutating func withdraw(on connection: inout AMQPConnection) throws(AMQPError) {
         workload.isWithdrawn = true
         id = MessageID.random()
@@ -187,7 +191,7 @@ struct ConsumeRole: ConnectionRole {
         }
     }
 
-    /// Makes a call that only the queue's leader can answer.
+    /// Makes a call that requires the queue's leader. A timeout is reported as ``noLeader``.
     private func withLeader<T>(_ call: () throws(AMQPError) -> T) throws(AMQPError) -> T {
         do { return try call() } catch {
             guard error.code == .timedOut || error.code == Self.noLeader else { throw error }

@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloConnections
 
-/// The parts that serve one subscription.
+/// Consumes and handles the messages of one subscription. It owns the subscription's connection, buffer and workers.
 struct Consumer: Sendable {
     let subscription: Subscription
     let buffer: DeliveryBuffer
@@ -9,7 +9,10 @@ struct Consumer: Sendable {
     let connection: BrokerConnection<ConsumeRole>
     let publisher: Publisher
 
-    /// - Parameter shared: the publisher of all subscriptions that do not have their own.
+    /// - Parameters:
+    ///   - isFirst: whether this is the service's first subscription, whose connection represents all consuming
+    ///     connections in metrics and routine log lines.
+    ///   - shared: the publisher for all subscriptions that do not have their own publisher.
     init(_ subscription: Subscription, isFirst: Bool, shared: Publisher, service: ServiceContext) {
         let queue = subscription.queue
         self.subscription = subscription
@@ -54,19 +57,21 @@ struct Consumer: Sendable {
         }
     }
 
-    /// Keeps queries from passing from one stopping replica to the next, until they reach their limit of returns.
+    /// Cancels a consumer of queries at the start of a shutdown. Otherwise queries could be requeued from one stopping
+    /// replica to the next, until they reach the limit of requeues and are dropped.
     func cancelQueries() async {
         guard subscription.isQuery else { return }
         await connection.perform { role, connection throws(AMQPError) in try role.cancel(on: &connection) }
     }
 
-    /// Requeues the unhandled messages. A later connection does not consume either.
+    /// Requeues the unhandled messages and stops consuming. A reconnection does not restart the consumer.
     func withdraw() async {
         workload.isWithdrawn = true
         await connection.perform { role, connection throws(AMQPError) in try role.withdraw(on: &connection) }
     }
 
-    /// Publishes copies of the messages that ``DeliveryBuffer/close()`` has kept.
+    /// Republishes the unhandled messages that ``DeliveryBuffer/close()`` has kept, and then marks the originals as
+    /// handled.
     private func requeueRemaining() async {
         let remaining = buffer.takeRemaining()
         let copies = remaining.filter { !subscription.isQuery || $0.isFreshQuery }

@@ -1,7 +1,8 @@
 /// The properties of a subscription that a ``ConsumerStateMachine`` depends on.
 struct ConsumerOptions {
-    /// The consumer priority of this process. One replica gets all the messages it can take, and the others get the
-    /// overflow. Equal shares would make small batches, which cost the broker and the databases much more.
+    /// The random consumer priority of this process. One replica gets all the messages that it can take, and the other
+    /// replicas get the overflow. Equal shares would result in small batches, which cost the broker and the databases
+    /// much more.
     private static let processPriority = Int64.random(in: 1...ConsumerStateMachine.maxPriority)
 
     var minPrefetch: UInt16
@@ -9,8 +10,8 @@ struct ConsumerOptions {
     /// `nil` for queries, which replicas share equally because a client waits for each reply.
     var priority: Int64?
     var needsLease: Bool
-    /// Set if each message is a batch. A slow message must then neither use up the prefetch nor cause the redelivery of
-    /// later messages.
+    /// True if messages are handled singly. A slow message must then neither use up the prefetch nor cause the
+    /// redelivery of later messages.
     var acknowledgesOutOfOrder: Bool
 
     init(_ subscription: Subscription) {

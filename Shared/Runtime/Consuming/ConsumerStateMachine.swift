@@ -4,8 +4,8 @@ import CarameloAMQP
 /// the returned actions. The type has no I/O and reads no clock. See docs/internals/consumers.md for a diagram.
 ///
 /// A consumer without a lease begins with a slow start: it fetches single messages while the head of the queue is a
-/// suspect, which is a message that has been requeued often. RabbitMQ 4 drops a message after 20 returns, and each
-/// crash returns all prefetched messages. So the suspects go to ``Quarantine`` before the consumer prefetches.
+/// suspect, which is a message that has been requeued often. RabbitMQ 4 drops a message after 20 requeues, and each
+/// crash requeues all prefetched messages. The suspects therefore go to ``Quarantine`` before the consumer prefetches.
 struct ConsumerStateMachine {
     typealias Instant = ContinuousClock.Instant
 
@@ -16,7 +16,7 @@ struct ConsumerStateMachine {
         case fetching(suspects: Int)
         /// Slow start: a fetched suspect awaits its acknowledgement.
         case handlingSuspect(suspects: Int)
-        /// The broker delivers messages, to this consumer and to those of other replicas.
+        /// The broker delivers messages to this consumer and to the consumers of other replicas.
         case consuming
         /// The broker delivers messages to this consumer alone, with a fixed prefetch.
         case leased(LeaseTerm)
@@ -26,12 +26,14 @@ struct ConsumerStateMachine {
         case openChannel
         /// Fetch one message with `basic.get`.
         case fetch
-        /// Start a consumer at the broker, and report ``subscribed(at:)``. A quorum queue fixes the prefetch then.
+        /// Start a consumer at the broker, and report ``subscribed(at:)``. On a quorum queue, the prefetch of that
+        /// consumer cannot be changed later.
         case subscribe(prefetch: UInt16, priority: Int64?)
         /// Cancel the consumer, and then acknowledge the handled messages.
         case cancel
         case acknowledge(tag: UInt64, multiple: Bool)
-        /// Acknowledge the handled messages, close the channel to requeue the others, then report ``channelClosed()``.
+        /// Acknowledge the handled messages, close the channel to requeue the other messages, and then report
+        /// ``channelClosed()``.
         case closeChannel
         /// Acknowledge the handled messages and close the connection, because the unacknowledged messages take too much
         /// memory. Closing only the channel would not help: messages in flight would still be read.
@@ -80,7 +82,7 @@ struct ConsumerStateMachine {
     /// The broker has confirmed a consumer. That takes seconds while the queue elects a leader.
     mutating func subscribed(at now: Instant) { subscribedAt = now }
 
-    /// The replica withdraws from the queue, or the queue was deleted.
+    /// Call this when the replica withdraws from the queue, or the queue was deleted.
     func stop() -> [Action] { state == .stopped ? [] : [.closeChannel] }
 
     /// The channel or its connection has closed, so the broker requeues all unacknowledged messages.
@@ -155,8 +157,8 @@ struct ConsumerStateMachine {
 
     // MARK: Prefetch
 
-    /// The replica can hold more queries. Once half of the prefetch is used, its queries are acknowledged before they
-    /// are handled, so that the broker sends the queries behind them.
+    /// Call this when the replica has room for more queries. Once half of the prefetch is used, the held queries are
+    /// acknowledged before they are handled, so that the broker sends the following queries.
     mutating func readAhead() -> [Action] {
         guard state == .consuming, 2 * acks.count >= prefetch.size, let tag = acks.finishAll() else { return [] }
         return [.acknowledge(tag: tag, multiple: true)]
@@ -164,8 +166,8 @@ struct ConsumerStateMachine {
 
     /// Grows the prefetch if it is used up although workers make progress, and resets it if it is hardly used.
     ///
-    /// Both happen only when all held messages are handled. If a node is lost, RabbitMQ before 4.3 never requeues the
-    /// messages of its cancelled consumers, and every version keeps counting these consumers.
+    /// Both changes wait until all held messages are handled. If a node is lost, RabbitMQ before 4.3 never requeues the
+    /// messages of the node's cancelled consumers, and every version keeps counting these consumers.
     /// - Parameter finished: the handled deliveries that await their acknowledgement.
     mutating func adaptPrefetch(finished: [Delivery], isShuttingDown: Bool, at now: Instant) -> [Action] {
         guard state == .consuming, !isShuttingDown else { return [] }
@@ -183,8 +185,9 @@ struct ConsumerStateMachine {
     /// Whether acknowledgements must wait, so that no message arrives before the prefetch grows.
     func withholdsAcks(at now: Instant) -> Bool { prefetch.isWaiting(at: now) == true }
 
-    /// Reduces the limit if the unacknowledged messages are too large together.
-    /// - Returns: whether the limit has changed. Otherwise a new connection would receive the same messages again.
+    /// Reduces the prefetch limit if the total size of the unacknowledged messages exceeds `maxBytes`.
+    /// - Returns: whether the limit has changed. Reconnecting with the same limit would only deliver the same messages
+    ///   again.
     private mutating func reducePrefetchLimit() -> Bool {
         guard acks.size > Self.maxBytes, acks.count > 1 else { return false }
         let safeLimit = UInt16(clamping: max(1, Self.maxBytes / acks.largestSize))
@@ -195,7 +198,8 @@ struct ConsumerStateMachine {
 
     // MARK: Periodic checks
 
-    /// Whether the queue has ready messages, although the consumer holds none and received none since the last check.
+    /// Whether the consumer is a phantom: the queue has ready messages, but the consumer holds no message and has
+    /// received no message since the last check.
     mutating func checkForPhantom(readyMessages: Int, at now: Instant) -> Bool {
         defer { deliveriesAtPhantomCheck = deliveries }
         guard state != .stopped, readyMessages > 0, acks.isEmpty else { return false }
@@ -203,8 +207,9 @@ struct ConsumerStateMachine {
         return deliveries == deliveriesAtPhantomCheck && now - lastDeliveryAt > .seconds(1)
     }
 
-    /// Ends a consumer whose prefetch was limited 30 s ago because of large messages, which may be gone by now.
-    /// - Parameter distrustsSilence: also ends a consumer that has received nothing for five minutes. If a queue is
+    /// Stops a consumer that has run for 30 s with a prefetch limit that was reduced for large messages, because those
+    /// messages may be gone. The next consumer starts with the full limit.
+    /// - Parameter distrustsSilence: also stops a consumer that has received nothing for five minutes. If a queue is
     ///   redeclared just after its deletion, RabbitMQ 3 delivers to a channel that drops everything.
     mutating func stopIfStale(distrustsSilence: Bool, at now: Instant) -> [Action] {
         let isSilent = distrustsSilence && acks.isEmpty && now - lastDeliveryAt > .seconds(300)
@@ -217,29 +222,31 @@ struct ConsumerStateMachine {
 
     // MARK: Queues with a lease
 
-    /// This process has acquired the lease, and has verified that the queue is still free.
+    /// This process has acquired the lease, and has verified that the queue has gained no other consumer.
     ///
-    /// There is no slow start. The broker puts returned messages behind those that were returned before, so a consumer
-    /// that fetched only some of them and died would change their order.
+    /// There is no slow start. The broker puts requeued messages behind messages that were requeued earlier, so a
+    /// consumer that fetched only some of them and then died would change their order.
     mutating func leaseAcquired(_ term: LeaseTerm, isWithdrawn: Bool, at now: Instant) -> [Action] {
         guard state == .stopped, !isWithdrawn else { return [] }
         beginChannel(at: now)
         var term = term
         term.firstBatchSize = min(term.firstBatchSize, Int(prefetchLimit))
         state = .leased(term)
-        // Later terms have lower priorities. If an earlier consumer is alive after all, it keeps receiving the
-        // messages, fails to store them, and returns them in order.
+        // Later terms have lower priorities. If an earlier consumer is still alive, it keeps receiving the messages,
+        // fails to store them, and requeues them in order.
         return [.openChannel, .subscribe(prefetch: prefetchLimit, priority: Self.maxPriority - Int64(term.number))]
     }
 
-    /// The broker has reported the counts of the queue. It stops counting lost consumers when their node returns.
+    /// The broker has reported the counts of the queue. The broker stops counting lost consumers when their node
+    /// returns, so the term's number of lost consumers may decrease.
     mutating func counted(_ counts: QueueCounts) {
         guard var term, counts.consumers > 0 else { return }
         term.lostConsumers = min(term.lostConsumers, counts.consumers - 1)
         state = .leased(term)
     }
 
-    /// A batch could not be stored, or the lease was taken over. That ends the term, but not a later term.
+    /// Ends the term `number`, because a batch could not be stored or the lease was taken over. A later term is not
+    /// affected.
     func end(term number: Int) -> [Action] { term?.number == number ? stop() : [] }
 }
 
@@ -252,7 +259,7 @@ extension ConsumerStateMachine {
 
     var term: LeaseTerm? { if case .leased(let term) = state { term } else { nil } }
 
-    /// Whether no message awaits its acknowledgement, and the prefetch has no need to shrink.
+    /// Whether no message awaits its acknowledgement, and no grown prefetch is waiting to be reset.
     var isIdle: Bool { acks.isEmpty && (state == .stopped || !prefetch.isGrown) }
 
     /// Whether deliveries are withheld from the workers, because the first batch of a term is incomplete.

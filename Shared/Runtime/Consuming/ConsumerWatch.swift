@@ -1,7 +1,8 @@
 import CarameloAMQP
 
-/// Compares a consumer with its queue's counts: every 5 s while the queue is in use, and otherwise every 30 s. The counts
-/// come from another connection, because the consumer's node may be cut off from its cluster.
+/// Detects a faulty consumer by comparing its state with the counts of its queue. The check runs every 5 s while the
+/// queue is in use, and otherwise every 30 s. The counts come from another connection, because the consumer's node may
+/// be cut off from its cluster.
 actor ConsumerWatch {
     private enum Fault: String {
         case noLeader = "the queue has no leader"
@@ -12,7 +13,7 @@ actor ConsumerWatch {
     private let consumer: Consumer
     private let broker: BrokerAccess
     private var lastCheck: ContinuousClock.Instant?
-    /// How many consecutive checks have found a fault. The third makes it a stall.
+    /// The number of consecutive checks that have found a fault. From the third, the fault is reported as a stall.
     private var consecutiveFaults = 0
 
     init(_ consumer: Consumer, _ broker: BrokerAccess) {

@@ -5,9 +5,9 @@ import Glibc
 import Logging
 import ServiceLifecycle
 
-/// The consumers of a service: their connections and workers, and how they start and stop.
+/// Starts, runs and stops all consumers of a service, with their connections and background jobs.
 struct Consumers: Service, CustomStringConvertible {
-    /// Without a description, `ServiceGroup` prints all properties at each start. That took 40 % of the start's CPU
+    /// Without a description, `ServiceGroup` prints all properties at each start, which costs 40 % of the startup's CPU
     /// time.
     let description = "consumers"
     private let plan: ServicePlan
@@ -35,11 +35,11 @@ struct Consumers: Service, CustomStringConvertible {
 
     /// Prepares the service, consumes until shutdown, drains, and closes the connections.
     func run() async {
-        // Runs outside the task group, which has already ended if the operations port is in use.
+        // This task runs outside the task group, because the group has already ended if the operations port is in use.
         Task { try await limitDrain() }
         service.broker.access.withLock { $0 = access }
         service.health.observe(plan.subscriptions, access.consumers.map(\.workload), in: service.registry)
-        // Without labels, because KEDA can't sum a metric over queues.
+        // This metric has no labels, because KEDA cannot sum a metric over queues.
         let queries = access.consumers.filter(\.subscription.usesFairQueuing).map(\.buffer)
         service.registry.observe("caramelo.read_ahead_queries") { Double(queries.reduce(0) { $0 + $1.count }) }
         for await _ in opening {}
@@ -62,14 +62,14 @@ struct Consumers: Service, CustomStringConvertible {
     private var supportingConnections: [any ManagedConnection] {
         let shared = access.publisher.connection
         let publishers = [shared] + access.consumers.map(\.publisher.connection).filter { $0 !== shared }
-        // Only a service that keeps commands in order checks that queues are drained.
+        // Only a service that keeps commands in order uses the auxiliary connection, to check that queues are drained.
         let drainCheck = plan.subscriptions.contains { $0.lease != nil } ? [access.auxiliary] : []
         return publishers + access.replier.connections + [access.inspector.connection] + drainCheck
             + service.clientConnections.all
     }
 
-    /// Opens the connections. The first declares the topology, on which the others rely. Consuming begins last, so that
-    /// a replica for which the broker has too few connections takes no message that it cannot finish.
+    /// Opens the connections. The first connection declares the topology, which the other connections need. Consuming
+    /// begins last, so that a replica that cannot open all of its connections takes no message that it cannot finish.
     private func connect() async {
         for stage in [supportingConnections.prefix(1), supportingConnections.dropFirst()] {
             for connection in stage { await connection.start() }
@@ -127,6 +127,7 @@ struct Consumers: Service, CustomStringConvertible {
         }
     }
 
+    /// Ends the process if a shutdown takes longer than `drainTimeout`.
     private func limitDrain() async throws {
         try await gracefulShutdown()
         try await Task.sleep(for: Self.drainTimeout)

@@ -2,40 +2,41 @@ import CarameloAMQP
 import CarameloContract
 import Tracing
 
-/// A message as a handler gets it. It is a class because copying so many properties for each step would be slow.
+/// A consumed message, with its origin and its history of failures. It is a class because copying so many properties
+/// for each step would be slow.
 @usableFromInline package final class Delivery: Sendable {
-    /// The queue it came from.
+    /// The queue from which the message was consumed.
     package let queue: String
-    /// The exchange it was first published to. Retries don't change it.
+    /// The exchange to which the message was originally published. Retries do not change it.
     package let exchange: String
-    /// The routing key it was first published with. Retries don't change it.
+    /// The routing key with which the message was originally published. Retries do not change it.
     package let routingKey: String
-    /// What the broker delivered.
+    /// The delivery as the AMQP driver has read it.
     @usableFromInline let delivery: AMQPDelivery
-    /// Whether the broker may have delivered it before.
+    /// Whether the broker may have delivered the message before.
     package let isRedelivered: Bool
-    /// How many attempts have failed before.
+    /// The number of earlier attempts that have failed.
     package let attempts: Int
-    /// Whether it may have been handled before: it was redelivered, retried or replayed.
+    /// Whether the message may have been handled before, because it was redelivered, retried or replayed.
     package let isRepeat: Bool
-    /// How often it was requeued without an acknowledgement, for any reason. The broker's count may have been reset.
+    /// How often the broker has requeued the message, for any reason. The broker's count may have been reset.
     let requeueCount: Int
-    /// How often its handling has started in quarantine, this time included; 0 outside of quarantine.
+    /// How often the message's handling has started in quarantine, including this time; 0 outside of quarantine.
     let starts: Int
-    /// The id of the replay that sent it back from the dead letters; `nil` for other messages.
+    /// The id of the replay, if the message is a replayed dead letter; otherwise `nil`.
     let replayID: String?
-    /// The ``ConsumerStateMachine/generation`` of the channel that delivered it.
+    /// The ``ConsumerStateMachine/generation`` of the channel that delivered the message.
     let generation: Int
-    /// Its position among this channel's deliveries, counting each event of a bundle. Without bundles it equals the
-    /// delivery tag.
+    /// The position among the channel's deliveries, in which each event of a bundle counts. Without bundles it equals
+    /// the delivery tag.
     let position: Int
-    /// The term of the ``ConsumerLease`` in which it was delivered; `nil` for a queue without a lease.
+    /// The term of the ``ConsumerLease`` in which the message was delivered; `nil` for a queue without a lease.
     package let term: Int?
     let arrival: ContinuousClock.Instant
-    /// The span of its handling; `nil` without tracing.
+    /// The trace span for the message's handling; `nil` without tracing.
     private let span: TracedSpan?
 
-    /// A delivery from the broker to the consumer of `queue`.
+    /// Wraps a message that the broker has delivered to the consumer of `queue`.
     package init(
         _ delivery: AMQPDelivery, from queue: String, epoch generation: Int, position: Int? = nil, term: Int? = nil,
         arrival: ContinuousClock.Instant = .now
@@ -49,7 +50,7 @@ import Tracing
         isRedelivered = delivery.isRedelivered || isRenewed
         self.arrival = arrival
         span = nil
-        // Trust these headers only from the default exchange, which only our retries and replays use.
+        // These headers are trusted only from the default exchange, which only our retries and replays use.
         let headers = delivery.exchange.isEmpty ? delivery.message.headers : [:]
         attempts = headers[FailureHeader.attempts].count
         exchange = headers[FailureHeader.exchange]?.text ?? delivery.exchange
@@ -79,7 +80,8 @@ import Tracing
         arrival = original.arrival
     }
 
-    /// The same message, marked as a repeat: the failed handler may have stored its effect.
+    /// The same message marked as a repeat, for use after a handler has failed but may have stored the message's
+    /// effect.
     var asRepeat: Delivery { Delivery(self, isRepeat: true, span: span) }
     /// The same message with the span of its handling.
     func traced(by span: TracedSpan) -> Delivery { Delivery(self, isRepeat: isRepeat, span: span) }
@@ -87,21 +89,23 @@ import Tracing
     package var withoutReply: Delivery {
         Delivery(self, isRepeat: isRepeat, span: span, as: delivery.changed { $0.replyTo = nil })
     }
-    /// The message. Inlining spares a caller that reads one property a copy of all properties.
+    /// The AMQP message. The getter is inlined, so that a caller that reads one property does not copy all properties.
     @inlinable package var message: AMQPMessage { delivery.message }
-    /// Whether it came through the default exchange, as retries and replays do.
+    /// Whether the message came through the default exchange, as retries and replays do.
     package var isFromOurselves: Bool { delivery.exchange.isEmpty }
     /// The delivery tag, which all events of a bundle share.
     var tag: UInt64 { delivery.tag }
-    /// Identifies it within its batch.
+    /// Identifies the delivery within its batch.
     package var id: Int { position }
-    /// The time since it arrived in this process. The broker closes the channel after 30 minutes.
+    /// The time since the message arrived in this process. The broker closes a channel that holds a message for 30
+    /// minutes.
     package var wait: Duration { .now - arrival }
     package var body: [UInt8] { delivery.message.body }
-    /// Who published it: the login if it is known, otherwise the program's name.
+    /// The publisher's name: the login if it is known, and otherwise the `app_id`.
     package var publisher: String { login ?? Self.publisher(message.appID) }
 
-    /// The publisher whose turn the message takes. A name in the routing key comes first: the broker has checked it.
+    /// The publisher that the message counts for in fair queuing. A publisher name in the routing key takes precedence,
+    /// because the broker has checked it.
     package var fairQueuingKey: String { RouteTable.find(routingKey)?.publisher.map(Self.publisher) ?? publisher }
 
     /// The publisher's login, as verified by the broker; `nil` if it is unknown. Retries keep it in a header.
@@ -111,7 +115,8 @@ import Tracing
         return login?.isEmpty == false ? Self.publisher(login) : nil
     }
 
-    /// A name that is safe in a routing key: 1 to 64 of the characters allowed in a `request_id`, without dots.
+    /// Converts a name to a form that is safe in a routing key: 1 to 64 of the characters that are allowed in a
+    /// `request_id`, without dots.
     package static func publisher(_ name: String?) -> String {
         guard let name, !name.isEmpty else { return "unknown" }
         return String(
@@ -120,8 +125,8 @@ import Tracing
                     ? UInt8(scalar.value) : UInt8(ascii: "-")
             }, as: UTF8.self)
     }
-    /// The W3C trace context for the messages that it causes. This is its handling span if it is traced, otherwise the
-    /// context that it arrived with, if valid.
+    /// The W3C trace context for the messages that this message causes. It is the span of this message's handling if
+    /// there is such a span, and otherwise the `traceparent` header, unless that header is too long or not text.
     package var traceparent: AMQPValue? {
         if let context = span?.context.traceContext { return .text(context.traceparent) }
         guard let value = message.headers["traceparent"], let text = value.text, text.utf8.count <= 128 else {

@@ -1,6 +1,7 @@
 import CarameloLocking
 
-/// The messages of one subscription that wait for a worker, and those that wait for their acknowledgement.
+/// Passes the messages of one subscription between its connection and its workers. It holds the messages that wait for
+/// a worker, and the handled messages that wait for their acknowledgement.
 final class DeliveryBuffer: Sendable {
     private struct State {
         var deliveries: WaitingDeliveries
@@ -10,9 +11,9 @@ final class DeliveryBuffer: Sendable {
         var prefetch: Int?
         var consumerID: String?
         var finished: [Delivery] = []
-        /// How many messages `finished` stands for; a bundle counts once.
+        /// The number of AMQP messages in `finished`; a bundle counts once.
         var finishedMessages = 0
-        /// The message taken last.
+        /// The last message that a worker has taken.
         var lastTaken: Delivery?
         /// How many messages were ready in the queue at the last check.
         var readyInQueue: Int?
@@ -21,10 +22,11 @@ final class DeliveryBuffer: Sendable {
     private let state: Locked<State>
     private let usesFairQueuing: Bool
 
-    /// The most queries of one queue that a replica reads ahead, and the size of their bodies and headers.
+    /// The maximum number of queries that a replica reads ahead from one queue, and the maximum total size of their
+    /// bodies and headers.
     static let readAheadLimits = (count: 3_000, bytes: 2 << 20)
 
-    /// - Parameter takesTurns: see ``Subscription/usesFairQueuing``.
+    /// - Parameter usesFairQueuing: see ``Subscription/usesFairQueuing``.
     init(usesFairQueuing: Bool = false) {
         self.usesFairQueuing = usesFairQueuing
         state = Locked(State(deliveries: WaitingDeliveries(usesFairQueuing: usesFairQueuing)))
@@ -40,7 +42,7 @@ final class DeliveryBuffer: Sendable {
         task?.resume()
     }
 
-    /// Waits for messages and takes all, up to `limit`.
+    /// Waits for messages, and takes up to `limit` of them.
     /// - Returns: `nil` once the buffer is closed.
     func take(_ limit: Int) async -> [Delivery]? {
         while true {
@@ -67,7 +69,7 @@ final class DeliveryBuffer: Sendable {
     func takeRemaining() -> [Delivery] { state.withLock { $0.deliveries.takeAll() } }
 
     /// Marks messages as handled.
-    /// - Returns: whether they should be acknowledged now: otherwise the prefetch is soon used up.
+    /// - Returns: whether to acknowledge without delay, because a quarter of the prefetch is used by handled messages.
     func finish(_ batch: [Delivery]) -> Bool {
         // The events of a bundle share a delivery tag.
         let messages = 1 + zip(batch, batch.dropFirst()).count { $0.tag != $1.tag }
@@ -89,7 +91,7 @@ final class DeliveryBuffer: Sendable {
         }
     }
 
-    /// Called when the queue is consumed.
+    /// Records that the queue is being consumed.
     func open(prefetch: Int, consumerID: String) {
         state.withLock { state in
             state.prefetch = prefetch
@@ -107,8 +109,11 @@ final class DeliveryBuffer: Sendable {
         }
     }
 
-    /// Makes every `take` return `nil`, now and later. Waiting messages are discarded, unless they need a copy in their
-    /// queue: the broker would redeliver the whole of a partly handled bundle, and no query that was read ahead.
+    /// Makes every current and future `take` return `nil`.
+    ///
+    /// Waiting messages are discarded, because the broker redelivers them. Two kinds are kept for ``takeRemaining()``,
+    /// and must be republished: the rest of a partly handled bundle, which the broker would redeliver as a whole, and
+    /// queries, which are already acknowledged if they were read ahead.
     func close() {
         let tasks = state.withLock { state in
             state.isClosed = true
@@ -144,18 +149,19 @@ final class DeliveryBuffer: Sendable {
     var count: Int { state.withLock { $0.deliveries.count } }
     /// The message that is handled next.
     var first: Delivery? { state.withLock { $0.deliveries.first } }
-    /// How many messages were ready in the queue at the last check; `nil` before the first.
+    /// How many messages were ready in the queue at the last check; `nil` before the first check.
     var readyInQueue: Int? { state.withLock { $0.readyInQueue } }
 
-    /// When the last of the messages that this process has sent to a retry queue is back.
+    /// The time by which all messages that this process has sent to a retry queue should be back in their queue.
     var retriesDueAt: ContinuousClock.Instant? { state.withLock { $0.retriesDueAt } }
 
-    /// Notes that a message goes to a retry queue. The broker gets 5 s more to move it back.
+    /// Records that a message goes to a retry queue. The broker is allowed 5 s beyond the delay to move the message
+    /// back.
     func recordRetry(after milliseconds: Int) {
         let time = ContinuousClock.now + .milliseconds(milliseconds) + .seconds(5)
         state.withLock { $0.retriesDueAt = max(time, $0.retriesDueAt ?? time) }
     }
 
-    /// Stores how many messages are ready in the queue.
+    /// Records how many messages are ready in the queue.
     func recordReadyInQueue(_ count: Int) { state.withLock { $0.readyInQueue = count } }
 }

@@ -8,7 +8,8 @@ struct LeaseTerm: Equatable {
     let number: Int
     /// The consumers that the broker still counts although their node is lost.
     var lostConsumers: Int
-    /// How many messages the first batch waits for. Duplicates are detected only if it contains all redeliveries.
+    /// How many messages the first batch waits for. Duplicates are detected only if that batch contains all
+    /// redeliveries.
     var firstBatchSize: Int
 
     /// Begins a term, unless the queue has gained a consumer or lost its leader while the lease was being acquired.
@@ -20,6 +21,7 @@ struct LeaseTerm: Equatable {
         guard after.consumers <= before.consumers, isFromLeader || before == (0, 0) else { return nil }
         self.number = number
         lostConsumers = before.consumers
+        // Counts of (0, 0) do not reveal the size of the backlog.
         firstBatchSize = isFromLeader ? after.messages : .max
     }
 }

@@ -6,9 +6,9 @@ import CarameloContract
 /// Up to RabbitMQ 3.13, topic permissions check only the routing key, not the headers CC and BCC, which route further
 /// copies. A publisher that may send one command could use them to put any other command into its queue.
 extension ServiceContext {
-    /// Passes the messages whose keys the queue is bound for to the handler. Unknown commands wait for a newer
-    /// replica, and all other messages are rejected.
-    /// - Throws: what the handler throws.
+    /// Passes messages to the handler if the queue is bound for their routing keys. Unknown commands are deferred for a
+    /// newer replica, and all other messages become dead letters.
+    /// - Throws: any error of the handler.
     func handle(_ batch: [Delivery], by subscription: Subscription) async throws -> [Disposition] {
         let refusals = batch.map { delivery -> Disposition? in
             guard let refusal = topology.refusal(of: delivery) else { return nil }
@@ -24,10 +24,11 @@ extension ServiceContext {
 }
 
 extension TopologyDeclaration {
-    /// The rejection of a message that bypassed its queue's bindings; `nil` for a legitimate one.
+    /// The dead-letter disposition for a message that bypassed its queue's bindings; `nil` for a legitimate message.
     fileprivate func refusal(of delivery: Delivery) -> Disposition? {
         guard delivery.exchange == Exchange.main else { return nil }
-        // A dead letter that a service has sent directly names the origin of the failed message, not its own.
+        // A dead letter that a service has sent directly to the queue carries the exchange and routing key of the
+        // failed message, so the bindings do not apply.
         if delivery.queue == QueueName.deadLetters, delivery.isFromOurselves { return nil }
         let bindings = keys[delivery.queue] ?? []
         let isBound =
@@ -50,9 +51,9 @@ extension TopologyDeclaration {
 }
 
 extension Delivery {
-    /// Whether it is a reply or an event that the broker has dead-lettered. The owner of any queue can make our main
-    /// exchange its dead-letter exchange, with any routing key, and so bypass the topic permissions. An event may have
-    /// all the fields of a command, and would then pass as one.
+    /// Whether the message is a reply or an event that the broker has dead-lettered. The owner of any queue can make
+    /// our main exchange its dead-letter exchange, with any routing key, and so bypass the topic permissions. An event
+    /// may have all the fields of a command, and would then be accepted as that command.
     fileprivate var isDeadLetteredReply: Bool {
         guard message.headers["x-death"] != nil, let type = message.type else { return false }
         return type.hasSuffix(".answer") || RouteTable.find(type)?.route.kind == .event

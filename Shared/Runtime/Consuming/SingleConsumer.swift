@@ -14,7 +14,8 @@ actor SingleConsumer {
     /// The number of deliveries when the fingerprints were last deleted.
     private var deliveriesAtLastCleanup: Int?
 
-    /// AMQP does not confirm an acknowledgement. It counts as stored if the leader still replies this much later.
+    /// AMQP does not confirm acknowledgements. An acknowledgement counts as stored if the queue's leader still replies
+    /// after this delay.
     private static let ackStorageDelay = Duration.milliseconds(400)
 
     init(_ consumer: Consumer, lease: any ConsumerLease, service: ServiceContext) {
@@ -36,14 +37,17 @@ actor SingleConsumer {
         ]
     }
 
-    /// A renewal requires a reply of the consumer's node, so that the lease ages from the moment of that node's loss.
+    /// Renews the lease. Each renewal first requires a reply from the consumer's broker node, so that the lease begins
+    /// to age as soon as that node is lost.
     private func renew() async throws {
         var term = startingTerm
         if term == nil, consumer.buffer.isOpen { term = await consumer.connection.confirmedTerm() }
         if let term, try await !lease.renew(queue, term: term) { await consumer.connection.end(term: term) }
     }
 
-    /// Deletes the fingerprints of an idle queue, so that an equal new command is not taken for a redelivery.
+    /// Deletes the fingerprints while the queue is idle, so that a new but identical command is not mistaken for a
+    /// redelivery.
+    /// - Returns: the delay until the next run.
     private func deleteFingerprintsIfIdle() async throws -> Duration {
         service.health.reportStall(of: queue, .lease, nil)
         guard deliveriesAtLastCleanup == nil || consumer.workload.isActive,
@@ -59,6 +63,8 @@ actor SingleConsumer {
         return .zero
     }
 
+    /// Takes over the lease if ``TakeoverRule`` allows that, and reports a stall if the lease stays unused.
+    /// - Returns: the delay until the next run.
     private func standBy() async throws -> Duration {
         try await storeRelease()
         let status = try await lease.status(of: queue)
@@ -79,7 +85,8 @@ actor SingleConsumer {
         return TakeoverRule.delay(atAge: status.age)
     }
 
-    /// - Returns: whether the lease is in use again, by any replica.
+    /// Tries to acquire the lease and to start consuming.
+    /// - Returns: whether the lease is in use again, by this or another replica.
     private func takeOver(_ status: LeaseStatus, _ before: QueueCounts) async throws -> Bool {
         guard let number = try await lease.acquire(queue, after: status) else { return true }
         startingTerm = number
@@ -87,12 +94,13 @@ actor SingleConsumer {
         let term = await consumer.connection.perform { role, connection throws(AMQPError) -> LeaseTerm? in
             guard let after = try role.counts(on: &connection) else { return nil }
             if AMQPConnection.isFromLeader(after) { return LeaseTerm(number, before: before, after: after) }
-            // Two zeros count only after a fetch, which fails without a leader.
+            // A queue without a leader also reports (0, 0). Only a fetch, which fails without a leader, proves that
+            // these counts are real.
             if before == (0, 0) { try connection.expectEmpty(role.queue, channel: TopologyDeclaration.channel) }
             return try role.counts(on: &connection).flatMap { LeaseTerm(number, before: before, after: $0) }
         }
         guard let term = term ?? nil else {
-            // An attempt that has consumed nothing must not restart the wait.
+            // The lease keeps its age, because an attempt that has consumed nothing must not restart the wait.
             try await lease.release(
                 queue, as: LeaseStatus(term: number, age: status.age, lostConsumers: status.lostConsumers))
             return false
@@ -109,7 +117,7 @@ actor SingleConsumer {
         return true
     }
 
-    /// Tells the other replicas that this process has closed its channel, if it has.
+    /// If this process has closed the channel of a term, stores the release, so that another replica can take over.
     func storeRelease() async throws {
         guard let term = await consumer.connection.perform({ role, _ in role.releasedTerm }) ?? nil,
             term != releasedTerm
@@ -135,8 +143,10 @@ extension BrokerConnection<ConsumeRole> {
         } ?? nil
     }
 
-    /// Returns a value if all deliveries are acknowledged, and the queue's leader has no further messages.
-    /// - Parameter known: a number of deliveries that is not worth asking the broker.
+    /// The term and the number of deliveries, if all deliveries are acknowledged and the queue's leader has no further
+    /// messages; otherwise `nil`.
+    /// - Parameter known: if the number of deliveries equals this value, the result is `nil` without a call to the
+    ///   broker.
     fileprivate func idleState(unless known: Int?) -> (term: Int, deliveries: Int)? {
         perform { role, connection throws(AMQPError) in
             guard let term = role.machine.term, role.machine.acks.isEmpty, role.machine.deliveries != known,

@@ -1,21 +1,23 @@
 import CarameloAMQP
 
-/// Decides when a lease that is no longer renewed may be taken over. The previous consumer may still hold messages, which
-/// later messages must not overtake. The broker's counts can shorten the wait, but never restart it.
+/// Decides when a lease that is no longer renewed may be taken over. The previous consumer may still hold messages,
+/// which later messages must not overtake. The broker's counts can shorten the wait, but never restart it.
 struct TakeoverRule {
     static let renewalInterval = Duration.seconds(1)
-    /// A younger lease is in use.
+    /// A lease that was renewed more recently than this is in use.
     static let minAge = Duration.milliseconds(1_300)
-    /// The age at which two zeros count, if a fetch then proves that the queue has a leader.
+    /// The age from which a takeover is tried if the broker reports no messages and no consumers. A queue without a
+    /// leader has the same counts, so a fetch must then prove that the queue has a leader.
     private static let idleAge = Duration.seconds(4)
 
     let failoverTime: Duration
-    /// For how long the queue has had a leader since the last renewal. Only a leader requeues messages, and RabbitMQ 4.3
+    /// How long the queue has had a leader since the last renewal. Only a leader requeues messages, and RabbitMQ 4.3
     /// restarts its timeout after an election.
     var timeWithLeader = Duration.zero
     var leaderSeenAt: ContinuousClock.Instant?
 
-    /// - Parameter counts: `nil` if they are unknown.
+    /// Records the latest state of the lease and the queue, and returns whether the lease may be taken over.
+    /// - Parameter counts: the queue's counts; `nil` if they are unknown.
     mutating func allowsTakeover(of lease: LeaseStatus, _ counts: QueueCounts?, at now: ContinuousClock.Instant) -> Bool
     {
         let previous = leaderSeenAt.take()

@@ -3,16 +3,16 @@ import CarameloContract
 
 /// Removes envelopes and encodings from a message body; see ``Packaging``.
 package enum Unpacking {
-    /// Why a message can't be taken out.
+    /// The reason why a body cannot be unpacked.
     package struct Failure: Error, CustomStringConvertible {
         package let description: String
     }
 
-    /// More layers than that are a mistake.
+    /// The maximum number of nested layers. A body with more layers is assumed to be a mistake.
     private static let maxLayers = 8
 
-    /// The packaging that libraries add to every message. Other packaging is the sender's own, and is removed only on
-    /// request.
+    /// The packaging that client libraries add automatically. Any other packaging was chosen by the sender, and is
+    /// removed only on request.
     private static let libraryPackaging: Set<Packaging> = [
         .gzip, .deflate, .text, .massTransit, .cloudEvents, .nodeBuffer, .nestJS, .celery,
     ]
@@ -20,7 +20,7 @@ package enum Unpacking {
     /// The command inside a body that the sender's library has packed; `nil` if the body is not packed, too large or
     /// damaged.
     static func command(in body: [UInt8]) -> [UInt8]? {
-        // Encoded as a list of numbers, each byte takes up to four.
+        // If the contents are encoded as a JSON list of numbers, each byte takes up to four characters.
         guard body.count <= 5 * Contract.maximumBodySize else { return nil }
         let contents = try? unpack(body, only: libraryPackaging)
         return contents == body ? nil : contents
@@ -40,7 +40,7 @@ package enum Unpacking {
             if let contents = layer.contents {
                 body = contents
             } else {
-                // The largest window is 15; 32 more lets zlib tell gzip from deflate by the first bytes.
+                // 15 is the largest window size. Adding 32 makes zlib detect gzip or deflate from the header.
                 guard let contents = try inflate(body, windowBits: 15 + 32) else {
                     throw Failure(description: "the body \(layer.kind), but is damaged or truncated")
                 }
@@ -54,7 +54,7 @@ package enum Unpacking {
     private static let tooLarge = Failure(
         description: "the unpacked message is larger than \(Contract.maximumBodySize) bytes")
 
-    /// Decompresses raw deflate, which has no header to recognise it by.
+    /// Decompresses raw deflate data, which has no header. It is recognised only by decompressing to a JSON object.
     private static func inflateRaw(_ body: [UInt8]) -> [UInt8]? {
         guard !body.isEmpty, String(validating: body, as: UTF8.self) == nil,
             let contents = try? inflate(body, windowBits: -15), (try? JSON.object(contents)) != nil

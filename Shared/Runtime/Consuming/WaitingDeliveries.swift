@@ -2,14 +2,15 @@ import CarameloAMQP
 
 /// The deliveries that wait for a worker, in the order in which they will be handled.
 ///
-/// Publishers can take turns. Each of a publisher's deliveries then belongs to a later *round* than the one before, and
-/// the rounds are handled in order. A publisher without waiting deliveries joins the current round.
+/// With fair queuing, publishers are served round-robin. Each delivery belongs to the *round* after its publisher's
+/// previous delivery, and the rounds are handled in order. A publisher without waiting deliveries joins the current
+/// round.
 struct WaitingDeliveries {
     private let usesFairQueuing: Bool
     private var entries: [(round: Int, delivery: Delivery)] = []
     /// The round of each publisher's last waiting delivery.
     private var lastRounds: [String: Int] = [:]
-    /// The size of the bodies and headers; counted only if publishers take turns.
+    /// The total size of the bodies and headers; counted only with fair queuing.
     private(set) var bytes = 0
 
     init(usesFairQueuing: Bool) { self.usesFairQueuing = usesFairQueuing }

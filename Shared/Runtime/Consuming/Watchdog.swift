@@ -8,7 +8,7 @@ final class Watchdog: Sendable {
 
     private final class Run {}
 
-    /// Times `body`.
+    /// Runs `body`, and keeps its start time while it runs.
     func time<T>(_ body: () async throws -> T) async rethrows -> T {
         let run = Run()
         starts.withLock { $0[ObjectIdentifier(run)] = .now }
@@ -16,8 +16,8 @@ final class Watchdog: Sendable {
         return try await body()
     }
 
-    /// Ends the process when a handler has taken longer than `limit`. The broker then gives its messages to other
-    /// replicas.
+    /// A job that ends the process when a handler has run for longer than `limit`. The broker then delivers the
+    /// process's messages to other replicas.
     func job(limit: Duration, _ service: ServiceContext) -> BackgroundJob {
         BackgroundJob("watchdog", every: min(limit / 4, .seconds(5))) {
             let oldest = self.starts.withLock { $0.values.min() }
@@ -27,7 +27,7 @@ final class Watchdog: Sendable {
 }
 
 extension ServiceContext {
-    /// Ends the process with status 70, for the supervisor to restart it.
+    /// Ends the process with status 70, so that its supervisor restarts it.
     func exitForRestart(_ reason: String) -> Never {
         logger.critical("exiting so that the service is restarted: \(reason)")
         _exit(70)

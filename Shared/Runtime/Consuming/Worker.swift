@@ -15,13 +15,14 @@ struct Worker: Sendable {
     private var workload: Workload { consumer.workload }
     private var service: ServiceContext { broker.service }
 
-    /// How long messages are held while a dependency is unavailable, unless ``DependencyWatch`` gives them to another
-    /// replica. Then they are requeued, because the broker closes a channel that holds a message for 30 minutes.
+    /// How long messages are held while a dependency is unavailable, unless ``DependencyWatch`` withdraws the replica
+    /// earlier. After this time they are requeued, because the broker closes a channel that holds a message for 30
+    /// minutes.
     private static let maxHoldTime = Duration.seconds(180)
-    /// The same for a queue with a lease, which no other replica can consume meanwhile.
+    /// The hold time for a queue with a lease. It is short, because no other replica can consume the queue meanwhile.
     private static let maxHoldTimeWithLease = Duration.seconds(2)
 
-    /// Ends a batch whose messages are back in their queue.
+    /// Thrown to abandon a batch whose messages have already been requeued.
     private struct BatchRequeued: Error {}
 
     /// Handles batches until the buffer is closed.
@@ -31,13 +32,14 @@ struct Worker: Sendable {
             let start = ContinuousClock.now
             do {
                 try await process(batch)
-                // Otherwise a backlog of queries would become a backlog of replies, where nobody takes turns.
+                // Without this wait, a backlog of queries would become a backlog of replies, which has no fair queuing.
                 if subscription.usesFairQueuing { try await broker.replier.waitForRoom() }
                 if subscription.minBatchInterval > .zero, batch.count < subscription.batchLimit {
                     try await Task.sleep(until: start + subscription.minBatchInterval, clock: .continuous)
                 }
             } catch is CancellationError {
-                // A partly handled bundle is redelivered whole.
+                // The rest of a partly handled bundle is not republished, because the broker redelivers the whole
+                // bundle.
                 if !subscription.isQuery { _ = buffer.takeRemaining() }
                 return
             } catch is BatchRequeued {
@@ -54,7 +56,8 @@ struct Worker: Sendable {
             workload.begin(batch)
             defer { workload.end(batch) }
             CrashPoints.pass(.received)
-            // Messages that may crash the process go to quarantine first. With a lease they keep their place.
+            // Messages that may crash the process go to quarantine first, except in a queue with a lease, where they
+            // must keep their position.
             let hasQuarantine = !subscription.isQuery && subscription.lease == nil
             let suspects = hasQuarantine ? batch.filter { $0.requeueCount >= Quarantine.maxRequeues } : []
             if !suspects.isEmpty {
@@ -105,8 +108,8 @@ struct Worker: Sendable {
         consumer.connection.performLater { role, connection throws(AMQPError) in try role.advance(on: &connection) }
     }
 
-    /// Calls the handler, and waits while a dependency is unavailable. If the batch fails, handles its messages one by
-    /// one.
+    /// Calls the handler, and repeats the call while a dependency is unavailable. If the batch fails for another
+    /// reason, its messages are handled one by one.
     private func handle(_ deliveries: [Delivery]) async throws -> [Disposition] {
         let start = ContinuousClock.now
         var batch = deliveries
@@ -127,7 +130,8 @@ struct Worker: Sendable {
                 }
                 attempt += 1
                 if subscription.isQuery, !batch.contains(where: \.isFreshQuery) {
-                    // Otherwise the replica would stay unready until the next query, however long that takes.
+                    // All queries have expired. The problem is cleared, or the replica would stay unready until the
+                    // next query arrives.
                     service.health.report(subscription.queue, nil)
                     return batch.map { _ in .done() }
                 }
@@ -135,7 +139,7 @@ struct Worker: Sendable {
             } catch let error as CancellationError {
                 throw error
             } catch {
-                // A retry would come behind later messages.
+                // In a queue with a lease, a retry would put the message behind later messages.
                 if subscription.lease != nil { throw error }
                 if batch.count == 1 { return [Disposition(failure: error)] }
                 var dispositions: [Disposition] = []
@@ -145,8 +149,9 @@ struct Worker: Sendable {
         }
     }
 
-    /// Requeues the subscription's messages. ``DependencyWatch`` resumes when the dependency is available again. A lease
-    /// is taken over by a replica that can work, perhaps this one.
+    /// Requeues the subscription's messages. ``DependencyWatch`` resumes consuming when the dependency is available
+    /// again. For a queue with a lease, the term ends instead, and any working replica can take over, including this
+    /// replica.
     private func requeue(_ batch: [Delivery], after error: any Error) async {
         service.logger.warning("messages given back", metadata: ["queue": "\(consumer.queue)", "error": "\(error)"])
         guard let term = batch[0].term else { return await consumer.withdraw() }

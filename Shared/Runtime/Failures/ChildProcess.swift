@@ -6,11 +6,12 @@ enum ChildProcess {
     /// The shell's exit status for a program that can't be started.
     private static let notStarted: Int32 = 127
 
-    /// Runs the child with `name` as its first argument, and waits for its end.
+    /// Runs the child with `name` as its `argv[0]`, and waits until it exits.
     ///
-    /// The child shares this process's output. It inherits no other file and no signal setting. Its standard input
-    /// ends when this process dies. If the task is cancelled, the child gets SIGTERM, and SIGKILL ten seconds later.
-    /// - Returns: the exit status, or minus the signal that ended the child.
+    /// The child shares this process's standard output and standard error, and inherits no other file and no signal
+    /// setting. Its standard input is closed when this process dies. If the task is cancelled, the child gets SIGTERM,
+    /// and SIGKILL ten seconds later.
+    /// - Returns: the exit status, or the negated number of the signal that ended the child.
     static func run(name: String) async -> Int32 {
         guard let stdinPipe = try? FileDescriptor.pipe() else { return notStarted }
         defer {

@@ -2,15 +2,15 @@ import CarameloAMQP
 import CarameloContract
 
 extension Delivery {
-    /// The whole message as a dead letter.
+    /// A copy of the whole message, addressed to the dead-letter exchange.
     /// - Parameters:
-    ///   - reason: why, as one `snake_case` word.
-    ///   - detail: why, for people.
-    ///   - service: the service that gives up on it.
+    ///   - reason: a `snake_case` code for the cause.
+    ///   - detail: a description of the cause, for operators.
+    ///   - service: the service that could not process the message.
     func deadLetter(reason: String, detail: String, by service: String) -> OutgoingMessage {
         var detail = detail
-        // Some encodings can't be recognised from the body, so name the declared one. Unknown names are not quoted:
-        // each would count as a new kind of error.
+        // Some encodings cannot be recognised from the body, so the detail names the declared encoding. Unknown
+        // encodings are left out, because each distinct text would count as a new kind of error.
         if reason == Unreadable.Reason.notUTF8.rawValue, Packaging.of(message.body) == nil,
             let encoding = message.contentEncoding,
             ["br", "bzip2", "deflate", "gzip", "iso-8859-1", "lz4", "snappy", "utf-16", "windows-1252", "zstd"]
@@ -27,14 +27,14 @@ extension Delivery {
     }
 }
 
-/// Why the runtime itself makes a message a dead letter.
+/// The reason codes of the dead letters that the runtime creates by itself.
 package enum DeadLetterReason {
-    /// Its last attempt failed, too.
+    /// The last attempt of the retry schedule has failed.
     package static let exhausted = "retries_exhausted"
-    /// Its handling started several times and never ended.
+    /// The handling started several times in quarantine, and never finished.
     package static let killedConsumer = "killed_consumer"
-    /// No replica had a handler for its routing key.
+    /// No replica had a handler for the routing key.
     package static let unknownCommand = "unknown_command"
-    /// Its queue is not bound for its routing key.
+    /// The queue is not bound for the message's routing key.
     static let wrongRoutingKey = "wrong_routing_key"
 }

@@ -2,7 +2,8 @@ import CarameloAMQP
 import CarameloContract
 
 extension Delivery {
-    /// The notice to dead-letter that a replayed message took effect; `nil` if the message is no replay.
+    /// The notice that tells the dead-letter service that a replayed message has taken effect; `nil` if the message is
+    /// not a replay.
     var replayNotice: OutgoingMessage? {
         guard let replayID, let letter = message.headers[FailureHeader.letter] else { return nil }
         var notice = AMQPMessage(
@@ -13,8 +14,9 @@ extension Delivery {
     }
 }
 
-/// Other messages in the queue `dead-letters`.
+/// The AMQP types of the messages in the queue `dead-letters` that are not dead letters.
 package enum MessageType {
-    /// A replayed dead letter took effect; its headers name the letter and the replay.
+    /// Reports that a replayed dead letter has taken effect. The headers contain the ids of the dead letter and the
+    /// replay.
     package static let replayed = "dead-letter.replayed"
 }

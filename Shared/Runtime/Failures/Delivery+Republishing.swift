@@ -5,9 +5,9 @@ extension Delivery {
     /// A copy for republishing, with headers that record the original exchange and routing key.
     var copyForRepublishing: AMQPMessage {
         var outgoing = message
-        // Remove headers that the broker acts on. It routes copies by CC and BCC, and continues an earlier queue's
-        // delivery count. It reads `x-death` when a message leaves a retry queue, and a malformed one blocks all
-        // messages behind it.
+        // Remove headers that the broker acts on. The broker routes copies by CC and BCC, and continues the delivery
+        // count of an earlier queue. It reads `x-death` when a message leaves a retry queue, and a malformed value
+        // blocks all later messages in that queue.
         for header in ["CC", "BCC", "x-delivery-count", "x-acquired-count", "x-death"] {
             outgoing.headers[header] = nil
         }
@@ -23,7 +23,7 @@ extension Delivery {
             if outgoing.replyTo != nil { outgoing.headers[FailureHeader.generatedID] = .bool(true) }
         }
         if outgoing.type == nil { outgoing.type = routingKey }
-        // Without an `app_id`, publishing would add this service's, and it would count as the publisher.
+        // Without an `app_id`, publishing would add this service's name, and the service would count as the publisher.
         if outgoing.appID == nil { outgoing.appID = "unknown" }
         if outgoing.timestamp == nil { outgoing.timestamp = Timestamp.now.unixSeconds }
         outgoing.headers[FailureHeader.exchange] = .text(exchange)
@@ -33,15 +33,15 @@ extension Delivery {
 }
 
 extension AMQPMessage {
-    /// Saves as headers the two properties that are not republished.
+    /// Saves `expiration` and `user_id` as headers, because these two properties are not republished.
     package mutating func keepUnpublished() {
         for (header, value) in [(FailureHeader.expiration, expiration), (FailureHeader.userID, userID)] {
             if let value { headers[header] = .text(value) }
         }
     }
 
-    /// The message, without the sender's largest headers if ours would not fit into a frame otherwise. An oversized
-    /// message could never be published, and would block its queue for ever.
+    /// The message with headers that fit into one frame. If necessary, the sender's largest headers are removed. A
+    /// message with oversized headers could never be published, and would block its queue forever.
     var trimmedToFrame: AMQPMessage {
         var message = self
         _ = message.shedHeaders { $0.hasPrefix("caramelo-") }

@@ -2,16 +2,16 @@ import CarameloAMQP
 import CarameloContract
 
 extension Delivery {
-    /// The message, addressed to its own queue. An event of a bundle becomes a separate message.
+    /// A copy of the message, addressed to its own queue. An event of a bundle becomes a separate message.
     package var forOwnQueue: OutgoingMessage {
         OutgoingMessage(to: "", routingKey: queue, message: copyForRepublishing.trimmedToFrame)
     }
 
-    /// The message, addressed to the end of the queue that it came from.
+    /// A copy of the message for the end of the queue from which it was consumed, which may be the quarantine.
     var requeued: OutgoingMessage { starts > 0 ? quarantined(starts: starts) : forOwnQueue }
 
-    /// The message, republished to reset the broker's count of returns; for queues without a quarantine. A message that
-    /// came through another exchange becomes a dead letter instead.
+    /// A copy that resets the broker's delivery count, for queues without a quarantine. If the message did not come
+    /// through the default exchange, the copy is published to the dead-letter exchange.
     var renewed: OutgoingMessage {
         var outgoing = message
         // The broker would route copies by CC and BCC. The dead letter keeps the sender's CC under another name.

@@ -2,7 +2,8 @@ import CarameloAMQP
 import CarameloContract
 
 extension Delivery {
-    /// The message for its next attempt after `error`, or a dead letter after the last attempt.
+    /// A copy of the failed message, addressed to the retry queue for its next attempt. If no attempt is left, or the
+    /// message is a replay, the result is a dead letter.
     /// - Parameter forDays: whether to use the long retry schedule.
     func retried(
         _ error: String, on retrySchedule: RetrySchedule, by service: String, forDays: Bool = false
@@ -13,17 +14,18 @@ extension Delivery {
         return OutgoingMessage(to: delay.name, routingKey: queue, message: copyRecordingFailure(error).trimmedToFrame)
     }
 
-    /// The message for another delivery after a delay, without a failed attempt.
+    /// A copy of the message that is delivered again after `delay`. This normally does not count as a failed attempt.
     ///
-    /// The copy of a redelivered message would look like a new one, although an earlier consumer may have stored its
-    /// effect without publishing the events. Only an attempt can record that, so such a message is given one, once.
+    /// The exception is a redelivered message without failed attempts. An earlier consumer may have stored its effect
+    /// without publishing its events, so the next handler must see ``isRepeat``. A copy loses the broker's
+    /// `redelivered` flag, so one failed attempt is recorded, which also sets ``isRepeat``.
     func setAside(for delay: RetrySchedule.Delay) -> OutgoingMessage {
         let outgoing =
             isRedelivered && attempts == 0 ? copyRecordingFailure("delayed after a redelivery") : copyForRepublishing
         return OutgoingMessage(to: delay.name, routingKey: queue, message: outgoing.trimmedToFrame)
     }
 
-    /// The message with its latest error and the number of its failures.
+    /// A copy of the message whose headers record one more failed attempt, with its error and time.
     func copyRecordingFailure(_ error: String) -> AMQPMessage {
         var outgoing = copyForRepublishing
         let error = AMQPValue.text(String(error.prefix(500)))

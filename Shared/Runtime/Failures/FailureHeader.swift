@@ -4,39 +4,41 @@
 package enum FailureHeader {
     /// How often the message has failed.
     package static let attempts = "caramelo-attempts"
-    /// How often its handling has started in quarantine, the next time included.
+    /// How often the message's handling has started in quarantine, including the upcoming start.
     package static let starts = "caramelo-starts"
-    /// The error of its first failure.
+    /// The error of the first failure.
     package static let firstError = "caramelo-first-error"
-    /// The error of its latest failure.
+    /// The error of the latest failure.
     package static let lastError = "caramelo-last-error"
-    /// When it first failed (RFC 3339).
+    /// The time of the first failure (RFC 3339).
     package static let firstFailedAt = "caramelo-first-failed-at"
-    /// When it failed last (RFC 3339).
+    /// The time of the latest failure (RFC 3339).
     package static let failedAt = "caramelo-failed-at"
-    /// The exchange it was published to at first.
+    /// The exchange to which the message was originally published.
     package static let exchange = "caramelo-exchange"
-    /// The routing key it was first published with.
+    /// The routing key with which the message was originally published.
     package static let routingKey = "caramelo-routing-key"
-    /// Dead letters: the queue it came from.
+    /// On a dead letter: the queue from which the message was consumed.
     package static let queue = "caramelo-queue"
-    /// Dead letters: the service that gave it up.
+    /// On a dead letter: the service that could not process the message.
     package static let service = "caramelo-service"
-    /// Dead letters: why, as one `snake_case` word.
+    /// On a dead letter: a `snake_case` code for the cause.
     package static let reason = "caramelo-reason"
-    /// Dead letters: why, for people.
+    /// On a dead letter: a description of the cause, for operators.
     package static let detail = "caramelo-detail"
-    /// The `expiration` that the sender gave it.
+    /// The sender's `expiration` property.
     package static let expiration = "caramelo-expiration"
-    /// The `user_id` that the sender gave it.
+    /// The sender's `user_id` property.
     package static let userID = "caramelo-user-id"
-    /// Marks a `message_id` that the sender did not set, and that therefore does not identify the reply.
+    /// Marks a `message_id` that the runtime has generated. The sender does not know this id, so it is not used as the
+    /// reply's correlation id.
     static let generatedID = "caramelo-generated-id"
-    /// Replayed dead letters: the id of the replay. If such a message fails, it becomes a dead letter again at once.
+    /// On a replayed dead letter: the id of the replay. If such a message fails, it becomes a dead letter again without
+    /// retries.
     package static let replay = "caramelo-replay"
-    /// Marks a message that was republished unchanged, so that the broker would not drop it for too many returns. It
-    /// may have been handled before.
+    /// Marks a message that was republished unchanged, so that the broker does not drop it after too many requeues. The
+    /// message may have been handled before.
     static let renewed = "caramelo-renewed"
-    /// Replayed dead letters: the letter's id.
+    /// On a replayed dead letter: the id of the dead letter.
     package static let letter = "caramelo-letter-id"
 }

@@ -1,24 +1,25 @@
 import CarameloAMQP
 
-/// Fetches single messages (`basic.get`).
+/// The role of a connection that fetches single messages with `basic.get`.
 struct GetRole: ConnectionRole {
     static let channel: UInt16 = 1
 
-    /// A fetched message, and the number of the connection that delivered it.
+    /// A fetched message. Its generation identifies the connection that delivered it.
     struct Fetched: Sendable {
         let delivery: AMQPDelivery
         let generation: Int
-        /// Its message id. Every message in quarantine has one.
+        /// The message id, which every message in quarantine has.
         var id: String { delivery.message.messageID ?? "" }
     }
 
-    /// A task that waits for a message. @unchecked because it is used on the connection's thread only.
+    /// A task that waits for a message. The class is `@unchecked Sendable`, because it is used only on the connection's
+    /// thread.
     final class PendingGet: @unchecked Sendable {
         private var continuation: CheckedContinuation<Fetched?, Never>?
 
         init(_ continuation: CheckedContinuation<Fetched?, Never>) { self.continuation = continuation }
 
-        /// Resumes the task, unless that has been done.
+        /// Resumes the task. Further calls have no effect.
         func resume(_ fetched: Fetched?) {
             continuation?.resume(returning: fetched)
             continuation = nil
@@ -53,8 +54,8 @@ struct GetRole: ConnectionRole {
         }
     }
 
-    /// Acknowledges a message.
-    /// - Returns: whether the connection that delivered it is still open.
+    /// Acknowledges a message, unless the connection that delivered it has been lost.
+    /// - Returns: whether the acknowledgement was sent.
     func acknowledge(_ fetched: Fetched, on connection: inout AMQPConnection) throws(AMQPError) -> Bool {
         guard fetched.generation == generation else { return false }
         try connection.acknowledge(fetched.delivery.tag, multiple: false, channel: Self.channel)
@@ -68,7 +69,7 @@ struct GetRole: ConnectionRole {
 }
 
 extension BrokerConnection<GetRole> {
-    /// Fetches a message from a queue; `nil` if it is empty.
+    /// Fetches a message from a queue; `nil` if the queue is empty or missing, or the connection fails.
     func get(_ queue: String) async -> GetRole.Fetched? {
         await withCheckedContinuation { continuation in
             let pending = GetRole.PendingGet(continuation)

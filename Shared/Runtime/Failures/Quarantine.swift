@@ -4,22 +4,24 @@ import CarameloLocking
 import Logging
 import Metrics
 
-/// Keeps messages that may crash their consumer away from all others: they wait in a queue of their own, and a child
-/// process handles them, so that the service goes on working.
+/// Isolates messages that may crash their consumer. They wait in a separate queue and are handled by a child process,
+/// so that the service keeps working.
 ///
-/// A message that returns unacknowledged is not suspect by itself: brokers restart, and pods are killed. It is moved
-/// after several returns. From then on its *starts* are counted, each recorded before the handling starts.
+/// A single requeue does not make a message a suspect, because brokers restart and pods are killed. A message is
+/// quarantined after several requeues. From then on, each *start* of its handling is counted in a header, which is
+/// published before the handling starts.
 final class Quarantine: Sendable {
-    /// How often a message must return unacknowledged before it is moved.
+    /// The number of requeues after which a message is quarantined.
     static let maxRequeues = 3
 
     private let service: ServiceContext
     private let wakeups: AsyncStream<Void>
     private let wakeupContinuation: AsyncStream<Void>.Continuation
-    /// How often it was woken, and how many of these a finished child process has served.
+    /// The number of calls of ``wake()``, and how many of them were made before the last finished child process
+    /// started.
     private let wakeupCounts = Locked((requested: 0, served: 0))
 
-    /// Whether the child process runs, or is about to.
+    /// Whether the child process is running or about to start.
     var isActive: Bool { wakeupCounts.withLock { $0.served < $0.requested } }
 
     init(service: ServiceContext) {
@@ -27,13 +29,13 @@ final class Quarantine: Sendable {
         (wakeups, wakeupContinuation) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     }
 
-    /// Whether to move a message instead of handling it.
+    /// Whether to quarantine a message instead of handling it.
     static func isNeeded(for delivery: Delivery) -> Bool {
         delivery.requeueCount >= maxRequeues && Topology.isGuarded(delivery.queue)
     }
 
-    /// Returns what to publish in place of messages that have returned often: a copy for the quarantine, or for queues
-    /// without one a copy for the same queue. RabbitMQ 4 would drop the originals after 20 returns.
+    /// Returns the copies to publish for messages that were requeued often. A copy goes to the quarantine, or back to
+    /// the same queue if that queue has no quarantine. RabbitMQ 4 would drop the originals after 20 requeues.
     func admit(_ deliveries: [Delivery]) -> [OutgoingMessage] {
         guard Topology.isGuarded(deliveries[0].queue) else {
             service.logger.info(
@@ -49,7 +51,7 @@ final class Quarantine: Sendable {
         return deliveries.map { $0.quarantined(starts: 1) }
     }
 
-    /// Called when messages may wait in quarantine.
+    /// Starts the child process. Call this when messages may be waiting in quarantine.
     func wake() {
         wakeupCounts.withLock { $0.requested += 1 }
         wakeupContinuation.yield()
@@ -73,11 +75,10 @@ final class Quarantine: Sendable {
 }
 
 extension Delivery {
-    /// The message for the quarantine of its queue.
+    /// A copy of the message, addressed to the quarantine of its queue.
     /// - Parameters:
-    ///   - starts: how often its handling will have started then, the next time included. It is recorded before the
-    ///     handling starts.
-    ///   - delay: a delay before it.
+    ///   - starts: how often the message's handling has started in quarantine, including the upcoming start.
+    ///   - delay: the retry delay after which the copy reaches the quarantine; `nil` for no delay.
     func quarantined(starts: Int, after delay: RetrySchedule.Delay? = nil) -> OutgoingMessage {
         var outgoing = copyForRepublishing
         outgoing.headers[FailureHeader.starts] = .int(Int64(starts))

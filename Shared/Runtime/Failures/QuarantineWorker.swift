@@ -5,22 +5,23 @@ import Logging
 import ServiceLifecycle
 import Synchronization
 
-/// The child process that handles a service's quarantined messages, queue by queue. At their first start it handles
-/// several together. Later it handles each alone, to find the one that crashes the process.
+/// The child process that handles a service's quarantined messages, queue by queue. Messages at their first start are
+/// handled in small batches. At later starts each message is handled alone, to find the message that crashes the
+/// process.
 ///
-/// It fetches a message only when it is about to handle it (`basic.get`, no prefetch). A newly published message
-/// already has its start recorded. A redelivered one was started by a process that did not finish it, so its next start
-/// is recorded first, or it becomes a dead letter.
+/// A message is fetched only just before it is handled (`basic.get`, no prefetch). The header of a newly published
+/// message already counts the upcoming start. A redelivered message was started by a process that did not finish it, so
+/// it is first republished with a higher count, or becomes a dead letter.
 struct QuarantineWorker: Service, CustomStringConvertible {
     /// See ``Consumers/description``.
     let description = "quarantine"
-    /// How often the handling of a message may start.
+    /// How often the handling of a message may start before the message becomes a dead letter.
     private static let maxStarts = 4
     /// How many messages are handled together at their first start. Most are harmless: they were prefetched together
-    /// with a poison message, or requeued for another reason. Ten replicas must stay within the 32 fetched messages
-    /// that are safe in one queue (see ``AMQPConnection/get(_:channel:)``).
+    /// with a poison message, or requeued for another reason. The limit keeps ten replicas within the 32 unacknowledged
+    /// fetches that are safe in one queue (see ``AMQPConnection/get(_:channel:)``).
     private static let maxBatchSize = 3
-    /// How many batches of one queue are handled before the other queues have their turn.
+    /// How many batches of one queue are handled before the process moves to the next queue.
     private static let maxConsecutiveBatches = 20
     /// How long the process waits for further messages before it ends.
     private static let idleTimeout = Duration.seconds(20)
@@ -42,9 +43,10 @@ struct QuarantineWorker: Service, CustomStringConvertible {
         replier = Replier(service: service)
     }
 
-    /// The name in the process list. The child process also recognises its role by it.
+    /// The child's name in the process list. The child also uses this name to detect that it is the quarantine's
+    /// worker.
     static func processName(of service: String) -> String { service + nameSuffix }
-    /// Whether this is such a child process.
+    /// Whether the current process is the quarantine's worker.
     static var isThisProcess: Bool { CommandLine.arguments.first?.hasSuffix(nameSuffix) == true }
     private static let nameSuffix = " (quarantine)"
 
@@ -80,7 +82,8 @@ struct QuarantineWorker: Service, CustomStringConvertible {
     private func work() async {
         let isStopping = Atomic(false)
         await withGracefulShutdownHandler {
-            // Ids of the messages that this process held when it lost its connection. They did not crash it.
+            // The ids of the messages that this process held when it lost its connection. These messages did not crash
+            // the process, so their redelivery does not count as a new start.
             var heldAtDisconnect: Set<String> = []
             var lastFound = ContinuousClock.now
             while !isStopping.load(ordering: .relaxed), ContinuousClock.now - lastFound < Self.idleTimeout {
@@ -97,8 +100,8 @@ struct QuarantineWorker: Service, CustomStringConvertible {
         }
     }
 
-    /// Handles several messages at their first start, or one at a later start.
-    /// - Returns: whether there was a message.
+    /// Handles several messages at their first start, or a single message at a later start.
+    /// - Returns: whether the quarantine had a message.
     private func handleNext(of subscription: Subscription, _ heldAtDisconnect: inout Set<String>) async -> Bool {
         var batch: [GetRole.Fetched] = []
         var isAlone = false
@@ -111,7 +114,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
             if delivery.requeueCount > 0, heldAtDisconnect.remove(fetched.id) == nil {
                 await publishAndAcknowledge([fetched], [nextStartOrDeadLetter(delivery)], &heldAtDisconnect)
             } else if delivery.starts > 1, !batch.isEmpty {
-                // It must not be handled together with others: put it at the end of the queue unchanged.
+                // This message must be handled alone, so it goes to the end of the queue unchanged.
                 await publishAndAcknowledge(
                     [fetched], [delivery.quarantined(starts: delivery.starts)], &heldAtDisconnect)
                 break
@@ -141,7 +144,7 @@ struct QuarantineWorker: Service, CustomStringConvertible {
         return await connection.get(QueueName.quarantine(of: subscription.queue))
     }
 
-    /// Publishes the messages' consequences, then acknowledges the messages.
+    /// Publishes `messages`, and then acknowledges the fetched messages in `batch`.
     /// - Returns: whether publishing succeeded.
     @discardableResult
     private func publishAndAcknowledge(
@@ -160,8 +163,8 @@ struct QuarantineWorker: Service, CustomStringConvertible {
         return true
     }
 
-    /// The next step for a message whose handling started and did not end: the process crashed, hung, or lost its
-    /// connection.
+    /// The message to publish for a delivery whose handling started but did not finish, because the process crashed,
+    /// hung or lost its connection. It is a delayed copy for the next start, or a dead letter after the last start.
     private func nextStartOrDeadLetter(_ delivery: Delivery) -> OutgoingMessage {
         guard delivery.starts < Self.maxStarts else {
             let detail = """
@@ -198,9 +201,9 @@ struct QuarantineWorker: Service, CustomStringConvertible {
         }
     }
 
-    /// Waits for `body`, but for at most 6 s after shutdown begins: a statement may hang, and the shutdown has a
-    /// deadline.
-    /// - Throws: what `body` throws; `CancellationError` on timeout.
+    /// Waits for `body`, but for at most 6 s after the shutdown begins, because a database statement may hang and the
+    /// shutdown has a deadline.
+    /// - Throws: any error of `body`; `CancellationError` after the timeout.
     private func withShutdownDeadline(_ body: @escaping @Sendable () async throws -> [Disposition]) async throws
         -> [Disposition]
     {

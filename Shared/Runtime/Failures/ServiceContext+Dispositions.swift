@@ -4,7 +4,9 @@ import Logging
 
 /// Turns dispositions into messages to publish, replies, logs and metrics.
 extension ServiceContext {
-    /// Returns the messages to publish for a disposition. Also sends the replies, and logs and counts failures.
+    /// Applies a handler's disposition: sends the replies, and logs and counts any failure.
+    /// - Parameter isQuery: whether the message is a query. A query is never retried or made a dead letter.
+    /// - Returns: the messages that the caller must publish before it acknowledges the delivery.
     func apply(
         _ disposition: Disposition, to delivery: Delivery, _ replier: Replier, isQuery: Bool = false
     ) -> [OutgoingMessage] {
@@ -13,7 +15,8 @@ extension ServiceContext {
         case .done(let publishing, let replies):
             replier.send(replies)
             if isQuery, publishing.allSatisfy({ $0.message.replyTo != nil }) {
-                // Waiting for the queue of a forwarded query would block the other queries.
+                // Forwarded queries are sent best effort, like replies. Waiting for their confirms would block the
+                // other queries.
                 for query in publishing { replier.enqueue(query.publication(by: name)) }
                 return []
             }
@@ -40,7 +43,9 @@ extension ServiceContext {
         }
     }
 
-    /// Reports a failed attempt of a stored message, which its service retries by itself.
+    /// Logs and counts a failed attempt of a message from a ``MessageStore``. The service retries such a message by
+    /// itself.
+    /// - Parameter isRefusal: whether the sender has caused the failure, which then does not affect health.
     func recordRetry(of delivery: Delivery, after error: String, isRefusal: Bool) {
         log(delivery, "failed", error)
         if !isRefusal, let delay = retrySchedule.delay(after: delivery.attempts) {

@@ -1,15 +1,16 @@
 import CarameloAMQP
 import CarameloContract
 
-/// Keeps replies out of other publishers' queues, in all services. A reply there would look like an outcome, and many
-/// would push the outcomes out.
+/// Prevents a sender from directing replies to another publisher's queue. A reply in that queue would look like an
+/// outcome, and many replies would push the real outcomes out of the queue.
 ///
-/// The broker can't do that: it doesn't check `reply_to`, and the services may write to any queue. A publisher's only
-/// queue with a name that others can guess is `NAME.outcomes`.
+/// The broker cannot prevent this, because it does not check `reply_to`, and the services may write to any queue. Only
+/// queues named `NAME.outcomes` need protection, because the names of a publisher's other queues cannot be guessed.
 extension Delivery {
-    /// The message, without its `reply_to` if that may be another publisher's queue.
+    /// Returns the message without its `reply_to` if that address may be another publisher's queue, and otherwise
+    /// unchanged.
     /// - Parameters:
-    ///   - publisher: the name in the routing key, which the broker has checked like a login.
+    ///   - publisher: the publisher name in the routing key, which the broker has checked like a login.
     ///   - logins: `nil` in a service that does not track logins.
     package func vetted(publisher: String?, logins: (any KnownLogins)?) -> Delivery {
         guard let queue = message.replyTo, let owner = PublisherQueue.owner(of: queue) else { return self }
@@ -25,9 +26,10 @@ extension Delivery {
         if Self.publisher(owner) != owner || PublisherQueue.reservedNames.contains(owner) { return true }
         // The service that forwarded the message has already checked the address.
         if RouteTable.find(routingKey)?.route.senders.isEmpty == true { return true }
-        // The broker has verified that the sender is somebody else.
+        // The broker has verified that the sender is a publisher other than the queue's owner.
         if publisher != nil || login.map(PublisherQueue.reservedNames.contains) == false { return false }
-        // No known login has that name. A service that does not track logins replies only if `app_id` is the owner.
+        // The owner is not a known login. A service that does not track logins replies only if `app_id` names the
+        // owner.
         return logins != nil || Self.publisher(message.appID) == owner
     }
 }

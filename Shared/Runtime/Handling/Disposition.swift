@@ -1,29 +1,30 @@
 import CarameloAMQP
 import CarameloContract
 
-/// What becomes of a message, as its handler decides.
+/// A handler's decision about what the runtime must do with a message.
 package enum Disposition: Sendable {
-    /// It took effect: publish these, then acknowledge it.
+    /// The message took effect. Publish these messages and replies, and then acknowledge the message.
     case done([OutgoingMessage] = [], replies: [Reply] = [])
-    /// It is in the service's ``MessageStore``, and is handled from there: acknowledge it.
+    /// The message is in the service's ``MessageStore``, and will be handled from there. Acknowledge it.
     case stored
-    /// It failed for a temporary reason: retry it after the next delay.
+    /// The message failed for a temporary reason. Retry it after the next delay of the retry schedule.
     case retry(String)
-    /// It failed for a reason that may last for days, such as a full mailbox: retry it for five days.
+    /// The message failed for a reason that may last for days, such as a full mailbox. Retry it for five days.
     case retryForDays(String)
-    /// It was not handled, which is not a failure: requeue it at the end.
+    /// The message was not handled, but has not failed. Republish it at the end of its queue.
     case requeue
-    /// It needs something that is in use, such as a locked row: deliver it again after the shortest retry delay. This
-    /// does not count as an attempt.
+    /// The message needs a resource that is in use, such as a locked row. Deliver it again after the shortest retry
+    /// delay, without counting an attempt.
     case setAside
-    /// It can never succeed: make it a dead letter, with a reason as one `snake_case` word and a text for people.
+    /// The message can never succeed. Make it a dead letter, with a `snake_case` reason code and a description for
+    /// operators.
     case deadLetter(reason: String, detail: String, replies: [Reply] = [])
 }
 
-/// Thrown by a handler while a server that it needs is unavailable. The consumer waits for the server, and no attempt
-/// is used up.
+/// Thrown by a handler while a server that it needs is unavailable. The consumer waits for the server, without counting
+/// a failed attempt.
 package struct DependencyUnavailable: Error, CustomStringConvertible {
-    /// The dependency, for logs and readiness, such as `PostgreSQL`.
+    /// The dependency's name in logs and in the readiness report, such as `PostgreSQL`.
     package let name: String
     package let reason: String
 
@@ -36,7 +37,7 @@ package struct DependencyUnavailable: Error, CustomStringConvertible {
 }
 
 extension Disposition {
-    /// Whether the message is to be tried for days.
+    /// Whether the long retry schedule applies.
     var isForDays: Bool { if case .retryForDays = self { true } else { false } }
 
     /// The disposition for a handler's error: a dead letter if the message is unreadable, otherwise a retry.
@@ -50,7 +51,7 @@ extension Disposition {
 }
 
 extension Disposition {
-    /// The disposition for a message that the handler left without one.
+    /// The disposition for a message for which the handler returned no disposition.
     static let unhandled = retry("it was not handled")
 
     /// The disposition for a message whose routing key has no handler.

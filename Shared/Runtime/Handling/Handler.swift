@@ -1,8 +1,9 @@
 import CarameloContract
 
-/// What a service does with one kind of command or query.
+/// Handles the commands or queries of one route. It validates and decodes each message, and then calls the service's
+/// function.
 package struct Handler: Sendable {
-    /// A message of this kind, and the publisher that its key names.
+    /// A message of this route, and the publisher name in its routing key.
     typealias Arrival = (delivery: Delivery, publisher: String?)
 
     package let route: Route
@@ -13,7 +14,8 @@ package struct Handler: Sendable {
 
     /// Handles one message at a time.
     /// - Parameters:
-    ///   - isDefault: whether it also gets the queue's messages whose key has no handler, such as those of a shovel.
+    ///   - isDefault: whether this handler also gets the queue's messages whose routing key has no handler, such as
+    ///     messages from a shovel.
     ///   - handle: may throw a ``CommandReply`` to refuse the message.
     package init<Message>(
         _ route: KeyPath<RouteTable, TypedRoute<Message>>, isDefault: Bool = false,
@@ -41,7 +43,7 @@ package struct Handler: Sendable {
         }
     }
 
-    /// Handles all messages of its kind in a batch together, before the batch's other messages.
+    /// Handles all of a batch's messages for this route in one call, before the batch's other messages.
     package init<Message>(
         batches route: KeyPath<RouteTable, TypedRoute<Message>>, isDefault: Bool = false,
         _ handle: @escaping @Sendable ([Received<Message>]) async throws -> [Disposition]

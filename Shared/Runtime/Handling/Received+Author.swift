@@ -1,18 +1,20 @@
 extension Received {
-    /// Who sent it, for records: the login that the broker has verified, otherwise the program's name with a mark.
+    /// The sender's name for audit records: the login that the broker has verified, or otherwise the `app_id` marked as
+    /// unverified.
     package var author: String { delivery.login ?? AuthorName.unverified(delivery.publisher) }
 
-    /// The same for a message that names a person. Nobody verifies that name, so the login stands beside it.
+    /// The author of a message that names a person. Unless that name equals the login, it is marked as unverified, and
+    /// the login is added.
     package func author(claiming name: String) -> String {
         name == delivery.login ? name : AuthorName.unverified(name, login: delivery.login)
     }
 }
 
-/// Names in records of who did something.
+/// Formats the names of authors in audit records.
 package enum AuthorName {
-    /// A name that its sender has only claimed, such as `maria (unverified)`. A login never has this form, because
-    /// ``Delivery/login`` has no spaces.
-    /// - Parameter login: the verified login by which the claim came.
+    /// A name that the sender has only claimed, such as `maria (unverified)`. The result cannot be confused with a
+    /// login, because ``Delivery/login`` contains no spaces.
+    /// - Parameter login: the sender's verified login, if there is one.
     package static func unverified(_ name: String, login: String? = nil) -> String {
         login.map { "\(name) (unverified, login \($0))" } ?? "\(name) (unverified)"
     }

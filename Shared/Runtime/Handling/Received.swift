@@ -1,26 +1,29 @@
 import CarameloAMQP
 import CarameloContract
 
-/// A command or query as its handler gets it: unpacked, valid, and with a vetted sender and `reply_to`.
+/// A command or query that is ready for its handler: it is unpacked and valid, and its sender and `reply_to` have been
+/// checked.
 package struct Received<Message: Sendable>: Sendable {
     package let message: Message
     package let delivery: Delivery
-    /// Who sent it: the login, otherwise the program's name. A program that uses a login's name is `unknown`.
+    /// The sender's login, or otherwise its `app_id`. A sender without a login is `unknown` if its `app_id` equals a
+    /// known login.
     package let sender: String
-    /// The publisher that its key names. The message is about that publisher's data only.
+    /// The publisher name in the routing key. If there is such a name, the message applies only to that publisher's
+    /// data.
     package let publisher: String?
-    /// The names in its body that are no field of it.
+    /// The keys in the body that are not fields of the message.
     package internal(set) var ignored: [String] = []
-    /// Its body, unpacked.
+    /// The unpacked body.
     package internal(set) var contents: [UInt8] = []
 
     /// The disposition that only sends a reply.
     package func reply(_ body: some Encodable) -> Disposition { .done(replies: Reply.to(delivery, body)) }
 
-    /// The same for a reply that is already encoded.
+    /// The disposition that only sends an already encoded reply.
     package func reply(json: [UInt8]) -> Disposition { .done(replies: Reply.to(delivery, json: json)) }
 
-    /// The same, with `not_found` for nil.
+    /// The disposition that replies with `body`, or with the error `not_found` if `body` is `nil`.
     package func reply(ifFound body: (some Encodable)?) -> Disposition {
         body.map { reply($0) } ?? reply(CommandReply.failed(.notFound, "nothing matches the query"))
     }

@@ -1,7 +1,7 @@
 import CarameloContract
 
-/// An event as its handler gets it. Events come from the services, so they are neither unpacked nor vetted like a
-/// ``Received`` command.
+/// A decoded event with its delivery. Events come from our own services, so they need neither the unpacking nor the
+/// sender checks of a ``Received`` command.
 package struct ReceivedEvent<Message: Sendable>: Sendable {
     package let message: Message
     package let delivery: Delivery
@@ -20,7 +20,7 @@ extension Event {
 }
 
 extension Subscription {
-    /// Handles events one after the other. The other parameters are those of the first initializer.
+    /// Handles events one at a time. The main initializer in Subscription.swift describes the other parameters.
     /// - Parameter read: decodes an event. If it throws ``Unreadable``, the event becomes a dead letter.
     package init<Message>(
         each queue: String, reading read: @escaping @Sendable (Delivery) throws -> Message,
@@ -32,10 +32,11 @@ extension Subscription {
         }
     }
 
-    /// Handles the readable events of a batch together. The other parameters are those of the first initializer.
+    /// Handles the readable events of a batch in one call. The main initializer in Subscription.swift describes the
+    /// other parameters.
     /// - Parameters:
     ///   - read: decodes an event. If it throws ``Unreadable``, the event becomes a dead letter.
-    ///   - handle: gets at least one event, and returns a disposition for each, in order.
+    ///   - handle: gets at least one event, and returns a disposition for each event, in order.
     package init<Message>(
         batches queue: String, reading read: @escaping @Sendable (Delivery) throws -> Message,
         batchLimit: Int = 256, workers: Int = 2, rest: Duration = .zero, thread: HandlerThread = .own,

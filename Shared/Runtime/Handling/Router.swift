@@ -4,7 +4,7 @@ import CarameloContract
 struct Router: Sendable {
     let handlers: [Handler]
     let store: (any MessageStore)?
-    /// The keys of the queue's routes that go to the store.
+    /// The keys of the routes whose messages go to `store` instead of a handler.
     let storedKeys: Set<String>
     let logins: (any KnownLogins)?
 
@@ -35,12 +35,14 @@ struct Router: Sendable {
         return dispositions.map { $0 ?? .unhandled }
     }
 
+    /// Whether a message goes to `store`. In a queue without handlers, unknown commands are stored too.
     private func isStored(_ delivery: Delivery) -> Bool {
         if storedKeys.isEmpty || handlers.contains(where: { $0.route.key == delivery.routingKey }) { return false }
         return RouteTable.find(delivery.routingKey).map { storedKeys.contains($0.route.key) }
             ?? (handlers.isEmpty && delivery.isUnknownCommand)
     }
 
+    /// The index of a message's handler, and the publisher name in its routing key; `nil` if no handler applies.
     private func match(_ delivery: Delivery) -> (handler: Int, publisher: String?)? {
         if let handler = handlers.firstIndex(where: { $0.route.key == delivery.routingKey }) { return (handler, nil) }
         if let (route, publisher) = RouteTable.find(delivery.routingKey),
@@ -53,16 +55,16 @@ struct Router: Sendable {
 }
 
 extension Subscription {
-    /// The batch size and prefetch of a queue with a lease. They are equal, so that the first batch of a term has all
-    /// messages that the consumer before held.
+    /// The batch size and prefetch of a queue with a lease. They are equal, so that the first batch of a term contains
+    /// all messages that the previous consumer held.
     package static let leaseWindow = 256
 
-    /// Dispatches the commands or queries of a queue to handlers. The other parameters are those of the first
-    /// initializer.
+    /// Dispatches the commands or queries of a queue to handlers. The main initializer in Subscription.swift describes
+    /// the other parameters.
     /// - Parameters:
-    ///   - handlers: the service's handlers. Those whose route leads to this queue are used.
-    ///   - store: gets the messages of its routes, after the handlers have got the batch's others.
-    ///   - logins: used to vet senders and reply addresses.
+    ///   - handlers: the service's handlers. Only the handlers whose route leads to this queue are used.
+    ///   - store: gets the messages of its routes, after the batch's other messages have been handled.
+    ///   - logins: used to check senders and reply addresses.
     package init(
         _ queue: String, handlers: [Handler], store: (any MessageStore)? = nil, logins: (any KnownLogins)? = nil,
         batchLimit: Int = 256, workers: Int = 2, prefetch: Int? = nil, thread: HandlerThread = .own,
@@ -72,7 +74,7 @@ extension Subscription {
         let router = Router(
             handlers: handlers.filter { $0.route.leads(to: queue) }, store: store, storedKeys: Set(stored.map(\.key)),
             logins: logins)
-        // Workers that share a thread gain nothing from overlapping, so their batches keep the order of arrival.
+        // Workers that share a thread gain nothing from overlapping, so their batches run in the order of arrival.
         let serialQueue: SerialQueue? = if case .ownPublisher = thread { SerialQueue() } else { nil }
         self.init(
             queue, batchLimit: batchLimit, workers: workers, prefetch: prefetch, thread: thread, begin: begin
@@ -82,7 +84,7 @@ extension Subscription {
         }
     }
 
-    /// Moves the messages of a queue into a store, in their order. One replica at a time does that.
+    /// Moves the messages of a queue into a store, in order. Only the replica that holds the lease consumes the queue.
     package init(inOrder queue: String, store: some MessageStore & ConsumerLease, logins: any KnownLogins) {
         self.init(
             queue, handlers: [], store: store, logins: logins, batchLimit: Self.leaseWindow, workers: 1,

@@ -1,14 +1,15 @@
 import CarameloContract
 
-/// What becomes of a command or query before its handler gets it.
+/// The result of validating a command or query: either the decoded message for its handler, or the disposition that
+/// refuses the message.
 package enum ValidationResult<Message: Sendable>: Sendable {
     case valid(Received<Message>)
     case refused(Disposition)
 }
 
 extension TypedRoute {
-    /// Vets, unpacks and reads one message. It has no side effects.
-    /// - Parameter publisher: the name in the routing key.
+    /// Checks the `reply_to` of a message, and unpacks and decodes its body. Nothing is stored or published.
+    /// - Parameter publisher: the publisher name in the routing key.
     package func receive(
         _ delivery: Delivery, publisher: String?, logins: (any KnownLogins)?
     ) -> ValidationResult<Message> {
@@ -39,11 +40,12 @@ extension TypedRoute {
         return try decodeBody(contents)
     }
 
-    /// Whether an envelope can pass as the message. It can't if the message has a field that it must have.
+    /// Whether an envelope could itself decode as a valid message. That is assumed for all queries, and is true for
+    /// commands without a required field.
     private var mayBeAnEnvelope: Bool { route.kind == .query || (try? read(emptyObject)) != nil }
 
     private func decodeBody(_ body: [UInt8]) throws(CommandError) -> Decoded {
-        // PHP encodes an array without keys as a list.
+        // PHP encodes an empty associative array as `[]`, so a query with that body counts as `{}`.
         let body = route.kind == .query && body.lazy.filter({ $0 > 0x20 }).elementsEqual("[]".utf8) ? emptyObject : body
         let message = try read(body)
         return (message, try route.kind.ignoredFields(in: body, readAs: message, key: route.key), body)

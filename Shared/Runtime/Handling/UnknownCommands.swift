@@ -2,8 +2,9 @@ import CarameloAMQP
 import CarameloContract
 import Logging
 
-// During an upgrade, a queue can hold commands that only the newer replicas know. An older replica leaves such a
-// command to them for a limited time. So a new kind of command does not need a new queue.
+// During an upgrade, a queue can hold commands that only the newer replicas know. An older replica defers such a
+// command for a limited time, so that a newer replica can handle it. A new kind of command therefore needs no new
+// queue.
 
 extension RetrySchedule {
     /// How long an unknown command waits for a newer replica: 10 minutes, or 1 minute with `FAST_RETRY`.
@@ -21,10 +22,10 @@ extension Delivery {
         exchange == Exchange.main && RouteTable.find(routingKey) == nil && Topology.isGuarded(queue)
     }
 
-    /// Sends an unknown command through a retry queue, or makes it a dead letter when its time is over.
+    /// Sends an unknown command through a retry queue, or makes it a dead letter once it has waited too long.
     ///
-    /// Only the first delay counts as a failed attempt. That records the start of the wait, and tells the newer replica
-    /// that the command may have been handled before.
+    /// Only the first deferral counts as a failed attempt. Its headers record the start of the wait, and tell the newer
+    /// replica that the command may have been handled before.
     func deferredAsUnknown(on schedule: RetrySchedule, logger: Logger, now: Timestamp = .now) -> Disposition {
         let isWaiting = isFromOurselves && message.headers[FailureHeader.lastError]?.text == Self.unknownError
         let since = isWaiting ? message.headers[FailureHeader.failedAt]?.text.flatMap { Timestamp($0) } : nil

@@ -5,15 +5,15 @@ import NIOHTTP1
 import NIOPosix
 import ServiceLifecycle
 
-/// Serves one request on each connection. Requests are rare here, and many HTTP/1.0 clients read until the connection
-/// closes.
+/// A minimal HTTP server that serves one request per connection. Requests are rare here, and many HTTP/1.0 clients read
+/// until the connection closes.
 ///
-/// It uses SwiftNIO directly. A web framework would add a fifth to the first build.
+/// It uses SwiftNIO directly, because a web framework would make a clean build a fifth longer.
 final class HTTPServer: Service {
-    /// Limits that keep silent connections from exhausting the process.
+    /// Limits that keep idle connections from exhausting the process's resources.
     struct Limits {
-        /// The maximum number of requests that are handled at a time; further ones get status 503, except for probes.
-        /// As many connections may wait for their clients; a further one closes the one that has waited longest.
+        /// The maximum number of concurrent requests. Further requests get status 503, except for probes. The same
+        /// limit applies to idle connections: when it is exceeded, the connection that has been idle longest is closed.
         var maxRequests = 256
         /// How long a connection may stay open without sending a complete request or reading its response.
         var idleTimeout = TimeAmount.seconds(30)
@@ -24,13 +24,14 @@ final class HTTPServer: Service {
     private let opened: @Sendable (_ port: Int) -> Void
     private let respond: @Sendable (Request) async -> Response
     private let connections: OpenConnections
-    /// How many requests are being answered. Shutdown waits for them.
+    /// The number of responses in progress. The shutdown waits for them.
     private let responsesInProgress = Locked(0)
 
-    /// These are always answered, or visitors could make Kubernetes restart the service or stop an update.
+    /// Requests for these paths are never refused. Otherwise a flood of requests could make Kubernetes restart the
+    /// service or stop a rollout.
     private static let probes = ["/livez", "/readyz"]
 
-    /// - Parameter opened: called when it listens.
+    /// - Parameter opened: called with the port once the server is listening.
     init(
         _ service: ServiceContext, limits: Limits, opened: @escaping @Sendable (_ port: Int) -> Void,
         respond: @escaping @Sendable (Request) async -> Response

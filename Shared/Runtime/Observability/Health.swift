@@ -2,8 +2,8 @@ import CarameloContract
 import CarameloLocking
 import Logging
 
-/// The state of a replica. `/readyz`, the metrics `caramelo_ready` and `caramelo_stalled`, and the replies to health
-/// queries all show this state.
+/// The health of a replica: its problems, warnings and stalled queues. `/readyz`, the metrics `caramelo_ready` and
+/// `caramelo_stalled`, and the replies to health queries all show this state.
 package final class Health: Sendable {
     private struct Entry {
         let error: String
@@ -11,7 +11,8 @@ package final class Health: Sendable {
         var expiry: ContinuousClock.Instant?
     }
 
-    /// Who has found that a queue's work has stopped.
+    /// The component that reports a stall. If several components report a stall of one queue, the first in this order
+    /// is shown.
     package enum Observer: CaseIterable, Sendable { case connection, consumer, lease, service }
 
     private let reportedStalls = Locked<[String: [Observer: Entry]]>([:])
@@ -26,7 +27,7 @@ package final class Health: Sendable {
         self.logger = logger
     }
 
-    /// Stores and logs a condition that an operator should correct, but with which the replica works and stays ready.
+    /// Records and logs a condition that an operator should correct, but that leaves the replica working and ready.
     /// `nil` clears the warning.
     package func warn(_ part: String, _ warning: String?) {
         let before = warningsByPart.withLock { warnings in
@@ -44,10 +45,12 @@ package final class Health: Sendable {
         }
     }
 
-    /// Stores the problem of a part; `nil` clears it.
+    /// Records a problem of a component, which makes the replica unready; `nil` clears the problem.
     package func report(_ part: String, _ problem: String?) { report(part, problem, until: nil) }
 
-    /// - Parameter expiry: ends a problem of an operation that is not retried, so that no success may ever clear it.
+    /// Records a problem that may expire.
+    /// - Parameter expiry: when the problem clears by itself. Use it for an operation that is not retried, because no
+    ///   later success may come to clear the problem.
     func report(_ part: String, _ problem: String?, until expiry: ContinuousClock.Instant?) {
         entries.withLock { entries in
             let since = entries[part]?.since
@@ -55,8 +58,8 @@ package final class Health: Sendable {
         }
     }
 
-    /// Stores why a consumed queue's work has stopped, if its workers can't see that; `nil` clears the report.
-    /// - Parameter age: how long the work had stood still before the first report.
+    /// Records a stall of a consumed queue that its workers cannot detect; a `cause` of `nil` clears the stall.
+    /// - Parameter age: how long the queue had been stalled before the first report.
     package func reportStall(of queue: String, _ observer: Observer, _ cause: String?, age: Duration = .zero) {
         reportedStalls.withLock { stalls in
             let since = stalls[queue]?[observer]?.since ?? .now - age
@@ -69,7 +72,7 @@ package final class Health: Sendable {
         problems().map { "\($0.part): \($0.error)" } + missing.required.map { "topology: \($0.absence)" }
     }
 
-    /// The reported problems that have lasted for some time, sorted by part.
+    /// The reported problems that have lasted for at least `age`, sorted by component.
     func problems(olderThan age: Duration = .zero) -> [ServiceHealth.Problem] {
         let all = entries.withLock { $0 }
         let now = ContinuousClock.now
@@ -78,8 +81,8 @@ package final class Health: Sendable {
             .sorted { $0.part < $1.part }
     }
 
-    /// The queues that make no progress. They do not affect readiness, because a single message can cause a stall, and
-    /// must not block the rollout of a fix.
+    /// The queues that make no progress. Stalls do not affect readiness, because a single message can cause a stall,
+    /// and that message must not block the rollout of a fix.
     var stalls: [ServiceHealth.Stall] {
         workloads.withLock { $0 }.compactMap(stall)
     }

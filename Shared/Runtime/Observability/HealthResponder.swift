@@ -2,16 +2,18 @@ import CarameloConnections
 import CarameloContract
 import CarameloLocking
 
-/// Replies to `query.health.SERVICE` with what this replica sees of its dependencies and of all services' queues.
+/// Replies to `query.health.SERVICE` with the state of this replica's dependencies and the counts of all services'
+/// queues.
 private struct HealthResponder: Sendable {
     let reporter: HealthReporter
     let service: ServiceContext
     let dependency: String
     let check: @Sendable (inout ServiceHealth) async throws -> Void
 
-    /// A frozen server or a slow broker must not keep the reply back.
+    /// The time limit for the checks, so that a frozen server or a slow broker cannot hold up the reply.
     private static let timeout = Duration.seconds(2)
-    /// A shorter problem is normal, for example while a new replica opens its connections.
+    /// Newer problems are not reported. Brief problems are normal, for example while a new replica opens its
+    /// connections.
     private static let minProblemAge = Duration.seconds(2)
 
     func handle(_ query: Received<HealthQuery>) async -> Disposition {
@@ -57,7 +59,7 @@ private struct HealthResponder: Sendable {
     }
 }
 
-/// The broker of a service, once its consumers exist.
+/// Holds the service's ``BrokerAccess``, which is created after the ``ServiceContext``, together with the consumers.
 final class BrokerSlot: Sendable {
     let access = Locked<BrokerAccess?>(nil)
 }
@@ -75,8 +77,8 @@ extension Subscription {
 
     /// Replies to the service's `query.health.SERVICE`.
     /// - Parameters:
-    ///   - dependency: what is blamed if `check` throws, or takes more than 2 s.
-    ///   - check: adds the service's dependencies, and what waits in it.
+    ///   - dependency: the name that is reported as failed if `check` throws or takes more than 2 s.
+    ///   - check: adds the state of the service's dependencies and its pending work to the reply.
     package init(
         healthOf reporter: HealthReporter, _ service: ServiceContext, dependency: String,
         check: @escaping @Sendable (inout ServiceHealth) async throws -> Void

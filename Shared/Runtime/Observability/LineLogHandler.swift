@@ -2,7 +2,7 @@ import CarameloContract
 import Glibc
 import Logging
 
-/// Writes log lines to standard error, one a message: readable text, or a JSON object with `LOG_FORMAT=json`.
+/// Writes each log message as one line to standard error: as readable text, or as a JSON object with `LOG_FORMAT=json`.
 struct LineLogHandler: LogHandler {
     let label: String
     let isJSON: Bool
@@ -22,7 +22,7 @@ struct LineLogHandler: LogHandler {
         if let error = event.error { fields["error"] = "\(error)" }
         let pairs = fields.sorted { $0.key < $1.key }.map { ($0.key, $0.value.description) }
         let line = isJSON ? json(event, pairs) : text(event, pairs)
-        // A single write for each line, so that lines of several threads don't mix.
+        // Each line is written with a single call, so that the lines of different threads are not interleaved.
         Array((line + "\n").utf8).withUnsafeBytes { _ = write(STDERR_FILENO, $0.baseAddress, $0.count) }
     }
 

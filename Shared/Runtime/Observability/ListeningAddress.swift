@@ -1,15 +1,15 @@
 import Glibc
 import NIOCore
 
-/// Where the operations port listens.
+/// Resolves and binds the address of the operations port.
 enum ListeningAddress {
-    /// What a kernel without IPv6, or a sandbox that forbids it, answers.
+    /// The errors that mean that the kernel has no IPv6, or that a sandbox forbids it.
     private static let withoutIPv6 = [EAFNOSUPPORT, EPROTONOSUPPORT, EADDRNOTAVAIL]
 
-    /// Binds a name or an address. An IPv6 address may stand in brackets.
+    /// Binds a host name or an IP address. An IPv6 address may be enclosed in brackets.
     ///
-    /// `::` means all addresses of both kinds: SwiftNIO clears `IPV6_V6ONLY` on its sockets, so `bindv6only` doesn't
-    /// count. Without IPv6 it means all IPv4 addresses.
+    /// `::` means all IPv4 and IPv6 addresses. SwiftNIO clears `IPV6_V6ONLY` on its sockets, so the kernel's
+    /// `bindv6only` setting has no effect. Without IPv6, `::` means all IPv4 addresses.
     static func bind<Listener>(
         _ host: String, port: Int, with bind: (SocketAddress) async throws -> Listener
     ) async throws -> Listener {

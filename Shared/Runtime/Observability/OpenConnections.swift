@@ -1,13 +1,14 @@
 import CarameloLocking
 import NIOCore
 
-/// The connections of the HTTP server. An idle one waits for its client: for a head, for a body, or to be closed. A busy
-/// one has a request that is being handled.
+/// Tracks the HTTP server's connections. A connection is *idle* while the server waits for its client to send a request
+/// head or a body, or to close the connection. It is *busy* while its request is being handled.
 ///
-/// Idle connections cost a client nothing, so they must not keep others out. At their limit the oldest is closed.
+/// Idle connections cost a client nothing, so they must not lock other clients out. When there are too many, the
+/// connection that has been idle longest is closed.
 final class OpenConnections: Sendable {
     private struct State {
-        /// The one that has waited longest is first.
+        /// The idle connections, ordered from the longest to the shortest wait.
         var idle: [any Channel] = []
         var busy: Set<ObjectIdentifier> = []
 
@@ -23,7 +24,7 @@ final class OpenConnections: Sendable {
     /// - Parameter limit: the maximum number of idle connections.
     init(limit: Int) { self.limit = limit }
 
-    /// Notes that a connection waits for its client from now on.
+    /// Records that a connection has become idle, and closes the oldest idle connection if the limit is exceeded.
     func markIdle(_ channel: any Channel) {
         let oldest: (any Channel)? = state.withLock { state in
             state.remove(channel)
@@ -33,8 +34,8 @@ final class OpenConnections: Sendable {
         oldest?.close(promise: nil)
     }
 
-    /// Notes that a connection's request is being handled.
-    /// - Returns: how many connections are busy, including this one.
+    /// Records that a connection's request is being handled.
+    /// - Returns: the number of busy connections, including this connection.
     @discardableResult
     func markBusy(_ channel: any Channel) -> Int {
         state.withLock { state in
@@ -44,6 +45,6 @@ final class OpenConnections: Sendable {
         }
     }
 
-    /// Forgets a connection that has ended.
+    /// Removes a connection that has closed.
     func remove(_ channel: any Channel) { state.withLock { $0.remove(channel) } }
 }

@@ -1,16 +1,16 @@
 import CarameloContract
 import Logging
 
-/// The operations port: `/livez`, `/readyz` and `/metrics`. No service calls another here.
+/// Serves `/livez`, `/readyz`, `/metrics` and a service's web pages. Services never call each other through this port.
 enum OperationsPort {
-    /// Headers that proxies add. Other `X-Forwarded-…` headers are left out: service meshes add some to every request.
+    /// Headers that proxies add. Other `X-Forwarded-…` headers are not listed, because service meshes add some of them
+    /// to every request.
     private static let proxyHeaders = ["forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip"]
 
-    /// The HTTP server.
+    /// Creates the HTTP server.
     /// - Parameters:
-    ///   - pages: answers all other requests, if the service has pages.
-    ///   - limits: of connections.
-    ///   - opened: finished when the server listens.
+    ///   - pages: handles all other requests, if the service has web pages.
+    ///   - opened: is finished once the server is listening.
     static func server(
         _ service: ServiceContext, pages: ServicePlan.Pages?, limits: HTTPServer.Limits = .init(),
         opened: AsyncStream<Void>.Continuation
@@ -22,7 +22,8 @@ enum OperationsPort {
             opened.finish()
         } respond: { request in
             guard let pages else { return builtInResponse(request, service) ?? Response(.notFound, text: "") }
-            // An ingress for the pages must not publish metrics and readiness.
+            // Requests from a proxy reach only the pages, so that an ingress does not expose the metrics and the
+            // readiness report.
             let isForwarded = request.headerNames.contains(where: proxyHeaders.contains)
             if !isForwarded, let response = builtInResponse(request, service) { return response }
             return await pages(request)

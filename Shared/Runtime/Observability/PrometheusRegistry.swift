@@ -19,7 +19,7 @@ package final class PrometheusRegistry: MetricsFactory, Sendable {
 
     package init() {}
 
-    /// Everything recorded so far.
+    /// All series in the exposition format.
     package func text() -> String {
         let state = state.withLock { $0 }
         var text = ""
@@ -38,8 +38,8 @@ package final class PrometheusRegistry: MetricsFactory, Sendable {
         return text
     }
 
-    /// A gauge whose value is computed when the text is read. It is left out while the value is `nil`.
-    /// - Parameter read: returns its value.
+    /// Registers a gauge whose value is computed at each scrape.
+    /// - Parameter read: returns the value, or `nil` to leave the gauge out.
     package func observe(
         _ label: String, dimensions: [(String, String)] = [], read: @escaping @Sendable () -> Double?
     ) {
@@ -82,7 +82,7 @@ package final class PrometheusRegistry: MetricsFactory, Sendable {
         find(label, "_seconds", dimensions) { PrometheusHistogram(label) }
     }
 
-    /// Series live as long as the process (called by swift-metrics).
+    /// Does nothing, because series live as long as the process.
     package func destroyCounter(_ handler: any CounterHandler) {}
     package func destroyRecorder(_ handler: any RecorderHandler) {}
     package func destroyMeter(_ handler: any MeterHandler) {}
@@ -90,10 +90,11 @@ package final class PrometheusRegistry: MetricsFactory, Sendable {
 }
 
 extension String {
-    /// Makes a valid name of a metric or label.
+    /// The string as a valid name for a metric or label.
     fileprivate var metricName: String { String(map { $0.isLetter || $0.isNumber ? $0 : "_" }) }
 
-    /// Escapes a label's value. Control characters, for which the format has no escapes, would break a scrape.
+    /// The string as an escaped label value. Other control characters than the line feed are replaced, because the
+    /// format has no escapes for them, and they would break a scrape.
     fileprivate var labelValue: String {
         var value = ""
         for scalar in unicodeScalars {

@@ -4,7 +4,7 @@ import CoreMetrics
 /// A counter, gauge or histogram.
 protocol PrometheusSeries: AnyObject, Sendable {
     static var type: String { get }
-    /// Its lines in the text; none while it has no value.
+    /// The series in the exposition format; empty while the series has no value.
     func lines(_ name: String, _ labels: String) -> String
 }
 

@@ -11,10 +11,11 @@ package final class PublisherTelemetry: Sendable {
     static let maxLogins = 100
 
     private let logins = Locked<Set<String>>([])
-    /// The counters of received messages, by their label values. Finding a counter in the registry is slow.
+    /// A cache of the counters of received messages by label values, because a lookup in the registry is slow.
     private let received = Locked<[[String]: Counter]>([:])
 
-    /// Counts a message when it arrives from its sender, and again as a refusal if the disposition refuses it.
+    /// Counts a command or query once, when it arrives from its sender. If the disposition refuses the message, a
+    /// refusal is counted too.
     func record(_ disposition: Disposition, on delivery: Delivery) {
         guard let route = delivery.routeFromOutside else { return }
         // A message from a retry queue or a store was counted when it first arrived.
@@ -23,7 +24,7 @@ package final class PublisherTelemetry: Sendable {
         Counter(label: "caramelo.publisher.refusals", dimensions: labels(delivery, reason: reason)).increment()
     }
 
-    /// Counts a booking that a request has created with the status rejected.
+    /// Counts a booking request whose outcome is a rejection.
     package func recordRejection(of request: Delivery, reason: String) {
         Counter(label: "caramelo.publisher.rejections", dimensions: labels(request, reason: reason)).increment()
     }

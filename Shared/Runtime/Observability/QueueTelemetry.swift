@@ -27,8 +27,9 @@ final class QueueTelemetry: Sendable {
         processing.recordNanoseconds(time.nanoseconds)
     }
 
-    /// The age of the oldest message in this process. It is also the oldest of the queue, because the broker delivers
-    /// in order. A consumer without messages has an empty queue.
+    /// The age of the oldest message in this process, in seconds. That message is also the oldest in the queue, because
+    /// the broker delivers in order. The age is 0 if the consumer holds no message, and `nil` if the queue is not
+    /// consumed.
     private var oldestAge: Double? {
         let heads = (workload.batches.map(\.first) + [buffer.first]).compactMap(\.self)
         return heads.map(\.age).max() ?? (buffer.isOpen ? 0 : nil)
@@ -36,11 +37,11 @@ final class QueueTelemetry: Sendable {
 }
 
 extension Delivery {
-    /// No message is older than this; such a timestamp is wrong.
+    /// A timestamp that gives a greater age than this, in seconds, is considered wrong.
     private static let maxPlausibleAge = 366 * 86_400.0
 
-    /// Seconds since the message was published, by the publisher's clock. If the timestamp is implausible or the
-    /// message was delayed on purpose, seconds since it arrived here.
+    /// The seconds since the message was published, by the publisher's clock. If the timestamp is implausible, or the
+    /// message is a retry or replay, the seconds since the message arrived in this process.
     var age: Double {
         let sinceArrival = Double((ContinuousClock.now - arrival).nanoseconds) / 1e9
         guard attempts == 0, replayID == nil, let timestamp = message.timestamp else { return sinceArrival }

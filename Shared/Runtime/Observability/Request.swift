@@ -10,10 +10,10 @@ package final class Request {
     private let connections: OpenConnections
     private let timeout: TimeAmount
 
-    /// The timeout for a body restarts after this many bytes.
+    /// The timeout for a body restarts each time this many bytes have arrived.
     private static let timeoutStep = 256 << 10
 
-    /// - Parameter timeout: the timeout for the head, and for each portion of the body.
+    /// - Parameter timeout: the timeout for the request head, and for each `timeoutStep` bytes of the body.
     init(
         _ parts: NIOAsyncChannelInboundStream<HTTPServerRequestPart>, on channel: any Channel,
         among connections: OpenConnections, timeout: TimeAmount
@@ -24,25 +24,25 @@ package final class Request {
         self.timeout = timeout
     }
 
-    /// Such as `GET`.
+    /// The HTTP method, such as `GET`.
     package var method: String { head.method.rawValue }
 
     /// Whether the method is GET or HEAD. Both get the same response, and the server leaves out the body for HEAD.
     package var isReading: Bool { head.method == .GET || head.method == .HEAD }
 
-    /// The host and port that the client asks for. Those in the target count before the header `Host`.
+    /// The requested host and port. An authority in the request target takes precedence over the `Host` header.
     package var host: String? { head.targetParts.authority ?? header("host") }
 
-    /// The path and the query, still percent-encoded; without scheme and host, which a client may put before them.
+    /// The path and query, still percent-encoded. The scheme and host of a target in absolute form are removed.
     package var target: String { head.targetParts.rest }
 
     /// The target up to its `?`.
     package var path: String { String(target.prefix { $0 != "?" }) }
-    /// The target behind its `?`.
+    /// The target after its `?`.
     package var query: String { String(target.drop { $0 != "?" }.dropFirst().prefix { $0 != "#" }) }
-    /// The client's IP address, or that of a proxy.
+    /// The IP address of the peer, which is the client or a proxy.
     package var address: String { channel.remoteAddress?.ipAddress ?? "" }
-    /// The names of its headers, in lower case.
+    /// The names of the request's headers, in lower case.
     package var headerNames: [String] { head.headers.map { $0.name.lowercased() } }
 
     /// All values of a header.
@@ -58,9 +58,10 @@ package final class Request {
         return cookies.first { $0.hasPrefix(start) }.map { String($0.dropFirst(start.count)) }
     }
 
-    /// Reads the body; `nil` if it is larger than `limit`, incomplete, or times out.
+    /// Reads the body; `nil` if the body is larger than `limit`, incomplete, or times out.
     ///
-    /// A client that waits to be asked for its body is asked only here, so it sends none that would be refused.
+    /// `100 Continue` is sent only by this method. A client that waits for it therefore sends no body that would be
+    /// refused.
     package func body(upTo limit: Int) async -> [UInt8]? {
         if let length = header("content-length").flatMap({ Int($0) }), length > limit { return nil }
         if head.expectsContinue {
@@ -100,7 +101,7 @@ package final class Request {
         } catch is HTTPParserError { return false }
     }
 
-    /// Reads until the client closes the connection.
+    /// Reads and discards input until the client closes the connection.
     func discardUntilClosed() async throws {
         let timer = scheduleClose()
         defer { timer.cancel() }

@@ -2,7 +2,7 @@ import Glibc
 import NIOCore
 import NIOHTTP1
 
-/// An answer of the operations port.
+/// An HTTP response of the operations port.
 package struct Response: Sendable {
     package enum Status: Int, Sendable {
         case ok = 200, seeOther = 303
@@ -11,15 +11,16 @@ package struct Response: Sendable {
         case internalServerError = 500, notImplemented = 501, serviceUnavailable = 503
     }
 
-    /// A body, whole or made while it is sent.
+    /// A response body, which is either complete or streamed.
     package enum Body: Sendable {
         case bytes([UInt8])
-        /// Calls `send` with each piece, which waits until the client takes it.
+        /// A streamed body. The closure calls `send` for each chunk, and `send` returns when the chunk has been written
+        /// to the socket.
         case pieces(@Sendable (_ send: ([UInt8]) async throws -> Void) async throws -> Void)
     }
 
     package var status: Status
-    /// Its headers, except those that the server adds. A name may occur several times.
+    /// The headers, except the headers that the server adds. A name may occur several times.
     package var headers: [(name: String, value: String)]
     private let body: Body
 
@@ -42,13 +43,14 @@ package struct Response: Sendable {
         Response(.seeOther, ["Location": address], text: "")
     }
 
-    /// Refuses a method at a path that has others.
+    /// The response with status 405, which lists the methods that the path supports.
     package static func methodNotAllowed(allowed: [String]) -> Response {
         let list = allowed.joined(separator: ", ")
         return Response(.methodNotAllowed, ["Allow": list], text: "allowed methods: \(list)\n")
     }
 
-    /// Sends it in the form that the request's version and method need. For HEAD no piece is made.
+    /// Sends the response with the framing that the request's HTTP version and method require. For HEAD, a streamed
+    /// body is not generated.
     func send(on channel: any Channel, by server: String, inResponseTo request: HTTPRequestHead) async throws {
         func write(_ part: HTTPServerResponsePart) async throws { try await channel.writeAndFlush(part) }
         let hasBody = request.method != .HEAD
@@ -58,7 +60,7 @@ package struct Response: Sendable {
         } else if hasBody, request.isAtLeastHTTP11 {
             all.add(name: "Transfer-Encoding", value: "chunked")
         }
-        // Not flushed, so that a short response is sent in one piece.
+        // The head is not flushed, so that a short response is sent in a single write.
         let head = HTTPResponseHead(version: .http1_1, status: .init(statusCode: status.rawValue), headers: all)
         channel.write(HTTPServerResponsePart.head(head), promise: nil)
         switch body {
@@ -75,7 +77,8 @@ package struct Response: Sendable {
         try await write(.end(nil))
     }
 
-    /// Without chunks a body ends with its connection. Only a reset tells the client that it is incomplete.
+    /// Makes closing the connection send a TCP reset. Without chunked encoding, a body ends when its connection closes,
+    /// so only a reset tells the client that the body is incomplete.
     private static func resetOnClose(_ channel: any Channel) async {
         guard let socket = channel as? any SocketOptionProvider else { return }
         try? await socket.setSoLinger(linger(l_onoff: 1, l_linger: 0)).get()

@@ -14,8 +14,8 @@ package struct Telemetry: Sendable {
         publishing.recordNanoseconds(time.nanoseconds)
     }
 
-    /// Counts a failed attempt. Attempts beyond the usual retry schedule are counted separately: such messages fail
-    /// every ten minutes for days, and would hide other problems.
+    /// Counts a failed attempt. Attempts beyond the usual retry schedule have a separate metric, because such messages
+    /// fail every ten minutes for days, and would hide other problems.
     func retried(_ queue: String, attempt: Int, of scheduleLength: Int) {
         if attempt > scheduleLength {
             Counter(label: "caramelo.put_off.messages", dimensions: [("queue", queue)]).increment()

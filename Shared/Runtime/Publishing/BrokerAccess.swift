@@ -1,20 +1,20 @@
 import CarameloAMQP
 
-/// What a service's background work may do with the broker. Tests call one round of such work with a broker in memory.
+/// The broker operations that a service's background work can use. Tests implement it with an in-memory broker.
 package protocol BackgroundBroker: Sendable {
-    /// Publishes messages and returns when they are confirmed, however long that takes.
-    /// - Throws: `CancellationError` when the service stops meanwhile.
+    /// Publishes messages and returns when the broker has confirmed them. There is no timeout.
+    /// - Throws: `CancellationError` if the service stops first.
     func publish(_ messages: [OutgoingMessage]) async throws(CancellationError)
     /// The number of messages ready in one of our queues; `nil` if it is unknown.
     func waiting(in queue: String) async -> Int?
-    /// Whether one of our queues can take more: the broker reports fewer than `limit` ready messages. Use it for flow
-    /// control only. A queue without a leader seems to have room, but publishing to that queue waits for a leader.
+    /// Whether the broker reports fewer than `limit` ready messages in one of our queues. Use this for flow control
+    /// only: a queue without a leader seems to have room, but publishing to that queue waits for a leader.
     func hasRoom(in queue: String, limit: Int) async -> Bool
     /// Whether one of our queues is certainly empty: it has a consumer and no message is ready.
     func isIdle(_ queue: String) async -> Bool
 }
 
-/// The broker of a running service.
+/// Gives background jobs access to the connections and consumers of a running service.
 package struct BrokerAccess: BackgroundBroker {
     let service: ServiceContext
     let publisher: Publisher
@@ -23,7 +23,7 @@ package struct BrokerAccess: BackgroundBroker {
     let quarantine: Quarantine
     let watchdog: Watchdog
     let inspector: Inspector
-    /// For calls that may block or close their connection.
+    /// A separate connection for calls that may block or close their connection.
     let auxiliary: BrokerConnection<InspectionRole>
 
     package var health: Health { service.health }
@@ -33,7 +33,8 @@ package struct BrokerAccess: BackgroundBroker {
         for message in messages { await message.afterConfirm?() }
     }
 
-    /// Publishes events once, on a new connection, so that a listener's queue delays nothing else.
+    /// Publishes events without retrying. A new connection is used, so that a listener's queue cannot delay other
+    /// messages.
     /// - Returns: for each event, whether all of its queues have accepted it.
     package func offer(_ events: [Publication]) async throws -> [Bool] {
         let connection = service.connection("refused events", .auxiliary, PublishingRole())

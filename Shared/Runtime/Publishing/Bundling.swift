@@ -34,7 +34,7 @@ extension Bundle.Part {
 }
 
 extension AMQPDelivery {
-    /// The events of a bundle as separate deliveries. Any other message is returned unchanged.
+    /// The events of a bundle as separate deliveries. For any other message, the result contains only that message.
     var events: [AMQPDelivery] {
         guard exchange == Exchange.eventBundles else { return [self] }
         var shared = message

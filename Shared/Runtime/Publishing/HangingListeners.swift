@@ -2,26 +2,29 @@ import CarameloAMQP
 import CarameloConnections
 import CarameloLocking
 
-/// Keeps the events for a listener's queue that does not respond off the publishing connections, where each batch would
-/// wait for the confirm timeout.
+/// Protects the publishing connections from a listener's queue that does not respond. Otherwise each batch with an
+/// event for that queue would wait for the confirm timeout.
 ///
-/// Such events are stored like refused events. A copy is published in the background on a separate connection. The copy
-/// reaches the other listeners of the routing key, and its confirm shows that the queue responds again.
+/// Such events are stored like refused events. In addition, a copy is published in the background on a separate
+/// connection. The copy reaches the other listeners of the routing key, and its confirm shows that the queue responds
+/// again.
 final class HangingListeners: Sendable {
     private typealias Kind = SubscriberTracker.Kind
 
     private struct State {
+        /// The kinds of event whose confirms time out.
         var hanging: Set<Kind> = []
-        /// The kinds that the broker has answered since the latest timeout.
+        /// The kinds of event to which the broker has responded in time since the latest timeout.
         var responsive: Set<Kind> = []
         var copies: [Publication] = []
         var isSending = false
     }
 
     private static let confirmTimeout = Duration.seconds(1)
-    /// Further copies are left out. The other listeners then get these events from the stored refused events.
+    /// The maximum number of waiting copies. Further copies are dropped, and the other listeners receive those events
+    /// when the stored refused events are published.
     private static let maxCopies = 10_000
-    /// Publishers choose their names, which are part of routing keys.
+    /// A limit is needed because routing keys contain publisher names, which publishers choose.
     private static let maxResponsiveKinds = 10_000
 
     private let state = Locked(State())
@@ -33,10 +36,10 @@ final class HangingListeners: Sendable {
         }
     }
 
-    /// Replaces the events that would hang by their detours.
+    /// Replaces the events whose confirms would time out by their fallbacks.
     ///
-    /// The same queue is usually bound to several routing keys. So while any kind hangs, the first event of every other
-    /// kind is tried on the separate connection, which delays the caller by a second at most.
+    /// One queue is usually bound to several routing keys. While any kind of event hangs, the first event of every
+    /// other kind is therefore tried on the separate connection, which delays the caller by a second at most.
     func diverting(_ messages: [Publication], service: ServiceContext) async -> [Publication] {
         guard var known = state.withLock({ $0.hanging.isEmpty ? nil : $0.hanging.union($0.responsive) }) else {
             return messages
@@ -50,7 +53,8 @@ final class HangingListeners: Sendable {
         }
     }
 
-    /// What to publish instead of an event; `nil` unless its kind hangs.
+    /// The messages to publish instead of an event whose kind hangs; `nil` for other events. The method also queues the
+    /// event's copy.
     func fallback(of event: Publication, _ service: ServiceContext) -> [Publication]? {
         let needsSender: Bool? = state.withLock { state in
             guard state.hanging.contains(event.kind) else { return nil }
@@ -77,7 +81,7 @@ final class HangingListeners: Sendable {
         }
     }
 
-    /// Publishes events once on a new connection, and records which kinds the broker answers in time.
+    /// Publishes events on a new connection without retrying, and records to which kinds the broker responds in time.
     /// - Returns: the indices of the confirmed events.
     @discardableResult
     private func publishSeparately(_ events: [Publication], _ service: ServiceContext) async -> [Int] {

@@ -8,9 +8,9 @@ package final class OutgoingMessage: Sendable {
     package let routingKey: String
     /// Whether it is an error if no queue is bound for the message.
     package let isMandatory: Bool
-    /// Whether our own services get it in a bundle, too.
+    /// Whether the message is also published in a bundle for our own services.
     let isBundled: Bool
-    /// The body for our own services.
+    /// The body that our own services receive, which may differ from the body for external listeners.
     let internalBody: [UInt8]
     /// Runs once the broker has confirmed all messages of the batch.
     package let afterConfirm: (@Sendable () async -> Void)?
@@ -19,7 +19,7 @@ package final class OutgoingMessage: Sendable {
     /// A body size that no broker is likely to refuse: RabbitMQ 4 accepts 16 MiB by default, earlier versions 128 MiB.
     package static let safeSize = 1 << 20
 
-    /// A message for `exchange`, mandatory unless said otherwise.
+    /// Creates a message for `exchange`. The message is mandatory by default.
     package convenience init(to exchange: String, routingKey: String, isMandatory: Bool = true, message: AMQPMessage) {
         self.init(to: exchange, routingKey, isMandatory: isMandatory, isBundled: false, message)
     }
@@ -37,14 +37,14 @@ package final class OutgoingMessage: Sendable {
         self.message = message
     }
 
-    /// The same with another message.
+    /// A copy with another AMQP message.
     func with(_ message: AMQPMessage) -> OutgoingMessage {
         OutgoingMessage(
             to: exchange, routingKey, isMandatory: isMandatory, isBundled: isBundled, internalBody: internalBody,
             afterConfirm: afterConfirm, message)
     }
 
-    /// The same message, with `afterConfirm` to run once the broker has confirmed the whole batch. `afterConfirm` is lost if the
+    /// A copy that runs `afterConfirm` once the broker has confirmed the whole batch. The closure never runs if the
     /// process dies first.
     package func then(_ afterConfirm: @escaping @Sendable () async -> Void) -> OutgoingMessage {
         OutgoingMessage(
@@ -52,7 +52,7 @@ package final class OutgoingMessage: Sendable {
             afterConfirm: afterConfirm, message)
     }
 
-    /// The message for our own services.
+    /// The message with the body that our own services receive.
     var internalMessage: AMQPMessage {
         var message = message
         message.body = internalBody
@@ -60,10 +60,10 @@ package final class OutgoingMessage: Sendable {
     }
 
     /// The message in the form that is published. The sender's priority is removed, because RabbitMQ 4 would reorder
-    /// our queues by it. A dead letter keeps everything.
+    /// our queues by it. A dead letter keeps its priority.
     /// - Parameters:
-    ///   - appID: the `app_id`, if the message has none.
-    ///   - isProbe: whether the broker is to return it if it is unroutable, even where that is not an error.
+    ///   - appID: the `app_id` to use if the message has none.
+    ///   - isProbe: whether to set the mandatory flag regardless of ``isMandatory``; see ``SubscriberTracker``.
     func publication(by appID: String, isProbe: Bool = false) -> Publication {
         var sent = message
         if exchange != Exchange.deadLetters { sent.priority = nil }
@@ -72,14 +72,14 @@ package final class OutgoingMessage: Sendable {
         return Publication(sent, to: exchange, routingKey: routingKey, isMandatory: isMandatory || isProbe)
     }
 
-    /// An event, with the correlation id and trace context of its cause. It is published by itself for other systems,
-    /// and in a ``Bundle`` for our own services.
+    /// Creates an event with the correlation id and trace context of its cause. The event is published individually for
+    /// other systems, and in a ``Bundle`` for our own services.
     /// - Parameters:
-    ///   - event: the event; its name is its routing key.
-    ///   - exchange: where to publish it.
-    ///   - cause: the message that led to it, if any.
-    ///   - isForUs: whether our own services consume it.
-    ///   - eventForUs: the event for our own services, if it differs.
+    ///   - event: the event, whose name is the routing key.
+    ///   - exchange: the exchange for other systems.
+    ///   - cause: the message that caused the event, if any.
+    ///   - isForUs: whether our own services consume the event.
+    ///   - eventForUs: the version of the event for our own services, if it differs.
     package static func event(
         _ event: some Event, to exchange: String = Exchange.main, causedBy cause: Delivery?, isForUs: Bool = true,
         eventForUs: (any Event)? = nil
@@ -93,20 +93,20 @@ package final class OutgoingMessage: Sendable {
             internalBody: eventForUs.map { JSON.encode($0) }, message)
     }
 
-    /// The same event for our own services only, as a bundle of one.
+    /// The same event, published only for our own services, on the exchange for bundles.
     package var onlyForUs: OutgoingMessage {
         OutgoingMessage(to: Exchange.eventBundles, routingKey: RoutingKey.bundled(routingKey), message: internalMessage)
     }
 }
 
 extension OutgoingMessage {
-    /// A message between our services that is not an event. Its id is random, because its contents may differ when it
-    /// is published again.
+    /// Creates a message between our services that is not an event. Its id is random, because its contents may differ
+    /// when it is published again.
     /// - Parameters:
-    ///   - routingKey: its routing key on the main exchange, and its type.
-    ///   - contents: its body.
-    ///   - cause: the message that led to it, if any.
-    ///   - replyTo: the address for a reply, if one is wanted.
+    ///   - routingKey: the routing key on the main exchange, which is also the message's type.
+    ///   - contents: the body.
+    ///   - cause: the message that caused this message, if any.
+    ///   - replyTo: the address for a reply, if a reply is wanted.
     package static func between(
         services routingKey: String, _ contents: some Encodable, causedBy cause: Delivery?, replyTo: ReplyAddress? = nil
     ) -> OutgoingMessage {
@@ -119,7 +119,7 @@ extension OutgoingMessage {
     }
 }
 
-/// Ids for messages whose sender gave them none.
+/// Generates message ids.
 package enum MessageID {
     /// 32 random hexadecimal digits.
     package static func random() -> String {
@@ -136,9 +136,9 @@ package enum MessageID {
 }
 
 extension Publication {
-    /// A large dead letter in parts; `nil` for any other message.
+    /// A large dead letter, split into parts of ``OutgoingMessage/safeSize``; `nil` for any other message.
     ///
-    /// After an upgrade of the broker a queue may hold messages that are larger than the new version accepts.
+    /// After an upgrade of the broker, a queue may hold messages that are larger than the new version accepts.
     var parts: [Publication]? {
         let size = OutgoingMessage.safeSize
         guard exchange == Exchange.deadLetters, message.body.count > size else { return nil }

@@ -1,9 +1,9 @@
 import CarameloAMQP
 import CarameloContract
 
-// The broker refuses a message if any one of its queues does, and does not say which. Publishing the message again at
-// once would block the publisher, and give a copy to all other queues each time. So it takes a detour through the
-// default exchange, to which no listener can bind.
+// The broker refuses a message if any of its queues refuses it, and does not say which queue. Publishing the same
+// message again would block the publisher, and would give the other queues another copy each time. A refused message is
+// therefore replaced by a fallback, which goes through the default exchange, to which no listener can bind.
 
 extension Publication {
     /// Whether only listeners receive this message. Our own services receive events in bundles, under other keys.
@@ -20,10 +20,11 @@ extension Publication {
     /// Identifies the messages that reach the same listeners.
     var kind: SubscriberTracker.Kind { SubscriberTracker.Kind(exchange: listenersExchange, routingKey: routingKey) }
 
-    /// What to publish instead of this message after a refusal; `nil` if it must be published as it is.
+    /// The messages to publish instead of this message after a refusal; `nil` if the message must be repeated
+    /// unchanged.
     var fallback: [Publication]? { isForListeners ? wrappedForStorage : direct }
 
-    /// An event as `event.refused`. The consumer of that message stores the event, and publishes it later.
+    /// The event wrapped in an `event.refused` message, whose consumer stores the event and publishes it later.
     private var wrappedForStorage: [Publication]? {
         let event = RefusedEvent(
             exchange: listenersExchange, routingKey: routingKey, eventID: message.messageID ?? MessageID.random(),
@@ -33,7 +34,8 @@ extension Publication {
         return wrapped.publication(by: message.appID ?? "unknown").direct
     }
 
-    /// A message for our own services, addressed to each of their queues. Like a retry, it has its origin in headers.
+    /// Copies of a message for our own services, addressed directly to each of their queues. As in a retry, headers
+    /// record the original exchange and routing key.
     private var direct: [Publication]? {
         if exchange == Exchange.deadLetters, message.headers[FailureHeader.queue] != nil {
             return [Publication(message, to: "", routingKey: QueueName.deadLetters)]

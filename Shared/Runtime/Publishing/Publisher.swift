@@ -3,7 +3,7 @@ import CarameloContract
 import CarameloLocking
 import Logging
 
-/// Publishes with confirms: when it returns, the broker has stored the messages.
+/// Publishes messages with publisher confirms, and repeats them until the broker has stored them.
 package struct Publisher: Sendable {
     let connection: BrokerConnection<PublishingRole>
     let monitor: ConnectionMonitor
@@ -18,11 +18,12 @@ package struct Publisher: Sendable {
             monitor, PublishingRole { connection throws(AMQPError) in try topology.prepare(&connection) })
     }
 
-    /// Publishes messages, and bundles of them for our own services, and returns when the broker has confirmed all.
+    /// Publishes messages, and bundles of them for our own services, and returns when the broker has confirmed them
+    /// all.
     ///
     /// Messages that are refused, returned as unroutable, or in doubt after a lost connection are published again with
-    /// the same bytes and ids, for as long as it takes. Where a listener's queue may be the cause, they take a detour
-    /// (`Publication+Detours.swift`). Messages that need a missing exchange or queue wait for its return.
+    /// the same bytes and ids, without a time limit. If a listener's queue may be the cause, a message is replaced by
+    /// its ``Publication/fallback``. Messages that need a missing exchange or queue wait until it exists again.
     /// - Throws: `CancellationError` if the service stops first.
     package func publish(_ messages: [OutgoingMessage]) async throws(CancellationError) {
         let start = ContinuousClock.now
@@ -43,9 +44,9 @@ package struct Publisher: Sendable {
         service.telemetry.published(plan.first.count + bundles.count + rest.count, within: ContinuousClock.now - start)
     }
 
-    /// Splits the messages into the rounds in which they are published. If there are few, the first round is the one
-    /// message that somebody waits for: the event for other systems, or else the next service's input. In a single
-    /// round, the broker would route all messages before it delivers that one.
+    /// Splits the messages into the rounds in which they are published. If there are few events, the most urgent
+    /// message is published alone in the first round: the event for which other systems wait, or otherwise the next
+    /// service's input. In a single round, the broker would route all messages before delivering the urgent message.
     private static func rounds(events: [Publication], bundles: [Publication]) -> [[Publication]] {
         var rest = events + bundles
         let awaited = events.firstIndex { Topology.isAwaited(exchange: $0.exchange) }
@@ -57,10 +58,11 @@ package struct Publisher: Sendable {
         return [[rest.remove(at: first)], rest]
     }
 
-    /// The number of events that one message usually causes.
+    /// The largest number of events that is split into two rounds. One message usually causes this many events.
     private static let maxEventsForSplit = 4
 
-    /// - Parameter isExpected: whether the return of a message is expected, and so not an error.
+    /// Publishes until the broker has confirmed each message or its fallback.
+    /// - Parameter isExpected: whether the broker may return a message as unroutable without that being an error.
     private func publish(
         _ publications: [Publication], isExpected: @Sendable (Publication) -> Bool = { _ in false }
     ) async throws(CancellationError) {
@@ -82,7 +84,7 @@ package struct Publisher: Sendable {
                         fallbacks.withLock { $0 += fallback }
                         return []
                     }
-                    // Two connections were lost while publishing it, so it may be larger than the broker accepts.
+                    // A message that was lost with two connections may be larger than the broker accepts.
                     return (round > 0 && reason.isLoss ? message.parts : nil) ?? [message]
                 }
                 if round > 0, !toRepeat.isEmpty, let first = unconfirmed.first {
@@ -97,8 +99,8 @@ package struct Publisher: Sendable {
         await connection.perform { role, connection throws(AMQPError) in try role.renewChannel(on: &connection) }
     }
 
-    /// Waits while the operator's topology lacks a part that the messages need. The broker would confirm a message that
-    /// reaches only some of its queues.
+    /// Waits while the topology that the operator declares lacks an exchange or queue that the messages need. Without
+    /// this wait, the broker would confirm a message that reaches only some of its queues.
     /// - Returns: the messages to publish.
     private func waitForTopology(of messages: [Publication], _ problem: PublishingProblem) async throws -> [Publication]
     {
@@ -116,7 +118,8 @@ package struct Publisher: Sendable {
         }
     }
 
-    /// Records a refusal. A message whose confirm times out on a second connection counts as refused, too.
+    /// Decides how to continue with an unconfirmed message, and records a refusal. A message whose confirm times out on
+    /// a second connection also counts as refused.
     /// - Returns: the messages to publish instead; `nil` to publish the same message again.
     private func fallback(of message: Publication, after reason: Unconfirmed.Reason, inRound round: Int)
         -> [Publication]?
@@ -136,7 +139,8 @@ package struct Publisher: Sendable {
         return message.fallback
     }
 
-    /// A returned message means that a binding is missing.
+    /// Redeclares or checks the topology after the broker has returned a message, which means that a binding is
+    /// missing.
     private func redeclareTopology(after message: Publication, _ reason: String) async throws {
         let topology = service.topology
         service.logger.error(

@@ -1,10 +1,11 @@
 import CarameloAMQP
 import CarameloLocking
 
-/// Keeps a replica unready while one call to publish fails. The state of the connection does not show such a failure,
-/// because reconnecting succeeds.
+/// Makes the replica unready while a call to publish keeps failing. The state of the connection does not show such a
+/// failure, because reconnecting succeeds.
 final class PublishingProblem: Sendable {
     private let health: Health
+    /// The name under which the current problem is reported to ``Health``.
     private let part = Locked<String?>(nil)
 
     init(_ health: Health) { self.health = health }

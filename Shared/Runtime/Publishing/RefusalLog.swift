@@ -9,7 +9,8 @@ final class RefusalLog: Sendable {
 
     /// How long a refusal is remembered. Further refusals of its kind are not logged during that time.
     private static let retention = Duration.seconds(60)
-    /// The maximum number of label pairs. Publishers choose their names, which are part of routing keys.
+    /// The maximum number of label pairs. A limit is needed because routing keys contain publisher names, which
+    /// publishers choose.
     private static let maxKinds = 200
 
     private let loggedAt = Locked<[Kind: ContinuousClock.Instant]>([:])
@@ -33,8 +34,8 @@ final class RefusalLog: Sendable {
             metadata: ["exchange": "\(exchange)", "routing_key": "\(message.routingKey)"])
     }
 
-    /// Replaces the messages for our own services by their detours, if their kind was refused recently. Our queues
-    /// would otherwise receive each message twice.
+    /// Replaces the messages for our own services by their fallbacks, if their kind was refused recently. Otherwise our
+    /// queues would receive each message twice: once from the refused attempt, and once from the fallback.
     func rerouted(_ messages: [Publication]) -> [Publication] {
         let times = loggedAt.withLock { $0 }
         guard times.values.contains(where: Self.isRecent) else { return messages }

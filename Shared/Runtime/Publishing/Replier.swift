@@ -7,8 +7,8 @@ import Logging
 package final class Replier: Sendable {
     private let service: ServiceContext
     private let toQueues: BrokerConnection<ChannelPoolRole>
-    /// A malformed direct reply-to address makes the broker close the connection (541). These addresses therefore take
-    /// turns on a second connection. The broker confirms their replies at once.
+    /// The connection for direct reply-to addresses, which share its single channel. They are kept apart because a
+    /// malformed address makes the broker close the connection (541). The broker confirms these replies immediately.
     private let direct: BrokerConnection<ChannelPoolRole>
     let monitors: [ConnectionMonitor]
     private let waiting = Locked(WaitingReplies())
@@ -27,7 +27,7 @@ package final class Replier: Sendable {
 
     var connections: [any ManagedConnection] { [toQueues, direct] }
 
-    /// Queues replies; never waits.
+    /// Queues replies for sending, and returns immediately.
     package func send(_ replies: [Reply]) {
         for reply in replies {
             if service.topology.topology.owns(queue: reply.address) {
@@ -71,7 +71,8 @@ package final class Replier: Sendable {
         }
     }
 
-    /// Drops the replies that the broker refuses or returns. Replies that are lost with a connection are repeated once.
+    /// Publishes a batch of replies. Replies that the broker refuses or returns are dropped. Replies that are lost with
+    /// a connection are repeated once.
     private func publish(
         _ batch: [Publication], to address: String, on connection: BrokerConnection<ChannelPoolRole>
     ) async {
@@ -80,7 +81,8 @@ package final class Replier: Sendable {
         while !remaining.isEmpty, let unconfirmed = try? await connection.publish(remaining) {
             var loss: AMQPError?
             for case .lost(let error?) in unconfirmed.map(\.reason) { loss = error }
-            // Only a missing permission is the service's problem. Other failures may be caused by the address.
+            // Only a missing permission affects the service's health. Other failures may be caused by the reply
+            // address.
             let denial = loss?.code == .server(403) ? loss?.description : nil
             service.health.report("sending replies", denial, until: .now + .seconds(60))
             let isMalformed = connection === direct && loss?.code == .server(541)

@@ -5,26 +5,26 @@ import CarameloContract
 package struct Reply: Sendable {
     package let address: String
     package let correlationID: String?
-    /// The answer's trace context.
+    /// The W3C trace context of the reply.
     let traceparent: AMQPValue?
-    /// The answer: a JSON object.
+    /// The body, which is a JSON object.
     package let body: [UInt8]
     package let type: String
-    /// The code of a reply that refuses the message, for the metrics.
+    /// The error code if the reply refuses the message; used for metrics.
     private(set) var refusal: String?
 
-    /// The reply to a message; none if it has no `reply_to`.
-    /// - Parameter asked: the query's original routing key, if it was forwarded under another.
+    /// The reply to a message, in an array that is empty if the message has no `reply_to`.
+    /// - Parameter asked: the query's original routing key, if the query was forwarded with another key.
     package static func to(_ query: Delivery, _ body: some Encodable, asked: String? = nil) -> [Reply] {
         to(query, json: JSON.encode(body), refusal: (body as? CommandReply)?.rawCode, asked: asked)
     }
 
-    /// The same for a body that is already encoded, or that is encoded only if there is a `reply_to`.
+    /// The reply with an encoded body, which is evaluated only if the message has a `reply_to`.
     package static func to(
         _ query: Delivery, json: @autoclosure () -> [UInt8], refusal: String? = nil, asked: String? = nil
     ) -> [Reply] {
         guard let address = ReplyAddress(query) else { return [] }
-        // Publishers ask by keys with their name.
+        // The type is based on the route's key, because a routing key may also contain a publisher's name.
         let type = asked ?? RouteTable.find(query.routingKey)?.route.key ?? query.routingKey
         var reply = address.reply(type: type + ".answer", body: json(), causedBy: query)
         reply.refusal = refusal

@@ -11,12 +11,13 @@ package struct ReplyAddress: Sendable {
         self.correlationID = correlationID
     }
 
-    /// Nil if the sender wants no reply. A message without a correlation id is identified by its message id, as
-    /// RabbitMQ's request clients for AMQP 1.0 expect.
+    /// The reply address of a message; `nil` if the sender wants no reply. A message without a correlation id is
+    /// identified by its message id, as RabbitMQ's request clients for AMQP 1.0 expect.
     package init?(_ delivery: Delivery) {
         let message = delivery.message
         guard let replyTo = message.replyTo, !replyTo.isEmpty else { return nil }
-        // A service has set the message id of a forwarded query, and of a stored message that had none.
+        // The message id is useless to the sender if a service has set it. That applies to a forwarded query, and to a
+        // stored message that had no id.
         let isGenerated = message.headers[FailureHeader.generatedID] != nil
         var isForwarded: Bool { RouteTable.find(delivery.routingKey)?.route.senders.isEmpty == true }
         let usesMessageID = message.correlationID?.isEmpty != false && !isGenerated && !isForwarded

@@ -1,7 +1,7 @@
 import CarameloAMQP
 import CarameloContract
 
-/// Which parts of the topology a message needs.
+/// Determines which parts of the topology a message needs.
 extension TopologyDeclaration {
     /// The parts whose absence does not make the broker return a message: queues that share a routing key with another
     /// queue, and exchanges that are bound to another exchange.
@@ -12,8 +12,8 @@ extension TopologyDeclaration {
         return parts.filter { names.contains($0.name) }
     }
 
-    /// The parts that concern several services: those above, the exchanges, and the retry queues, which have the names
-    /// of their exchanges.
+    /// The parts that several services depend on: ``silentlySkippedParts``, the exchanges, and the retry queues, which
+    /// have the same names as their exchanges.
     var sharedParts: [Part] {
         silentlySkippedParts + parts.filter { part in topology.exchanges.contains { $0.name == part.name } }
     }

@@ -4,10 +4,11 @@ import CarameloAMQP
 struct WaitingReplies {
     /// Replies are best effort, because senders retry. Replies beyond these limits are dropped, to bound memory.
     static let limits = (replies: 10_000, bytes: 64 << 20)
-    /// A recipient that takes longer for a batch does not hold up the handling of queries.
+    /// A recipient whose batch takes longer than this counts as unresponsive, and does not hold up the handling of
+    /// queries.
     private static let stallTime = Duration.milliseconds(500)
 
-    /// Exists from an address's first reply until its last batch has been sent.
+    /// The replies for one address. It exists from the address's first reply until the last batch has been sent.
     private struct Backlog {
         var replies: [Publication] = []
         var bytes = 0
@@ -18,7 +19,7 @@ struct WaitingReplies {
     private var count = 0
     private var bytes = 0
 
-    /// Whether so much waits for responsive recipients that no more queries should be handled for now.
+    /// Whether so many replies wait for responsive recipients that the handling of queries should pause.
     func isBacklogged(at now: ContinuousClock.Instant = .now) -> Bool {
         let responsive = backlogs.values.filter { now - $0.batchStart < Self.stallTime }
         return responsive.reduce(0) { $0 + $1.replies.count } >= 256
@@ -28,8 +29,9 @@ struct WaitingReplies {
     /// When the latest unfinished batch began; `nil` if all replies have been sent.
     var lastProgress: ContinuousClock.Instant? { backlogs.values.map(\.batchStart).max() }
 
-    /// Adds a reply. Above the limits, the address with the largest backlog loses its newest replies.
-    /// - Returns: whether the address needs a sender, and the number of dropped replies.
+    /// Adds a reply. If the limits are exceeded, the newest replies of the address with the largest backlog are
+    /// dropped.
+    /// - Returns: whether the caller must start a task that sends to this address, and the number of dropped replies.
     mutating func add(_ reply: Publication) -> (isFirst: Bool, dropped: Int) {
         let isFirst = backlogs[reply.routingKey] == nil
         backlogs[reply.routingKey, default: Backlog(batchStart: .now)].replies.append(reply)
@@ -45,8 +47,8 @@ struct WaitingReplies {
         return (isFirst, dropped)
     }
 
-    /// Takes the oldest replies of an address; `nil` if none waits, which ends the work of its sender.
-    /// The replies count towards the limits until ``finish(_:)``.
+    /// Takes the oldest replies of an address; `nil` if no reply is waiting, in which case the sending task must end.
+    /// The replies count towards the limits until ``finish(_:)`` is called.
     mutating func nextBatch(for address: String) -> [Publication]? {
         let batch = Array(backlogs[address]?.replies.prefix(ChannelPoolRole.maxRoundSize) ?? [])
         guard !batch.isEmpty else {

@@ -4,15 +4,16 @@ import Logging
 
 /// Logs the state of one broker connection, and makes its failures part of the replica's readiness and metrics.
 final class ConnectionMonitor: Sendable {
-    /// What a connection means for the replica's readiness.
+    /// How a connection affects the replica's readiness.
     enum Kind: Equatable {
         /// The replica is not ready while the connection is closed or blocked.
         case essential
         /// The broker may close the connection during normal work, for example after a malformed reply address. The
         /// replica is not ready while the connection cannot be opened.
         case auxiliary
-        /// The connection of one queue. A queue without a leader is a stall, and leaves the replica ready for other
-        /// work. The first such connection stands for all in metrics and routine log lines.
+        /// The connection that consumes one queue. A queue without a leader is reported as a stall, and leaves the
+        /// replica ready for other work. The first consuming connection represents all of them in metrics and routine
+        /// log lines.
         case consumer(queue: String, isFirst: Bool)
     }
 
@@ -23,7 +24,8 @@ final class ConnectionMonitor: Sendable {
     private let telemetry: Telemetry
     private let state = Locked<(isOpen: Bool, failingSince: ContinuousClock.Instant?, error: String)>((false, nil, ""))
 
-    /// How long the connection must fail before ``outage`` reports it: two attempts to connect at the longest delay.
+    /// How long the connection must fail before ``outage`` reports the failure: two connection attempts at the longest
+    /// backoff.
     private static let minOutage = ServiceContext.maxBackoff * 2
 
     init(_ name: String, _ kind: Kind, service: ServiceContext) {
@@ -43,7 +45,7 @@ final class ConnectionMonitor: Sendable {
         telemetry.blocked(kind == .essential ? name : "consume", false)
     }
 
-    /// The error, if the connection has been closed for longer than a restart of the broker explains.
+    /// The connection's error, if the connection has been closed for longer than a restart of the broker would explain.
     var outage: String? {
         state.withLock { state in
             state.failingSince.flatMap { .now - $0 >= Self.minOutage ? "\(name): \(state.error)" : nil }
@@ -91,7 +93,7 @@ final class ConnectionMonitor: Sendable {
             health.reportStall(of: queue, .connection, hasNoLeader ? error.description : nil)
             if isFirst { telemetry.reconnected("consume") }
         }
-        // A replica has many connections, so only some of them log each attempt.
+        // A replica has many connections, so only some of them log a warning for each failed attempt.
         let isSignificant = kind == .essential || isFirstConsumer || error.description != before.error
         logger.log(level: isSignificant ? .warning : .debug, "no connection", metadata: ["error": "\(error)"])
     }

@@ -2,7 +2,7 @@ import CarameloConnections
 import Glibc
 import Logging
 
-/// Writes a log line when the process crashes. An optimised program prints nothing for most traps.
+/// Writes a log line when the process crashes. Without it, an optimised program prints nothing for most traps.
 enum CrashLog {
     /// Set once, before the handlers are installed.
     nonisolated(unsafe) private static var logger: Logger?

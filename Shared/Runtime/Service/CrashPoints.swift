@@ -1,21 +1,22 @@
 import Glibc
 
-/// Moments at which tests kill a process on purpose, such as the gaps between the steps of a worker.
+/// Points at which tests can kill a process on purpose, such as the gaps between the steps of a worker.
 ///
-/// Compiled into debug builds only. The environment variable `CARAMELO_CRASH_POINTS` names a folder: a process that
-/// reaches a gap for which there is a file `GAP:QUEUE:KEY` removes the file and dies.
+/// Crash points are compiled into debug builds only. The environment variable `CARAMELO_CRASH_POINTS` names a folder.
+/// When a process reaches a gap for which the folder has a file named `GAP:QUEUE:KEY`, the process removes the file and
+/// kills itself.
 package enum CrashPoints {
     /// The gaps in a worker's handling of a batch.
     package enum Gap: String {
-        /// The messages were received; nothing is done yet.
+        /// The messages have been received, but not handled.
         case received
-        /// Their effect is stored.
+        /// The effect of the messages is stored.
         case stored
-        /// The events that follow have been sent to the broker, which has not confirmed them yet.
+        /// The resulting events have been sent to the broker, which has not confirmed them yet.
         case published
-        /// All of it is confirmed.
+        /// The broker has confirmed the resulting events.
         case confirmed
-        /// They are acknowledged.
+        /// The messages are acknowledged.
         case acked
     }
 
@@ -28,7 +29,8 @@ package enum CrashPoints {
         private static let folder = getenv("CARAMELO_CRASH_POINTS").map { String(cString: $0) }
         @TaskLocal private static var work: Work?
 
-        /// Runs `body`, the work on a batch.
+        /// Runs `body`, which handles a batch. Within `body`, the gaps refer to the queue and routing keys of that
+        /// batch.
         package static func within(
             _ queue: String, _ batch: [Delivery], isolation: isolated (any Actor)? = #isolation,
             _ body: () async throws -> Void
@@ -38,20 +40,20 @@ package enum CrashPoints {
             try await $work.withValue(work, operation: body)
         }
 
-        /// The current work has reached a gap.
+        /// Marks that the current batch has reached a gap.
         package static func pass(_ gap: Gap) {
             guard let work else { return }
             for key in work.keys { pass("\(gap.rawValue):\(work.queue):\(key)") }
         }
 
-        /// Marks that a batch has reached a gap, where another task has finished the work on it.
+        /// Marks that a batch has reached a gap outside of the task that handled the batch.
         static func pass(_ gap: Gap, _ queue: String, _ batch: [Delivery], generation: Int) {
             if folder == nil { return }
             let current = batch.filter { $0.generation == generation }
             for key in Set(current.map(\.routingKey)) { pass("\(gap.rawValue):\(queue):\(key)") }
         }
 
-        /// Marks that the process has reached the named moment.
+        /// Marks that the process has reached the named crash point.
         package static func pass(_ moment: String) {
             guard let folder, unlink("\(folder)/\(moment)") == 0 else { return }
             kill(getpid(), SIGKILL)
@@ -69,7 +71,7 @@ package enum CrashPoints {
         @inline(__always)
         static func pass(_ gap: Gap, _ queue: String, _ batch: [Delivery], generation: Int) {}
 
-        /// Nothing, in a release build.
+        /// Does nothing in a release build.
         @inline(__always)
         package static func pass(_ moment: String) {}
     #endif

@@ -2,7 +2,7 @@ import CarameloContract
 import CarameloLocking
 import Logging
 
-/// Compares the service's `CURRENCY` with the currency that booking-intake's messages name, and logs a difference.
+/// Compares the service's `CURRENCY` with the currency in booking-intake's messages, and logs a difference.
 package final class CurrencyMismatch: Sendable {
     /// The currency in the service's settings.
     package let own: Currency
@@ -19,8 +19,8 @@ package final class CurrencyMismatch: Sendable {
         self.logger = logger
     }
 
-    /// Whether a message's currency is the service's own.
-    /// - Parameter code: nil in a message of a release up to 0.5, which means COP.
+    /// Returns whether a message's currency equals the service's currency, and logs an error if it does not.
+    /// - Parameter code: `nil` in a message from release 0.5 or earlier, which means COP.
     @discardableResult
     package func check(_ code: String?) -> Bool {
         let found = Currency(known: code)
@@ -33,7 +33,7 @@ package final class CurrencyMismatch: Sendable {
         return false
     }
 
-    /// The difference and its remedy, for logs and error replies.
+    /// Describes the mismatch and how to correct it, for logs and error replies.
     package static func describe(own: Currency, installation: Currency) -> String {
         "\(Currency.variable) is \(own) in this service, but the installation's currency is \(installation); "
             + "set \(Currency.variable)=\(installation) and restart the service"

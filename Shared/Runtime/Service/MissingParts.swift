@@ -2,16 +2,17 @@ import CarameloContract
 import CarameloLocking
 import Logging
 
-/// The exchanges and queues that this process has found missing from an operator's topology.
+/// Tracks the exchanges and queues that this process has found missing from a topology that the operator declares.
 final class MissingParts: Sendable {
     typealias Part = TopologyDeclaration.Part
 
     private let service: String
     private let logger: Logger
-    /// By title, because an exchange and a queue can share a name.
+    /// The missing parts, keyed by kind and name, because an exchange and a queue can have the same name.
     private let entries = Locked<[String: (part: Part, foundAt: ContinuousClock.Instant?)]>([:])
 
-    /// How long a part still counts as missing after its return. Its bindings are created later, and can't be checked.
+    /// How long a part still counts as missing after it has reappeared. Its bindings are created afterwards, and cannot
+    /// be checked.
     private static let bindingDelay = Duration.seconds(4)
 
     init(service: String, logger: Logger) {
@@ -21,7 +22,7 @@ final class MissingParts: Sendable {
 
     var all: [Part] { entries.withLock { $0 }.sorted { $0.key < $1.key }.map(\.value.part) }
 
-    /// The missing parts without which the service is not ready: all except health queues and other services' queues.
+    /// The missing parts that make the service unready. Health queues and other services' queues are excluded.
     var required: [Part] {
         all.filter { part in
             guard case .queue(let queue) = part,

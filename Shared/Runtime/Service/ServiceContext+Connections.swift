@@ -17,14 +17,15 @@ extension ServiceContext: ConnectionFactory {
         return connection
     }
 
-    /// A connection that its owner opens and closes.
+    /// Creates a connection that the caller must start and stop.
     func connection<Role: ConnectionRole>(
         _ name: String, _ kind: ConnectionMonitor.Kind, _ role: sending Role, thread: ConnectionThread? = nil
     ) -> BrokerConnection<Role> {
         connection(ConnectionMonitor(name, kind, service: self), role, thread: thread)
     }
 
-    /// - Parameter thread: another connection's thread, to share.
+    /// Creates a connection that reports its events to `monitor` and `observer`.
+    /// - Parameter thread: the thread of another connection, if the two connections share a thread.
     func connection<Role: ConnectionRole>(
         _ monitor: ConnectionMonitor, _ role: sending Role, thread: ConnectionThread? = nil,
         observer: @escaping @Sendable (ConnectionEvent) -> Void = { _ in }

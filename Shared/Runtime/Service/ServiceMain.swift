@@ -8,17 +8,17 @@ import ServiceLifecycle
 import Tracing
 import UnixSignals
 
-/// What all parts of a service share.
+/// The settings and the state that all components of a service share.
 package struct ServiceContext: Sendable {
-    /// The service's name, such as `pricing`; it is the `app_id` of what it publishes.
+    /// The service's name, such as `pricing`. It is the `app_id` of the messages that the service publishes.
     package let name: String
     package let settings: Settings
     package let logger: Logger
     package let telemetry = Telemetry()
     package let health: Health
-    /// The delays of retries.
+    /// The delays after which failed messages are retried.
     package let retrySchedule: RetrySchedule
-    /// What is declared at the broker.
+    /// Declares or checks the exchanges, queues and bindings.
     package let topology: TopologyDeclaration
     /// Whether this process only handles quarantined messages, as a child of the service's main process.
     package var isChild: Bool { QuarantineWorker.isThisProcess }
@@ -27,7 +27,7 @@ package struct ServiceContext: Sendable {
     let clientConnections = ClientConnections()
     let refusals = RefusalLog()
     let hangingListeners = HangingListeners()
-    /// Nil where nothing is traced.
+    /// `nil` if tracing is disabled.
     let tracer: MessageTracer?
 
     init(
@@ -42,11 +42,11 @@ package struct ServiceContext: Sendable {
         health = Health(missing: missing, logger: logger)
         topology = TopologyDeclaration(
             Topology(retrySchedule: retrySchedule, isOperators: settings.checksTopology), missing: missing)
-        // The main process has logged this already.
+        // The quarantine's child process skips these warnings, because the main process has logged them.
         for problem in tracing.ignored where !QuarantineWorker.isThisProcess {
             logger.warning("invalid tracing setting", metadata: ["setting": "\(problem)"])
         }
-        // The child process traces nothing itself: messages keep the context that they came with.
+        // The child process records no spans, so its messages keep the trace context with which they arrived.
         let collector = QuarantineWorker.isThisProcess ? nil : tracing.collector
         tracer = collector.map { [logger] collector in
             MessageTracer(
@@ -56,9 +56,9 @@ package struct ServiceContext: Sendable {
     }
 }
 
-/// What a service consists of: the queues that it consumes, and what must be ready first.
+/// Describes a service to the runtime: its subscriptions, its preparation, its background jobs and its web pages.
 package struct ServicePlan: Sendable {
-    /// Answers a request for a page.
+    /// Handles an HTTP request for a web page.
     package typealias Pages = @Sendable (Request) async -> Response
 
     let subscriptions: [Subscription]
@@ -71,13 +71,14 @@ package struct ServicePlan: Sendable {
 
     /// - Parameters:
     ///   - subscriptions: the queues to consume.
-    ///   - prepare: repeated until it succeeds; nothing is consumed before.
-    ///   - probe: tells whether this replica can work. Without one, `prepare` is run again when a handler is stuck.
-    ///   - jobs: lists the background jobs, which run from the end of `prepare` until after `finish`.
-    ///   - finish: called after the last handler has ended, before the connections are closed.
-    ///   - pages: pages for people, on the operations port.
-    ///   - hangLimit: how long a handler may take for a batch. After that the process ends itself. It must be far
-    ///     longer than any wait in a handler (a statement may take 30 s).
+    ///   - prepare: is repeated until it succeeds. Consuming starts only afterwards.
+    ///   - probe: checks that this replica can reach its server. Without a probe, `prepare` serves as the check when a
+    ///     handler is stuck.
+    ///   - jobs: returns the background jobs, which run from the end of `prepare` until after `finish`.
+    ///   - finish: is called after the last handler has ended, before the connections are closed.
+    ///   - pages: serves web pages on the operations port.
+    ///   - hangLimit: how long a handler may take for a batch before the process exits. It must be far longer than any
+    ///     wait in a handler (a database statement may take 30 s).
     package init(
         _ subscriptions: [Subscription], prepare: @escaping @Sendable () async throws -> Void = {},
         probe: ServerProbe? = nil, jobs: @escaping @Sendable (BrokerAccess) -> [BackgroundJob] = { _ in [] },
@@ -94,15 +95,16 @@ package struct ServicePlan: Sendable {
     }
 }
 
-/// Runs a service until SIGTERM or SIGINT and ends the process: status 0 after a drain, 78 where a setting is wrong.
+/// Runs a service until SIGTERM or SIGINT, and then ends the process. The exit status is 0 after a drain, and 78 if a
+/// setting is invalid.
 /// - Parameters:
 ///   - name: the service's name.
-///   - defaultPort: its operations port where `HTTP_PORT` is not set.
-///   - plan: reads the service's own settings and says what it is made of.
+///   - defaultPort: the operations port if `HTTP_PORT` is not set.
+///   - plan: reads the service's own settings, and returns the service's plan.
 package func runService(
     _ name: String, defaultPort: Int, plan: @Sendable (ServiceContext) throws -> ServicePlan
 ) async -> Never {
-    // Before the service consumes anything there is nothing to drain.
+    // Until the service starts consuming there is nothing to drain, so these signals end the process immediately.
     for number in [SIGTERM, SIGINT] { signal(number) { _ in _exit(0) } }
     limitFreeMemory()
     do {
@@ -121,12 +123,12 @@ package func runService(
             Gauge(label: "caramelo.version", dimensions: [("version", Contract.version)]).record(1)
             if !DeepHeaders.areReadable { context.health.warn("librabbitmq", unsafeLibraryWarning) }
         }
-        // Don't consume before the operations port is open: a service whose port is taken must end.
+        // Consuming waits until the operations port is open, because a service whose port is in use must exit.
         let (opening, opened) = AsyncStream<Void>.makeStream()
         // These shut down in reverse order, so the operations port stays open until the consumers are drained.
         let services: [ServiceGroupConfiguration.ServiceConfiguration] =
             QuarantineWorker.isThisProcess
-            // It ends by itself when there is nothing left.
+            // The worker ends by itself when the quarantine stays empty.
             ? [
                 .init(
                     service: QuarantineWorker(plan: plan, service: context),

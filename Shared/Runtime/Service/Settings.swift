@@ -5,7 +5,7 @@ import CarameloTime
 import Glibc
 import Logging
 
-/// A setting that can't be used; ends the service with exit status 78.
+/// An invalid setting. The service exits with status 78.
 package struct ConfigurationError: Error, CustomStringConvertible {
     /// The environment variable.
     package let variable: String
@@ -19,37 +19,37 @@ package struct ConfigurationError: Error, CustomStringConvertible {
     package var description: String { "\(variable): \(problem)" }
 }
 
-/// The service's settings, from the environment.
+/// A service's settings, which come from environment variables.
 ///
-/// Those of all services are properties; a service reads its own with ``text(_:default:)`` and
+/// The settings that all services share are properties. A service reads its own settings with ``text(_:default:)`` and
 /// ``integer(_:default:in:)``.
 package struct Settings: Sendable {
     private let environment: @Sendable (String) -> String?
 
-    /// The nodes of the broker: `AMQP_URL`, several separated by commas; default `amqp://guest:guest@127.0.0.1:5672/`.
+    /// The broker's nodes: `AMQP_URL`, a comma-separated list; default `amqp://guest:guest@127.0.0.1:5672/`.
     package let broker: [AMQPAddress]
     /// The files for TLS connections: `TLS_CA_FILE`, `TLS_CERT_FILE`, `TLS_KEY_FILE`.
     package let files: TLSFiles
     /// Where the operations port listens: `HTTP_HOST`, default 127.0.0.1.
     package let httpHost: String
-    /// The operations port: `HTTP_PORT`, 0 for a free one.
+    /// The operations port: `HTTP_PORT`, where 0 selects a free port.
     package let httpPort: Int
     /// The minimum log level: `LOG_LEVEL`, default info.
     package let logLevel: Logger.Level
     /// Whether log lines are JSON: `LOG_FORMAT`, `text` (default) or `json`.
     package let logsJSON: Bool
-    /// Whether retry delays are a tenth: `FAST_RETRY`, `0` (default) or `1`.
+    /// Whether retry delays are divided by ten: `FAST_RETRY`, `0` (default) or `1`.
     package let fastRetry: Bool
     /// Whether an operator declares exchanges, queues and bindings: `AMQP_TOPOLOGY`, `declare` (default) or `check`.
     package let checksTopology: Bool
     /// The installation's currency: `CURRENCY`, default COP.
     package let currency: Currency
 
-    /// Reads and checks the settings that all services have.
+    /// Reads and checks the settings that all services share.
     /// - Parameters:
-    ///   - defaultPort: the operations port where `HTTP_PORT` is not set.
-    ///   - environment: the value of a variable; by default the process's.
-    /// - Throws: ``ConfigurationError`` for the first that can't be used.
+    ///   - defaultPort: the operations port if `HTTP_PORT` is not set.
+    ///   - environment: returns the value of a variable. By default it reads the process's environment.
+    /// - Throws: ``ConfigurationError`` for the first invalid setting.
     package init(
         defaultPort: Int = 0,
         environment: @escaping @Sendable (String) -> String? = { name in getenv(name).map { String(cString: $0) } }
@@ -81,27 +81,27 @@ package struct Settings: Sendable {
         self.currency = currency
     }
 
-    /// The text of a variable, or its default where it is not set or empty.
+    /// The value of a variable, or the default if the variable is unset or empty.
     package func text(_ variable: String, default defaultValue: String) -> String {
         Self.read(environment, variable) ?? defaultValue
     }
 
-    /// The integer of a variable, or its default where it is not set or empty.
-    /// - Throws: ``ConfigurationError`` if it is not an integer within `range`.
+    /// The integer value of a variable, or the default if the variable is unset or empty.
+    /// - Throws: ``ConfigurationError`` if the value is not an integer within `range`.
     package func integer(
         _ variable: String, default defaultValue: Int, in range: ClosedRange<Int>
     ) throws(ConfigurationError) -> Int {
         try Self.integer(Self.read(environment, variable), variable, defaultValue, range)
     }
 
-    /// The time within which the broker requeues the messages of a lost node's consumers: `BROKER_FAILOVER_SECONDS`.
-    /// By default RabbitMQ gives up a node after at most 75 s, and version 4.3 then waits for another 60 s.
+    /// The time within which the broker requeues the messages of a lost node's consumers: `BROKER_FAILOVER_SECONDS`. By
+    /// default, RabbitMQ declares a node lost after at most 75 s, and version 4.3 then waits for another 60 s.
     package func brokerFailoverTime() throws(ConfigurationError) -> Duration {
         .seconds(try integer("BROKER_FAILOVER_SECONDS", default: 150, in: 30...3_600))
     }
 
-    /// Whether a variable is `1` rather than `0`; its default where it is not set or empty.
-    /// - Throws: ``ConfigurationError`` if it is neither.
+    /// The value of a variable that is `0` or `1`, or the default if the variable is unset or empty.
+    /// - Throws: ``ConfigurationError`` for any other value.
     package func flag(_ variable: String, default defaultValue: Bool) throws(ConfigurationError) -> Bool {
         guard Self.read(environment, variable) != nil else { return defaultValue }
         return try Self.choice(environment, variable, ["0", "1"]) == 1
@@ -117,7 +117,7 @@ package struct Settings: Sendable {
         do { return try LocalClock(timeZone: name) } catch { throw ConfigurationError(variable, "\(error)") }
     }
 
-    /// The settings of a service as its `--help` shows them.
+    /// The list of settings for a service's `--help`.
     /// - Parameters:
     ///   - port: the default of `HTTP_PORT`.
     ///   - more: the service's own variables, each with its meaning and, in parentheses, its default.
@@ -173,6 +173,7 @@ package struct Settings: Sendable {
         return value
     }
 
+    /// The index of a variable's value in `choices`; 0 if the variable is unset or empty.
     private static func choice(
         _ environment: (String) -> String?, _ variable: String, _ choices: [String]
     ) throws(ConfigurationError) -> Int {

@@ -3,65 +3,67 @@ import CarameloContract
 /// The thread on which a handler runs. Fewer thread hops mean lower latency, but a handler that waits blocks everything
 /// else on its thread.
 package enum HandlerThread: Sendable {
-    /// Threads of their own.
+    /// Each worker has a dedicated thread.
     case own
     /// The publisher's thread, for handlers that only compute. The queue is also consumed there, so only one
     /// subscription of a service may use this thread.
     case publisher
     /// The thread of a publishing connection that no other subscription uses.
     case ownPublisher
-    /// The thread of a connection that the handler waits for anyway, such as that to the database.
+    /// The thread of a connection that the handler waits for anyway, such as the database connection.
     case executor(any TaskExecutor)
 }
 
-/// A queue to consume, and how.
+/// A queue that a service consumes, with its handler and its limits for batches and prefetch.
 package struct Subscription: Sendable {
     package let queue: String
     /// The prefetch under a backlog: how many messages the broker sends ahead of their acknowledgement.
     let prefetch: UInt16
     /// The prefetch without a backlog: see ``AdaptivePrefetch``.
     let minPrefetch: UInt16
-    /// The most messages handled together.
+    /// The maximum number of messages in a batch.
     let batchLimit: Int
-    /// How many batches are handled at a time. While one waits for its confirms, the next is handled.
+    /// The number of concurrent batches. While one batch waits for its confirms, the next batch is handled.
     let workers: Int
     /// The minimum interval between batches. It does not apply after a full batch.
     let minBatchInterval: Duration
-    /// Where its handler works.
+    /// The thread on which the handler runs.
     let thread: HandlerThread
-    /// Whether its messages are queries: dropped when too old, never retried, never dead letters.
+    /// Whether the messages are queries. A query is dropped when it is too old, and is never retried or made a dead
+    /// letter.
     let isQuery: Bool
-    /// Whether the replica reads a backlog of queries ahead, and serves their publishers in turn. It does not if the
-    /// queue also has commands, or if the subscription prefetches nothing.
+    /// Whether the replica reads a backlog of queries ahead, and serves their publishers round-robin. This is false if
+    /// the queue also has commands, or if the subscription prefetches no more messages than it has workers.
     let usesFairQueuing: Bool
     /// Called on the handler's thread before the first message.
     let begin: (@Sendable () async -> Void)?
     /// Set if one replica at a time consumes the queue: see ``SingleConsumer``.
     var lease: (any ConsumerLease)?
-    /// Whether its handler needs the service's server. If not, it goes on while the replica can't reach that.
+    /// Whether the handler needs the service's server. If not, consuming continues while that server is unreachable.
     var needsDependency = true
     /// Whether a message that fails repeatedly counts as a stall of the queue.
     package var failuresAreStalls = true
     /// Returns a disposition for each message of a batch, in order.
     package let handle: @Sendable ([Delivery]) async throws -> [Disposition]
 
-    /// The replies of a batch are sent together, so each query waits for the other queries in its batch.
+    /// The batch limit with fair queuing. The replies of a batch are sent together, so each query waits for the other
+    /// queries in its batch.
     private static let maxQueryBatch = 32
 
     /// Handles messages in batches.
     /// - Parameters:
-    ///   - batchLimit: the maximum batch size. Choose a small one if each message takes long, because shutdown waits
-    ///     for the batch.
-    ///   - workers: how many batches are handled at a time.
-    ///   - prefetch: a fixed number of unacknowledged messages that the broker sends. By default they are few, and
-    ///     under a backlog twice as many as can be handled at a time. If each message is a batch, none is prefetched,
-    ///     because another replica may be free for it.
-    ///   - rest: the minimum interval between the starts of batches, for a handler that takes little longer for many
-    ///     messages than for one. It does not apply after a full batch.
-    ///   - thread: where the handler runs.
-    ///   - begin: called on that thread before the first message, to open what the handler needs.
-    ///   - handle: returns a disposition for each message, in order. It throws ``DependencyUnavailable`` while a dependency
-    ///     is unavailable. After any other error the messages are handled one by one.
+    ///   - batchLimit: the maximum batch size. Choose a small limit if each message takes long, because the shutdown
+    ///     waits for the batch.
+    ///   - workers: the number of concurrent batches.
+    ///   - prefetch: a fixed prefetch. By default the prefetch is small, and grows under a backlog to twice the number
+    ///     of messages that the workers can handle at a time. With a `batchLimit` of 1, the default is one message per
+    ///     worker, because another replica may be free to handle the next message.
+    ///   - rest: the minimum interval between the starts of batches, for a handler whose cost hardly depends on the
+    ///     batch size. It does not apply after a full batch.
+    ///   - thread: the thread on which the handler runs.
+    ///   - begin: is called on that thread before the first message, to open the resources that the handler needs.
+    ///   - handle: returns a disposition for each message, in order. It throws ``DependencyUnavailable`` while a
+    ///     dependency is unavailable. After any other error, the messages are handled one by one.
     package init(
         _ queue: String, batchLimit: Int = 256, workers: Int = 2, prefetch: Int? = nil,
         rest: Duration = .zero, thread: HandlerThread = .own, begin: (@Sendable () async -> Void)? = nil,
@@ -86,13 +88,12 @@ package struct Subscription: Sendable {
         self.batchLimit = usesFairQueuing ? min(batchLimit, Self.maxQueryBatch) : batchLimit
     }
 
-    /// Handles messages one after the other, without decoding them.
+    /// Handles messages one at a time, without decoding them. The initializer for batches describes the other
+    /// parameters.
     /// - Parameters:
-    ///   - batchLimit: the maximum number of messages handled before the first of them is acknowledged.
-    ///   - workers: how many batches are in work at a time.
-    ///   - prefetch: as above.
-    ///   - thread: where the handler works.
-    ///   - handle: returns the disposition. It may throw ``Unreadable``, and other errors as above.
+    ///   - batchLimit: the maximum number of messages that are handled before the first of them is acknowledged.
+    ///   - handle: returns the disposition. If it throws ``Unreadable``, the message becomes a dead letter. Other
+    ///     errors have the same effect as for a batch.
     package init(
         each queue: String, batchLimit: Int = 256, workers: Int = 2, prefetch: Int? = nil,
         thread: HandlerThread = .own,

@@ -2,14 +2,14 @@ import CarameloAMQP
 import CarameloContract
 import CarameloLocking
 
-/// Declares the ``Topology`` at the broker, or checks that an operator has.
+/// Declares the ``Topology`` at the broker, or checks that an operator has declared it.
 package struct TopologyDeclaration: Sendable {
     package let topology: Topology
     /// The routing keys of commands, queries and events for which each queue is bound.
     let keys: [String: Set<String>]
-    /// Always empty unless an operator declares the topology.
+    /// The missing parts. Always empty unless an operator declares the topology.
     let missing: MissingParts
-    /// The exchanges and queues that this user may not inspect, as found by the latest connection.
+    /// The exchanges and queues that this broker user may not inspect, as found by the latest full check.
     private let hidden = HiddenNames()
 
     private final class HiddenNames: Sendable { let names = Locked<Set<String>>([]) }
@@ -17,7 +17,7 @@ package struct TopologyDeclaration: Sendable {
     private let shared = SharedDeclaration()
 
     /// How long to wait before a deleted queue is redeclared. The broker's channels must notice the deletion first.
-    /// Otherwise they move their consumers to the new queue and drop what it delivers.
+    /// Otherwise they move their consumers to the new queue, and drop that queue's deliveries.
     static let redeclareDelay = Duration.milliseconds(200)
 
     init(_ topology: Topology, missing: MissingParts) {
@@ -29,13 +29,13 @@ package struct TopologyDeclaration: Sendable {
             }
     }
 
-    /// One thing to declare.
+    /// An exchange, queue or binding.
     enum Part: Sendable {
         case exchange(Topology.DeclaredExchange)
         case queue(Topology.DeclaredQueue)
         case binding(Topology.Binding)
 
-        /// The name that the broker's permissions match. A binding has none.
+        /// The name to which the broker's permissions apply; empty for a binding.
         var name: String {
             switch self {
             case .exchange(let exchange): exchange.name
@@ -60,8 +60,8 @@ package struct TopologyDeclaration: Sendable {
         for part in parts { try declare(part, on: &connection, channel: channel) }
     }
 
-    /// Declares all parts for a new connection, unless another connection of this process is doing so or has just done
-    /// so.
+    /// Declares all parts for a new connection, unless another connection of this process is declaring them or has just
+    /// declared them.
     package func declareOnce(on connection: inout AMQPConnection, channel: UInt16) throws(AMQPError) {
         try shared.once { () throws(AMQPError) in try declare(on: &connection, channel: channel) }
     }
@@ -78,13 +78,14 @@ package struct TopologyDeclaration: Sendable {
         if let part = missing.queue(queue) { throw AMQPError(.server(404), part.absence) }
     }
 
-    /// Stays open for inspecting single parts, so that a 404 closes no working channel.
+    /// The channel for inspecting single parts. It is separate, so that a 404 does not close a channel that carries
+    /// messages.
     static let channel: UInt16 = 59
-    /// A channel for checks only, because the broker closes it with each refusal.
+    /// The channel for the full check. It is separate, because the broker closes it each time access is refused.
     private static let checkChannel: UInt16 = 60
 
-    /// Checks all parts that the user may see. From RabbitMQ 4.2.7 and 4.3.1 on these are only the ones on which the
-    /// user has a permission.
+    /// Checks all parts that the broker user may inspect. From RabbitMQ 4.2.7 and 4.3.1 on, a user may inspect only the
+    /// parts on which it has a permission.
     private func checkAll(on connection: inout AMQPConnection) throws(AMQPError) {
         var refused: Set<String> = []
         try connection.openChannel(Self.checkChannel)
@@ -113,8 +114,9 @@ package struct TopologyDeclaration: Sendable {
         }
     }
 
-    /// Checks an exchange or a queue again, or declares a binding again.
-    /// - Throws: 404 for a missing part that the next connection will declare.
+    /// Checks an exchange or a queue again, or redeclares a binding.
+    /// - Throws: 404 if a part is missing and the services declare the topology. The next connection then declares the
+    ///   part.
     func refresh(_ part: Part, on connection: inout AMQPConnection) throws(AMQPError) {
         if isHidden(part.name) { return missing.recordFound(part) }
         if topology.isOperators { return try check(part, on: &connection, channel: Self.channel) }
@@ -128,8 +130,8 @@ package struct TopologyDeclaration: Sendable {
     var hiddenQueues: [String] { topology.queues.map(\.name).filter(isHidden) }
 
     /// Declares one part.
-    /// - Parameter isRepeated: whether it was declared before. Then only bindings are redeclared, because a missing
-    ///   queue may have been deleted a moment ago (``redeclareDelay``).
+    /// - Parameter isRepeated: whether the part was declared before. In that case exchanges and queues are only
+    ///   checked, because a missing queue may have been deleted a moment ago (see ``redeclareDelay``).
     private func declare(
         _ part: Part, on connection: inout AMQPConnection, channel: UInt16, isRepeated: Bool = false
     ) throws(AMQPError) {

@@ -2,7 +2,7 @@ import CarameloAMQP
 import CarameloContract
 
 extension BrokerAccess: StoreBroker {
-    /// How long ``flush(_:)`` waits. Its caller tries again.
+    /// How long ``flush(_:)`` waits before it returns `nil`. The caller then tries again.
     private static let flushTimeout = Duration.milliseconds(300)
 
     package func conclude(_ dispositions: [(Delivery, Disposition)], from source: String)
@@ -50,7 +50,7 @@ extension BrokerAccess: StoreBroker {
         else { return nil }
         let deadline = ContinuousClock.now + Self.flushTimeout
         while let now = await connection.progress, now.since == start.since, .now < deadline {
-            // A message that was moved to the quarantine is handled when the child process has ended.
+            // Messages that were moved to the quarantine count as handled only when the child process has ended.
             if now.acks.lowWaterMark >= start.acks.lastPosition { return quarantine.isActive ? nil : .now - now.since }
             guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return nil }
         }
@@ -61,8 +61,9 @@ extension BrokerAccess: StoreBroker {
 }
 
 extension BrokerConnection<ConsumeRole> {
-    /// Since when the consumer has been subscribed with none of its messages in a retry queue, which may be in the
-    /// future; `nil` unless the broker counts this consumer.
+    /// The consumer's acknowledgements, and the start of the period in which it has been subscribed with none of its
+    /// messages in a retry queue. That time is in the future while a retry is pending. The result is `nil` if the
+    /// consumer is not subscribed.
     fileprivate var progress: (since: ContinuousClock.Instant, acks: AckTracker)? {
         perform { role, _ in
             let start = role.machine.subscribedAt
@@ -70,8 +71,11 @@ extension BrokerConnection<ConsumeRole> {
         } ?? nil
     }
 
-    /// Makes a round trip to the queue's leader, whose reply comes behind the deliveries that are on their way. Another
-    /// connection has just reached that leader, so a node that knows none is cut off, and is left.
+    /// Makes a round trip to the queue's leader, whose reply arrives after all deliveries that are in flight.
+    ///
+    /// Another connection has just reached the leader. If this connection's node reports no consumers, the node is
+    /// therefore cut off from its cluster. For a queue without a lease, the connection is then closed, so that it moves
+    /// to another node.
     fileprivate func reachesLeader() -> Bool {
         perform { role, connection throws(AMQPError) in
             guard role.machine.isSubscribed else { return false }

@@ -1,39 +1,41 @@
-/// A service's own store of messages, from which it handles them later. That is for messages that must keep their
-/// order while some of them wait: a retry queue would let later ones pass.
+/// A store in which a service keeps messages to handle them later. It is used for messages that must stay in order
+/// while some of them wait, because a retry queue would let later messages overtake.
 package protocol MessageStore: Sendable {
-    /// The keys of the routes whose messages it takes.
+    /// The keys of the routes whose messages are stored.
     var keys: Set<String> { get }
 
-    /// Stores messages of one queue in their order.
-    /// - Returns: a disposition for each; ``Disposition/stored`` unless it is refused.
+    /// Stores messages of one queue, in order.
+    /// - Returns: a disposition for each message, which is ``Disposition/stored`` unless the message is refused.
     func append(_ batch: [Delivery]) async throws -> [Disposition]
 }
 
-/// What the handler of stored messages may do with the broker.
+/// The broker operations that the handler of stored messages can use.
 package protocol StoreBroker: Sendable {
-    /// Does what the dispositions say, as a consumer would, and returns when the broker has confirmed it all.
+    /// Applies the dispositions as a consumer would, and returns when the broker has confirmed the resulting messages.
     /// - Parameter source: the store's name in traces.
-    /// - Throws: `CancellationError` when the service stops meanwhile.
+    /// - Throws: `CancellationError` if the service stops first.
     func conclude(_ dispositions: [(Delivery, Disposition)], from source: String) async throws(CancellationError)
 
-    /// Runs a handler. If that hangs, the process ends.
+    /// Runs a handler under the watchdog, which ends the process if the handler hangs.
     func watching<T>(_ handler: () async throws -> T) async rethrows -> T
 
     /// Logs and counts a failed attempt.
     /// - Parameter isRefusal: whether the sender has caused the failure, which then does not affect health.
     func recordRetry(of delivery: Delivery, after error: String, isRefusal: Bool)
 
-    /// Identifies this process's consumer of a queue, if it has one. No id is used again after its consumer has stopped.
+    /// The id of this process's consumer of a queue; `nil` if the process does not consume the queue. An id is never
+    /// reused after its consumer has stopped.
     func consumerID(of queue: String) -> String?
 
-    /// The number of a queue's consumers, including those of lost nodes; `nil` unless its leader reports some.
+    /// The number of a queue's consumers, including consumers on lost nodes; `nil` if the number is zero or unknown.
     func consumers(of queue: String) async -> Int?
 
-    /// The number of a queue's consumers; `nil` unless it has some, and no message is ready in it or its quarantine.
+    /// The number of a queue's consumers, if the queue has consumers and neither the queue nor its quarantine has a
+    /// ready message; otherwise `nil`.
     func consumers(ofEmpty queue: String) async -> Int?
 
-    /// Waits a moment until this process has handled all messages that the queue has sent it so far.
-    /// - Returns: for how long it has been consuming the queue without a retry on its way; `nil` if it doesn't
-    ///   consume it, or still holds such a message.
+    /// Waits briefly until this process has handled all messages that the queue has delivered to it so far.
+    /// - Returns: how long this process has been consuming the queue without a pending retry; `nil` if the process does
+    ///   not consume the queue, or has not handled all of those messages yet.
     func flush(_ queue: String) async -> Duration?
 }

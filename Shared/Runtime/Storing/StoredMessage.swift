@@ -1,14 +1,15 @@
 import CarameloAMQP
 import CarameloContract
 
-/// A delivery in the form in which a ``MessageStore`` keeps it. Like a retry, it has its origin in its headers.
+/// A delivery in the form in which a ``MessageStore`` keeps it. As in a retry, headers record the original exchange and
+/// routing key.
 package struct StoredMessage: Sendable {
     package let queue: String
     /// The AMQP properties, in Base64.
     package let properties: String
     /// The body, in Base64.
     package let body: String
-    /// Whether it may have been handled before it was stored.
+    /// Whether the message may have been handled before it was stored.
     package let isRepeat: Bool
 
     package init(queue: String, properties: String, body: String, isRepeat: Bool) {
@@ -23,14 +24,15 @@ package struct StoredMessage: Sendable {
         var message = (error.map(delivery.copyRecordingFailure) ?? delivery.copyForRepublishing).trimmedToFrame
         if let traceparent = delivery.traceparent { message.headers["traceparent"] = traceparent }
         message.fitProperties()
-        // Properties that came from the broker, and were fitted, can be encoded.
+        // Encoding cannot fail, because the properties came from the broker and have been trimmed to fit.
         self.init(
             queue: delivery.queue, properties: Base64.encode(message.encodedProperties ?? []),
             body: Base64.encode(message.body), isRepeat: delivery.isRepeat)
     }
 
-    /// The delivery again. If its properties are damaged it has no routing key, and so becomes a dead letter.
-    /// - Parameter id: tells it from the others of its batch.
+    /// Restores the delivery. If the properties are damaged, the delivery has no routing key, and so becomes a dead
+    /// letter.
+    /// - Parameter id: identifies the delivery within its batch.
     package func delivery(id: Int) -> Delivery {
         let body = Base64.decode(body) ?? Array(body.utf8)
         let message = Base64.decode(properties).flatMap { AMQPMessage(body: body, encodedProperties: $0) }
@@ -51,6 +53,6 @@ extension Delivery {
         return Int(truncatingIfNeeded: ContentHash(of: texts.map { Array(($0 ?? "").utf8) } + [body]).bits)
     }
 
-    /// Whether it is a replayed dead letter, which gets no retries.
+    /// Whether the message is a replayed dead letter, which gets no retries.
     package var isReplay: Bool { replayID != nil }
 }

@@ -1,8 +1,9 @@
 import CarameloAMQP
 import Tracing
 
-/// The spans of a batch. Each message has one, as a child of its publisher's span, and so has each message that it
-/// causes. A batch of several messages also has a span for the shared work, linked to theirs.
+/// Records the trace spans of a batch. Each consumed message has a span, which is a child of its publisher's span, and
+/// each resulting message has a span too. A batch of several messages also has a span for the shared work, which is
+/// linked to the messages' spans.
 struct BatchTrace {
     private let tracer: MessageTracer
     private let batchSpan: TracedSpan?
@@ -33,15 +34,15 @@ struct BatchTrace {
     /// The messages with their spans.
     var deliveries: [Delivery] { processing.map(\.delivery) }
 
-    /// Records the disposition on the message at `index`.
-    /// - Returns: the messages to publish for it, each with a span.
+    /// Records the disposition of the message at `index` in its span.
+    /// - Returns: `messages`, with a new span for each message if the disposition is `done`.
     mutating func conclude(_ index: Int, _ disposition: Disposition, _ messages: [OutgoingMessage]) -> [OutgoingMessage]
     {
         let span = processing[index].span
         guard span.isRecording else { return messages }
         switch disposition {
         case .done: return messages.map { withPublishSpan($0, parent: span) }
-        // The original message, which keeps its publisher's context.
+        // The original message is republished, and keeps its publisher's trace context.
         case .requeue, .setAside: break
         case .stored: break
         case .retry(let error), .retryForDays(let error): span.setStatus(SpanStatus(code: .error, message: error))
@@ -65,7 +66,7 @@ struct BatchTrace {
         return outgoing.with(message)
     }
 
-    /// Ends the spans of the published messages, once confirmed.
+    /// Ends the spans of the published messages. Call this when the broker has confirmed them.
     mutating func confirm() {
         let now = DefaultTracerClock.now
         for span in publishing { span.end(at: now) }

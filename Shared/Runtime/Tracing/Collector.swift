@@ -3,24 +3,23 @@ import NIOCore
 import NIOHTTP1
 import NIOPosix
 
-/// The receiver of the spans: a collector with OTLP over HTTP.
+/// A client for a trace collector that accepts OTLP over HTTP.
 struct Collector: Sendable {
-    /// A name or address.
+    /// A host name or IP address.
     let host: String
-    /// The port.
     let port: Int
-    /// The path of the traces.
+    /// The URL path to which traces are posted.
     let path: String
-    /// Additional headers, such as a key.
+    /// Additional request headers, such as an API key.
     var headers: [(String, String)] = []
 
     /// The result of a request.
     enum ExportResult: Equatable {
-        /// The collector has accepted the spans, except the given number; the text is its message.
+        /// The collector has accepted the spans, except for `rejected` spans. The string is the collector's message.
         case accepted(rejected: Int, String)
-        /// The collector will never accept them, for the given reason.
+        /// The collector will never accept the spans, for the given reason.
         case refused(String)
-        /// The collector is unavailable for now; it may ask for a pause.
+        /// The collector is temporarily unavailable. `pause` is the delay that its `Retry-After` header requests.
         case unavailable(String, pause: Duration?)
     }
 
@@ -40,7 +39,7 @@ struct Collector: Sendable {
         }
     }
 
-    /// Each request has a new connection, because there are few.
+    /// Each request uses a new connection, because requests are infrequent.
     private func post(_ request: [UInt8]) async throws -> ExportResult {
         let channel = try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .connectTimeout(.seconds(2))

@@ -1,6 +1,6 @@
 import Tracing
 
-/// Creates spans, and gives the sampled ones to the exporter when they end.
+/// Creates spans, and passes the sampled spans to the exporter when they end.
 struct MessageTracer: Tracer {
     let sampler: TraceSampler
     let exporter: SpanExporter
@@ -13,7 +13,7 @@ struct MessageTracer: Tracer {
         let parent = context.traceContext
         let traceID = parent?.traceID ?? UInt128.random(in: 1 ... .max)
         let isSampled = sampler.samples(traceID, below: parent)
-        // An unrecorded span has no position of its own: its parent's is passed on.
+        // A span that is not sampled passes on its parent's span id instead of creating its own.
         let spanID = isSampled ? nil : parent?.spanID
         let traceContext = TraceContext(
             traceID: traceID, spanID: spanID ?? UInt64.random(in: 1 ... .max), isSampled: isSampled,
@@ -40,20 +40,20 @@ struct MessageTracer: Tracer {
         if let state = traceContext.state { injector.inject(state, forKey: "tracestate", into: &carrier) }
     }
 
-    /// Nothing to do: spans are sent soon, and when the process ends.
+    /// Does nothing, because the exporter sends spans periodically and at shutdown.
     func forceFlush() {}
 }
 
 /// Decides which traces are recorded.
 struct TraceSampler: Sendable, Equatable {
-    /// The share of recorded traces, 0 to 1.
+    /// The fraction of traces that are recorded, from 0 to 1.
     let ratio: Double
-    /// Whether the sender's decision applies to traces that began elsewhere.
+    /// Whether the sender's sampling decision applies to traces that began elsewhere.
     let followsParent: Bool
 
     func samples(_ traceID: UInt128, below parent: TraceContext?) -> Bool {
         if followsParent, let parent { return parent.isSampled }
-        // Decided by the trace's id, so that all services with the same ratio decide alike.
+        // The decision depends only on the trace id, so that all services with the same ratio sample the same traces.
         return ratio == 1 || Double(UInt64(truncatingIfNeeded: traceID) >> 1) < ratio * 0x1p63
     }
 }

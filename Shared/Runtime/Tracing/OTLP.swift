@@ -48,7 +48,7 @@ enum OTLP {
         }
     }
 
-    /// The first three fields of spans and links are the same.
+    /// Writes the first three fields, which spans and links have in common.
     private static func write(_ traceContext: TraceContext, _ message: inout ProtobufWriter) {
         message.id(1, traceContext.traceID)
         message.id(2, traceContext.spanID)
@@ -78,7 +78,7 @@ enum OTLP {
                 case .double(let value): any.fixed64(4, value.bitPattern)
                 case .string(let value): any.text(1, value)
                 case .stringConvertible(let value): any.text(1, value.description)
-                // Lists are never used here.
+                // The services never use array attributes.
                 default: any.text(1, "\(value)")
                 }
             }

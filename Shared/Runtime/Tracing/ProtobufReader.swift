@@ -5,7 +5,7 @@ struct ProtobufReader {
         case bytes(ArraySlice<UInt8>)
     }
 
-    /// The last value of each field counts.
+    /// The fields by number. If a field occurs several times, its last value is kept.
     private var fields: [UInt64: Value] = [:]
 
     init(_ bytes: some Sequence<UInt8>) {
@@ -36,19 +36,19 @@ struct ProtobufReader {
         return nil
     }
 
-    /// A positive integer that fits into an `Int`.
+    /// The value of a varint field; `nil` if the field is missing or does not fit into an `Int`.
     func integer(_ field: UInt64) -> Int? {
         guard case .number(let number) = fields[field] else { return nil }
         return Int(exactly: number)
     }
 
-    /// Text; what is not UTF-8 is repaired.
+    /// The value of a string field. Invalid UTF-8 is replaced by U+FFFD.
     func text(_ field: UInt64) -> String? {
         guard case .bytes(let bytes) = fields[field] else { return nil }
         return String(decoding: bytes, as: UTF8.self)
     }
 
-    /// A message within the message.
+    /// The embedded message in a field.
     func message(_ field: UInt64) -> ProtobufReader? {
         guard case .bytes(let bytes) = fields[field] else { return nil }
         return ProtobufReader(bytes)

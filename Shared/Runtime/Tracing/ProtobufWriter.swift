@@ -1,4 +1,4 @@
-/// Writes the parts of Protocol Buffers that OTLP needs. Default values are left out.
+/// Writes the parts of Protocol Buffers that OTLP needs. Each method appends one field.
 struct ProtobufWriter {
     private(set) var bytes: [UInt8] = []
 
@@ -13,34 +13,34 @@ struct ProtobufWriter {
 
     private mutating func tag(_ field: Int, _ type: UInt64) { varint(UInt64(field) << 3 | type) }
 
-    /// An integer, Boolean or enumeration.
+    /// Writes an integer, Boolean or enumeration as a varint.
     mutating func integer(_ field: Int, _ value: Int64) {
         tag(field, 0)
         varint(UInt64(bitPattern: value))
     }
 
-    /// A `fixed64` or a `double`'s bits.
+    /// Writes a `fixed64`, or the bit pattern of a `double`.
     mutating func fixed64(_ field: Int, _ value: UInt64) {
         tag(field, 1)
         withUnsafeBytes(of: value.littleEndian) { bytes += $0 }
     }
 
-    /// Bytes with their length.
+    /// Writes a length-delimited field.
     mutating func bytes(_ field: Int, _ value: some Collection<UInt8>) {
         tag(field, 2)
         varint(UInt64(value.count))
         bytes += value
     }
 
-    /// An id, the most significant byte first.
+    /// Writes a trace id or span id as big-endian bytes.
     mutating func id(_ field: Int, _ value: some FixedWidthInteger & Sendable) {
         withUnsafeBytes(of: value.bigEndian) { bytes(field, $0) }
     }
 
-    /// Text.
+    /// Writes a string as UTF-8.
     mutating func text(_ field: Int, _ value: String) { bytes(field, value.utf8) }
 
-    /// A message within the message.
+    /// Writes an embedded message.
     mutating func message(_ field: Int, _ write: (inout ProtobufWriter) -> Void) {
         var inner = ProtobufWriter()
         write(&inner)

@@ -4,8 +4,8 @@ import Logging
 import Metrics
 import ServiceLifecycle
 
-/// Sends finished spans to a collector, in the background. Spans that come faster than the collector accepts them are
-/// dropped and counted.
+/// Sends finished spans to a collector in the background. If spans arrive faster than the collector accepts them, the
+/// excess is dropped and counted.
 final class SpanExporter: Service {
     private let collector: Collector
     private let resource: [(String, String)]
@@ -14,14 +14,13 @@ final class SpanExporter: Service {
     private let overflowed = Counter(label: "caramelo.dropped.spans", dimensions: [("why", "full")])
     private let refused = Counter(label: "caramelo.dropped.spans", dimensions: [("why", "refused")])
     private let waiting = Locked<[SpanRecord]>([])
-    /// When the collector accepts requests again.
+    /// The end of the pause that the collector has requested with `Retry-After`.
     private let pausedUntil = Locked(ContinuousClock.now)
     /// How many consecutive exports have failed.
     private let failures = Locked(0)
 
-    /// The most waiting spans, about 10 MB.
+    /// The maximum number of waiting spans, which take about 10 MB.
     private static let capacity = 16_384
-    /// The most spans of a request.
     private static let maxSpansPerRequest = 1_024
     private static let interval = Duration.milliseconds(500)
     private static let timeout = Duration.seconds(10)
@@ -86,13 +85,14 @@ final class SpanExporter: Service {
                 logger.warning("the collector refuses spans", metadata: ["error": "\(reason.prefix(500))"])
             case .unavailable(let error, let pause):
                 if let pause { pausedUntil.withLock { $0 = .now + pause } }
-                // Logged once; the metric `caramelo_dropped_spans_total` has the rest.
+                // Only the first failure is logged. The metric `caramelo_dropped_spans_total` counts any resulting
+                // loss.
                 if logsFailure, !Task.isCancelled {
                     logger.warning("spans can't be sent", metadata: ["error": "\(error)"])
                 }
                 return false
             }
-            // Spans are removed only here, and appended only at the end.
+            // The sent spans are still the first, because spans are removed only here and added only at the end.
             waiting.withLock { $0.removeFirst(spans.count) }
         }
     }

@@ -1,11 +1,11 @@
 import CarameloAMQP
 import Tracing
 
-/// A position in a trace, as messages carry it (W3C trace context).
+/// The W3C trace context that a message carries in its headers.
 struct TraceContext: Sendable, Equatable {
-    /// The trace; not 0.
+    /// The id of the trace, which is never 0.
     let traceID: UInt128
-    /// The span; not 0.
+    /// The id of the span, which is never 0.
     let spanID: UInt64
     /// Whether the trace is recorded.
     let isSampled: Bool
@@ -34,7 +34,7 @@ struct TraceContext: Sendable, Equatable {
         self.init(traceID: traceID, spanID: UInt64(spanID), isSampled: flags & 1 == 1, state: state)
     }
 
-    /// As a header.
+    /// The value of the `traceparent` header.
     var traceparent: String {
         "00-\(Self.digits(traceID, 32))-\(Self.digits(UInt128(spanID), 16))-\(isSampled ? "01" : "00")"
     }
@@ -57,7 +57,7 @@ struct TraceContext: Sendable, Equatable {
 }
 
 extension InstrumentationContext {
-    /// The place in a trace.
+    /// The W3C trace context of the current span.
     var traceContext: TraceContext? {
         get { self[TraceContextKey.self] }
         set { self[TraceContextKey.self] = newValue }
@@ -68,7 +68,7 @@ extension InstrumentationContext {
     }
 }
 
-/// Trace context in the headers of messages.
+/// Reads and writes the trace context in AMQP headers.
 struct TraceHeaders: Extractor, Injector {
     func extract(key: String, from headers: AMQPTable) -> String? { headers[key]?.text }
     func inject(_ value: String, forKey key: String, into headers: inout AMQPTable) { headers[key] = .text(value) }

@@ -1,7 +1,7 @@
 import CarameloLocking
 import Tracing
 
-/// A finished span.
+/// The data of a span, which is exported when the span has ended.
 struct SpanRecord: Sendable {
     let traceContext: TraceContext
     let parentID: UInt64?
@@ -27,9 +27,9 @@ struct SpanRecord: Sendable {
 /// A running span.
 final class TracedSpan: Tracing.Span {
     let context: InstrumentationContext
-    /// `nil` if it is not recorded.
+    /// `nil` if the span is not sampled.
     private let exporter: SpanExporter?
-    /// `nil` once it has ended.
+    /// `nil` once the span has ended.
     private let record: Locked<SpanRecord?>
 
     init(_ record: SpanRecord, _ context: InstrumentationContext, exporter: SpanExporter?) {

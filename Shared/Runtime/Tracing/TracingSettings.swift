@@ -1,12 +1,12 @@
-/// The tracing settings, from OpenTelemetry's environment variables. As its specification demands, an invalid value
-/// counts as unset.
+/// The tracing settings, from OpenTelemetry's environment variables. As the OpenTelemetry specification requires, an
+/// invalid value counts as unset.
 struct TracingSettings {
-    /// The receiver of the spans; `nil` without tracing.
+    /// The collector that receives the spans; `nil` if tracing is disabled.
     let collector: Collector?
     let sampler: TraceSampler
-    /// Attributes of this process, `service.name` among them.
+    /// The resource attributes of this process, including `service.name`.
     let resource: [(String, String)]
-    /// The ignored values, with reasons.
+    /// The invalid settings that were ignored.
     let ignored: [ConfigurationError]
 
     /// - Parameters:
@@ -33,7 +33,8 @@ extension TracingVariables {
         return choice("OTEL_TRACES_EXPORTER", ["otlp", "none"]) == "none" || isDisabled
     }
 
-    /// The receiver of the spans. Variables for traces alone take precedence, and their URL is used unchanged.
+    /// The configured collector, if any. The `…_TRACES_…` variables take precedence over the general variables, and no
+    /// path is appended to their URL.
     fileprivate mutating func collector() -> Collector? {
         guard
             var collector = endpoint("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", path: "")

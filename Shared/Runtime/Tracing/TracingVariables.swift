@@ -1,10 +1,10 @@
 import CarameloConnections
 import CarameloContract
 
-/// Reads OpenTelemetry's environment variables, and collects those that can't be used.
+/// Reads OpenTelemetry's environment variables, and collects an error for each invalid value.
 struct TracingVariables {
     private let settings: Settings
-    /// The ignored values, with reasons.
+    /// The invalid settings that were ignored.
     private(set) var ignored: [ConfigurationError] = []
 
     init(_ settings: Settings) { self.settings = settings }
@@ -13,7 +13,7 @@ struct TracingVariables {
         ignored.append(ConfigurationError(variable, problem + "; it is ignored"))
     }
 
-    /// One of `choices`; the first if the variable is unset or has another value.
+    /// The variable's value if it is one of `choices`; otherwise the first choice.
     mutating func choice(_ variable: String, _ choices: [String]) -> String {
         let text = settings.text(variable, default: choices[0])
         if let choice = choices.first(where: { $0 == text.lowercased() }) { return choice }
@@ -21,7 +21,7 @@ struct TracingVariables {
         return choices[0]
     }
 
-    /// A number from 0 to 1; 1 where it is not set.
+    /// The variable's value as a number from 0 to 1; 1 if the variable is unset or invalid.
     mutating func ratio(_ variable: String) -> Double {
         let text = settings.text(variable, default: "1")
         if let ratio = Double(text), (0...1).contains(ratio) { return ratio }
@@ -29,8 +29,8 @@ struct TracingVariables {
         return 1
     }
 
-    /// A collector's URL; nil where it is not set.
-    /// - Parameter path: what is added to the URL's path.
+    /// The collector at the variable's URL; `nil` if the variable is unset or invalid.
+    /// - Parameter path: is appended to the URL's path.
     mutating func endpoint(_ variable: String, path: String) -> Collector? {
         let text = settings.text(variable, default: "")
         if text.isEmpty { return nil }
@@ -51,7 +51,8 @@ struct TracingVariables {
         }
     }
 
-    /// HTTP headers; `nil` if unset. Messages don't show them, because they may be secret.
+    /// The HTTP headers in a variable; `nil` if the variable is unset or invalid. Error messages do not quote the
+    /// headers, because they may be secret.
     mutating func headers(_ variable: String) -> [(String, String)]? {
         guard let pairs = pairs(variable, isSecret: true)?.map({ (Text.trimmed($0), Text.trimmed($1)) }) else {
             return nil
@@ -64,8 +65,7 @@ struct TracingVariables {
         return nil
     }
 
-    /// Without the blanks that may stand around names and values.
-    /// The characters of header names (RFC 9110, section 5.6.2).
+    /// Whether a byte is allowed in a header name (RFC 9110, section 5.6.2).
     private static func isTokenCharacter(_ byte: UInt8) -> Bool {
         switch byte {
         case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
@@ -75,7 +75,8 @@ struct TracingVariables {
         }
     }
 
-    /// `name=value,…` with percent-encoded values; `nil` if unset or invalid.
+    /// Parses a variable of the form `name=value,…` with percent-encoded values; `nil` if the variable is unset or
+    /// invalid.
     mutating func pairs(_ variable: String, isSecret: Bool = false) -> [(String, String)]? {
         let text = settings.text(variable, default: "")
         if text.isEmpty { return nil }

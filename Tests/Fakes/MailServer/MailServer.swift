@@ -2,23 +2,23 @@ import CarameloSupport
 import Foundation
 import Synchronization
 
-/// A real mail server on loopback (aiosmtpd of Python), until this goes.
+/// A real SMTP server (Python's aiosmtpd) on the loopback interface. It stops when this object is released.
 package final class MailServer: Sendable {
-    /// What the server says when it listens.
+    /// The line that the server prints once it is listening.
     private struct Start: Decodable {
         let port: Int
         let authorities: String
     }
 
     package let port: Int
-    /// The PEM file of the authority that signed its certificate.
+    /// The PEM file of the certificate authority that signed the server's certificate.
     package let authorities: String
 
     private let process: ChildProgram
     private let commands: FileHandle
     private let replies: FileHandle
 
-    /// Why tests that need it are skipped.
+    /// The reason that is shown when tests are skipped because the server is not installed.
     package static let hint = "needs Python's aiosmtpd (Debian: python3-aiosmtpd)"
 
     package static var isThere: Bool { python != nil }
@@ -28,15 +28,24 @@ package final class MailServer: Sendable {
         (try? ChildProgram([python, "-c", "import aiosmtpd"]))?.waitUntilEnd() == 0
     }
 
-    /// Starts one.
-    /// - Parameter options: as JSON: `starttls` (`"offered"`, `"required"`), `implicit` (TLS), `login`
-    ///   (`["user", "password"]`), `token` (`["user", "token"]`, for XOAUTH2), `utf8`, `refuses_sender`, `refuses` (the
-    ///   reply to every RCPT), `needs_domain` (in the client's name), `mails_per_connection`, `most_connections`,
-    ///   `slow` (seconds, for recipients of that name), `delays` (seconds before `greeting`, `MAIL`, `RCPT`), `port`,
-    ///   `greets` (how many connections; later ones are closed), `slow_from_connection` (the seconds of `slow` begin
-    ///   when so many have come), `allowed` (see ``allow(_:)``), `most_mails` (at a time; 432 beyond that),
-    ///   `mails_per_second` (454 beyond that), `throttles_first` (454 for so many attempts), `limited` (the reply to
-    ///   RCPT for addresses that contain this word).
+    /// Starts a server.
+    /// - Parameter options: a JSON object with any of these keys:
+    ///   - `port`: the port to listen on.
+    ///   - `starttls`: `"offered"` or `"required"`. `implicit`: use implicit TLS.
+    ///   - `login`: `["user", "password"]`. `token`: `["user", "token"]`, for XOAUTH2.
+    ///   - `utf8`: offer SMTPUTF8.
+    ///   - `refuses_sender`: refuse MAIL. `refuses`: the reply to every RCPT.
+    ///   - `limited`: the reply to RCPT for addresses that contain the word `limited`.
+    ///   - `needs_domain`: require a domain in the client's name.
+    ///   - `mails_per_connection`, `most_connections`: limits for mails and connections.
+    ///   - `greets`: the number of connections that are greeted. Later connections are closed.
+    ///   - `slow`: the delay in seconds for recipients whose address starts with `slow`.
+    ///   - `slow_from_connection`: the `slow` delay begins when this many connections have been opened.
+    ///   - `delays`: the seconds before the `greeting`, and before the replies to `MAIL` and `RCPT`.
+    ///   - `allowed`: see ``allow(_:)``.
+    ///   - `most_mails`: the limit for concurrent mails. Further mails get 432.
+    ///   - `mails_per_second`: the rate limit. Further mails get 454.
+    ///   - `throttles_first`: the number of initial attempts that get 454.
     package init(_ options: String = "{}") throws {
         guard let python = Self.python else { throw TestFailure(Self.hint) }
         let script = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "server.py").path
@@ -54,16 +63,16 @@ package final class MailServer: Sendable {
         process.waitUntilEnd()
     }
 
-    /// Freezes it, or lets it go on. While it is frozen, its connections stay open and get no answer.
+    /// Freezes or resumes the server. While the server is frozen, its connections stay open and get no reply.
     package func setSilent(_ isSilent: Bool) { process.signal(isSilent ? SIGSTOP : SIGCONT) }
 
-    /// What has happened so far.
+    /// The connections and mails that the server has received so far.
     package func report() throws -> Report { try JSONDecoder().decode(Report.self, from: ask("report")) }
 
-    /// Lets the server accept so many mails in total. Later mails wait for their reply.
+    /// Lets the server accept `total` mails since its start. Later mails wait for their reply.
     package func allow(_ total: Int) throws { _ = try ask("allow \(total)") }
 
-    /// Closes all connections, saying 421 first if `politely`.
+    /// Closes all connections. If `politely` is true, the server sends a 421 reply first.
     package func hangUp(politely: Bool) throws { _ = try ask(politely ? "goodbye" : "hangup") }
 
     private func ask(_ command: String) throws -> Data {

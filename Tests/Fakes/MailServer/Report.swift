@@ -1,32 +1,32 @@
 extension MailServer {
-    /// What has happened at the server.
+    /// The connections and mails that the server has received.
     package struct Report: Decodable, Sendable {
-        /// How often somebody connected.
+        /// The number of connections so far.
         package let connections: Int
-        /// The mails it took, in their order.
+        /// The accepted mails, in order.
         package let mails: [ReceivedMail]
-        /// How many mails it has received and not yet answered.
+        /// The number of received mails that still wait for their reply.
         package let inProgress: Int
-        /// How many attempts it has throttled.
+        /// The number of throttled attempts.
         package let throttled: Int
     }
 }
 
 /// A mail as Python's parser reads it.
 package struct ReceivedMail: Decodable, Sendable {
-    /// One of the alternatives.
+    /// One part of a `multipart/alternative` body.
     package struct Part: Decodable, Sendable {
-        /// Such as `text/plain`.
+        /// The content type, such as `text/plain`.
         package let type: String
         package let charset: String
         package let language: String
-        /// Decoded; lines end with `\n`.
+        /// The decoded text. Lines end with `\n`.
         package let text: String
     }
 
-    /// The sender's address of the envelope.
+    /// The envelope's sender address.
     package let mailFrom: String
-    /// The recipient's address of the envelope.
+    /// The envelope's recipient address.
     package let recipient: String
     /// The decoded name of `From`.
     package let fromName: String
@@ -38,35 +38,35 @@ package struct ReceivedMail: Decodable, Sendable {
     package let to: String
     /// The number of addresses of `To`.
     package let recipientCount: Int
-    /// Decoded.
+    /// The decoded subject.
     package let subject: String
-    /// With its brackets.
+    /// The `Message-ID`, with its angle brackets.
     package let messageID: String
-    /// ISO 8601 with an offset.
+    /// The `Date` header, in ISO 8601 with an offset.
     package let date: String
     package let autoSubmitted: String
     /// The names of all headers, in their order.
     package let headers: [String]
-    /// The content type of all.
+    /// The content type of the whole mail.
     package let type: String
     package let parts: [Part]
     /// The first attached iCalendar object, decoded.
     package let calendar: String?
-    /// Its method, as its content type says.
+    /// The method of ``calendar``, from its content type.
     package let calendarMethod: String?
     /// All attached iCalendar objects, by file name.
     package let calendarFiles: [String: String]
     package let replyTo: String?
-    /// What the parser has to find fault with.
+    /// The defects that the parser has found.
     package let defects: [String]
-    /// The bytes of the longest line.
+    /// The length of the longest line, in bytes.
     package let longestLine: Int
     /// How many line ends are not CRLF.
     package let bareLineEnds: Int
-    /// Whether it came by TLS.
+    /// Whether the mail was received over TLS.
     package let isEncrypted: Bool
-    /// Who had logged in; empty for nobody.
+    /// The authenticated user; empty if the client did not log in.
     package let login: String
-    /// How the client introduced itself.
+    /// The name that the client sent in its greeting.
     package let clientName: String
 }

@@ -3,8 +3,9 @@ import CarameloRuntime
 import Glibc
 import Logging
 
-/// Replaces notifier. Some messages kill it, and the passenger's name decides how. With `HOLD_QUEUE` it consumes that
-/// queue instead and never finishes a message, because its dependency is always unavailable.
+/// A stand-in for notifier that poison messages can kill. The passenger's name selects the failure: `Crash`, `Hang` or
+/// `Hog`. If `HOLD_QUEUE` is set, the program consumes that queue instead, and never finishes a message, because its
+/// dependency is always unavailable.
 @main
 struct PoisonConsumer {
     static func main() async {

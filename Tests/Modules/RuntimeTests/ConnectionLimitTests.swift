@@ -100,13 +100,13 @@ struct ConnectionLimitTests {
         defer { server.cancel() }
         let idle = try (0..<10).map { _ in try Connection(to: port) }
         for client in idle { client.send(sent) }
-        // The server may still be taking them in.
+        // The server may still be accepting these connections.
         for (path, end) in ["/readyz": "service: starting\n", "/login": "[]"] {
             try await eventually("\(path) is answered") {
                 try await Connection(to: port).ask("GET \(path) HTTP/1.0\r\n\r\n").hasSuffix(end)
             }
         }
-        // A client learns by sending that its connection is closed.
+        // A client detects a closed connection only when it sends.
         try await eventually("no more than the limit stay open") { idle.count { $0.send("X") } <= 2 }
     }
 

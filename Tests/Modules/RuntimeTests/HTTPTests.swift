@@ -10,7 +10,8 @@ private let hasIPv6 = ((try? System.enumerateDevices()) ?? []).contains { $0.add
 
 @Suite("HTTP at the operations port")
 struct HTTPTests {
-    /// Runs a test with a server that has a streamed download, and answers all else with what it has understood.
+    /// Runs a test with a server that has a streamed download at `/export`, and otherwise echoes the host, target and
+    /// body size.
     private func withServer(host: String = "127.0.0.1", _ test: (UInt16) async throws -> Void) async throws {
         let port = UInt16(try FreePort.take())
         let server = try await serve(on: port, host: host, idleTimeout: 300) { request in
@@ -32,7 +33,7 @@ struct HTTPTests {
         try await test(port)
     }
 
-    /// An answer's lines before its body, without the date.
+    /// The status line and headers of a response, without the date.
     private func head(of response: String) -> [Substring] {
         response.split(separator: "\r\n", omittingEmptySubsequences: false).prefix { !$0.isEmpty }
             .filter { !$0.hasPrefix("Date:") }

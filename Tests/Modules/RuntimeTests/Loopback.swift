@@ -5,7 +5,7 @@ import Testing
 
 @testable import CarameloRuntime
 
-/// An operations port, with limits that a test can reach.
+/// Starts an operations port with limits that are low enough for a test to reach.
 func serve(
     on port: UInt16, host: String = "127.0.0.1", idleTimeout: Int64 = 1, pages: ServicePlan.Pages? = nil
 ) async throws -> Task<Void, any Error> {
@@ -22,7 +22,7 @@ func serve(
     return server
 }
 
-/// A client on loopback that closes its connection when it goes.
+/// A TCP client on the loopback interface. It closes its connection when it is released.
 final class Connection {
     private let descriptor: Int32
     /// Whether the other end has reset the connection.
@@ -46,9 +46,9 @@ final class Connection {
         }
     }
 
-    /// Sends a request, and reads until the other end closes the connection. It blocks no thread: the server needs
-    /// them.
-    /// - Parameter end: a text after which to stop sooner.
+    /// Sends a request, and reads until the server closes the connection. It polls instead of blocking, because the
+    /// server needs the threads.
+    /// - Parameter end: stops reading as soon as the response ends with this text.
     func ask(_ request: String, until end: String? = nil) async throws -> String {
         send(request)
         var response: [UInt8] = []

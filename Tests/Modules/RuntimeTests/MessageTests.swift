@@ -83,7 +83,7 @@ struct AgeTests {
         for timestamp in [nil, 0, 1, now + 3_600, now * 1_000, now * 1_000_000, now / 60, .max] as [UInt64?] {
             #expect(5..<25 ~= age(timestamp), "\(String(describing: timestamp))")
         }
-        // A clock that is ahead by less than the message has waited here.
+        // The publisher's clock is ahead, so the timestamp is later than the arrival.
         #expect(100..<120 ~= age(now - 40, arrived: .seconds(100)))
     }
 }
@@ -216,9 +216,9 @@ struct RetryScheduleTests {
         #expect(failed.message.headers[FailureHeader.replay] == .text("r"))
         #expect(replayed.replayNotice?.routingKey == QueueName.deadLetters)
         #expect(replayed.replayNotice?.message.headers[FailureHeader.letter] == .text("l"))
-        // The report itself is not reported on.
+        // The notice does not cause another notice.
         #expect(delivery(in: QueueName.deadLetters).replayNotice == nil)
-        // A stranger's headers say nothing, and are not passed on.
+        // The same headers from an external sender are ignored, and are removed when the message is republished.
         let external = delivery(in: QueueName.accepted, exchange: "bookings")
         #expect(external.replayNotice == nil)
         let retried = external.retried("why", on: RetrySchedule(fast: false), by: "s")

@@ -30,7 +30,7 @@ struct RetryForDaysTests {
         }
         let days = Double(waited) / 86_400_000 * (isFast ? 10 : 1)
         #expect((4.9...5.1).contains(days))
-        // A failure of another kind ends it.
+        // An ordinary failure makes the message a dead letter.
         #expect(delivery(message.headers).retried("why", on: retrySchedule, by: "s").exchange == Exchange.deadLetters)
     }
 

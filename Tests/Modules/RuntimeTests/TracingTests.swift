@@ -17,7 +17,7 @@ struct TraceContextTests {
         #expect(traceContext.traceparent == valid)
         #expect(TraceContext(traceparent: valid.dropLast(2) + "02", tracestate: nil)?.isSampled == false)
         #expect(TraceContext(traceparent: valid, tracestate: String(repeating: "a", count: 513))?.state == nil)
-        // A later version, with more to say.
+        // A later version may append fields.
         #expect(TraceContext(traceparent: "cc" + valid.dropFirst(2) + "-more", tracestate: nil)?.traceparent == valid)
     }
 

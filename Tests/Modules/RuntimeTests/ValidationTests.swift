@@ -5,7 +5,7 @@ import Testing
 @testable import CarameloRuntime
 
 extension TypedRoute {
-    /// What a handler gets for a body, which must be valid.
+    /// The message that a handler gets for a body. Throws if the body is refused.
     func received(_ body: [UInt8]) throws -> Received<Message> {
         switch receive(SampleMessage(route.key, body).delivery(from: "queue"), publisher: nil, logins: nil) {
         case .valid(let received): return received
@@ -15,7 +15,7 @@ extension TypedRoute {
 
     func received(_ text: String) throws -> Received<Message> { try received(Array(text.utf8)) }
 
-    /// The disposition on a body; nil if it is valid.
+    /// The disposition that refuses a body; `nil` if the body is valid.
     func refusal(_ body: [UInt8]) -> Disposition? {
         let result = receive(SampleMessage(route.key, body).delivery(from: "queue"), publisher: nil, logins: nil)
         if case .refused(let disposition) = result { return disposition }

@@ -14,7 +14,7 @@ import Testing
     }
 }
 
-/// Plays the broker's side of a channel and checks each action.
+/// Simulates the broker's side of a channel, and checks each action of the consumer.
 private final class ChannelSimulation {
     private let consumer: TestConsumer
     private var seed: UInt32
