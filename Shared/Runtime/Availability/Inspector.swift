@@ -49,7 +49,7 @@ final class Inspector: Sendable {
         let queues = topology.reportedQueues
         let expiry = ContinuousClock.now - Self.maxAge
         let before = latest.withLock { $0 }
-        let order = queues.sorted { before[$0]?.at ?? expiry < before[$1]?.at ?? expiry }
+        let order = queues.sorted { (before[$0]?.at ?? expiry) < (before[$1]?.at ?? expiry) }
         try? await withTimeout(timeout) {
             for queue in order where !Task.isCancelled { await self.queueCounts(of: queue) }
         }

@@ -36,11 +36,20 @@ final class Workload: Sendable {
     var batches: [[Delivery]] { state.withLock { $0.batches.map(\.deliveries) } }
 
     /// Whether a batch is in progress, or has ended in the last 40 s.
-    var isActive: Bool { state.withLock { !$0.batches.isEmpty || $0.lastEnd.map { .now - $0 < .seconds(40) } == true } }
+    var isActive: Bool {
+        state.withLock { state in
+            if !state.batches.isEmpty { return true }
+            guard let lastEnd = state.lastEnd else { return false }
+            return ContinuousClock.now - lastEnd < .seconds(40)
+        }
+    }
 
     /// How long batches have been in progress without any batch ending; zero if no batch is in progress.
     func timeWithoutProgress(now: ContinuousClock.Instant = .now) -> Duration {
-        state.withLock { state in state.batches.first.map { now - max($0.start, state.lastEnd ?? $0.start) } ?? .zero }
+        state.withLock { state -> Duration in
+            guard let oldestStart = state.batches.first?.start else { return .zero }
+            return now - max(oldestStart, state.lastEnd ?? oldestStart)
+        }
     }
 
     /// Records that a message has failed. The first failures are ignored, because they may be transient.
@@ -55,7 +64,10 @@ final class Workload: Sendable {
 
     /// Records that a message was set aside. If this keeps happening, the health report includes a stall.
     func recordSetAside(now: ContinuousClock.Instant = .now) {
-        state.withLock { $0.setAside = min(Self.startIfOngoing($0.setAside, at: now) ?? now, now)...now }
+        state.withLock { state in
+            let start = Self.startIfOngoing(state.setAside, at: now) ?? now
+            state.setAside = min(start, now)...now
+        }
     }
 
     /// The start of `period`; `nil` if the period has ended.

@@ -37,7 +37,11 @@ struct AdaptivePrefetch {
     mutating func record(_ acks: AckTracker, now: ContinuousClock.Instant) {
         if isWaiting(at: now) == false, wait?.lowWaterMark != acks.lowWaterMark { wait = nil }
         peak = max(peak, acks.count)
-        if now - periodStart >= Self.period { (isOversized, peak, periodStart) = (fitsSmallerSize, acks.count, now) }
+        if now - periodStart >= Self.period {
+            isOversized = fitsSmallerSize
+            peak = acks.count
+            periodStart = now
+        }
         isOversized = isOversized && fitsSmallerSize
     }
 

@@ -6,8 +6,9 @@ package protocol ConsumerLease: Sendable {
 
     func status(of queue: String) async throws -> LeaseStatus
 
-    /// Begins the next term, unless the lease was renewed or acquired since `status` was read. Messages of earlier terms
-    /// are refused from then on.
+    /// Begins the next term, unless the lease was renewed or acquired since `status` was read. Messages of earlier
+    /// terms are refused from then on.
+    /// - Returns: the number of the new term; `nil` if the lease was not acquired.
     func acquire(_ queue: String, after status: LeaseStatus) async throws -> Int?
 
     /// Records that the consumer of a term is alive.

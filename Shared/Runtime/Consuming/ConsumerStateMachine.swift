@@ -260,7 +260,10 @@ extension ConsumerStateMachine {
     var term: LeaseTerm? { if case .leased(let term) = state { term } else { nil } }
 
     /// Whether no message awaits its acknowledgement, and no grown prefetch is waiting to be reset.
-    var isIdle: Bool { acks.isEmpty && (state == .stopped || !prefetch.isGrown) }
+    var isIdle: Bool {
+        let hasGrownPrefetch = state != .stopped && prefetch.isGrown
+        return acks.isEmpty && !hasGrownPrefetch
+    }
 
     /// Whether deliveries are withheld from the workers, because the first batch of a term is incomplete.
     func isCollectingFirstBatch(at now: Instant) -> Bool {

@@ -25,7 +25,7 @@ actor ConsumerWatch {
 
     private func check() async {
         let isDue = lastCheck.map { .now - $0 >= .seconds(30) } ?? true
-        guard consumer.workload.isActive || isDue || consecutiveFaults > 1 || consumer.buffer.readyInQueue ?? 0 > 0
+        guard consumer.workload.isActive || isDue || consecutiveFaults > 1 || (consumer.buffer.readyInQueue ?? 0) > 0
         else { return }
         let fault = consumer.buffer.isOpen ? await findFault() : nil
         lastCheck = fault == .phantom ? nil : .now

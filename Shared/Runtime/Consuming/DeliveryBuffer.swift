@@ -118,8 +118,10 @@ final class DeliveryBuffer: Sendable {
         let tasks = state.withLock { state in
             state.isClosed = true
             let lastTaken = state.lastTaken
-            let kept = state.deliveries.takeAll().filter {
-                usesFairQueuing || $0.tag == lastTaken?.tag && $0.generation == lastTaken?.generation
+            let kept = state.deliveries.takeAll().filter { delivery in
+                if usesFairQueuing { return true }
+                // The events of a bundle share a delivery tag.
+                return delivery.tag == lastTaken?.tag && delivery.generation == lastTaken?.generation
             }
             state.deliveries.append(kept)
             defer { state.idleWorkers = [] }

@@ -28,8 +28,9 @@ struct TakeoverRule {
         }
         leaderSeenAt = now
         timeWithLeader += min(now - (previous ?? now), .seconds(2))
-        return counts.consumers <= lease.lostConsumers ?? 0
-            || (lease.age >= failoverTime && timeWithLeader >= failoverTime / 2)
+        let hasNoLiveConsumer = counts.consumers <= lease.lostConsumers ?? 0
+        let hasFailoverElapsed = lease.age >= failoverTime && timeWithLeader >= failoverTime / 2
+        return hasNoLiveConsumer || hasFailoverElapsed
     }
 
     /// The time until a lease of this age is checked again.

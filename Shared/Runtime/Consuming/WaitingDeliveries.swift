@@ -29,7 +29,8 @@ struct WaitingDeliveries {
         let current = entries.first?.round ?? 0
         let round = lastRounds[publisher].map { $0 + 1 } ?? current
         lastRounds[publisher] = round
-        entries.insert((round, delivery), at: entries.lastIndex { $0.round <= round }.map { $0 + 1 } ?? 0)
+        let endOfRound = entries.lastIndex { $0.round <= round }.map { $0 + 1 } ?? 0
+        entries.insert((round, delivery), at: endOfRound)
         bytes += delivery.size
     }
 

@@ -27,7 +27,8 @@ extension Delivery {
         // The service that forwarded the message has already checked the address.
         if RouteTable.find(routingKey)?.route.senders.isEmpty == true { return true }
         // The broker has verified that the sender is a publisher other than the queue's owner.
-        if publisher != nil || login.map(PublisherQueue.reservedNames.contains) == false { return false }
+        let hasPublisherLogin = login.map(PublisherQueue.reservedNames.contains) == false
+        if publisher != nil || hasPublisherLogin { return false }
         // The owner is not a known login. A service that does not track logins replies only if `app_id` names the
         // owner.
         return logins != nil || Self.publisher(message.appID) == owner

@@ -59,7 +59,8 @@ extension Disposition {
         .deadLetter(reason: DeadLetterReason.unknownCommand, detail: "routing key '\(delivery.routingKey)'")
     }
 
-    /// Replies to a command. A refused command without a `reply_to` becomes a dead letter.
+    /// Replies to a command. A refused command without a `reply_to` becomes a dead letter, because its sender cannot be
+    /// told.
     package static func answer(_ delivery: Delivery, _ reply: CommandReply) -> Disposition {
         guard let code = reply.rawCode, delivery.message.replyTo?.isEmpty != false else {
             return .done(replies: Reply.to(delivery, reply))

@@ -76,7 +76,7 @@ package final class Health: Sendable {
     func problems(olderThan age: Duration = .zero) -> [ServiceHealth.Problem] {
         let all = entries.withLock { $0 }
         let now = ContinuousClock.now
-        return all.filter { now - $0.value.since >= age && now <= $0.value.expiry ?? now }
+        return all.filter { now - $0.value.since >= age && now <= ($0.value.expiry ?? now) }
             .map { ServiceHealth.Problem($0.key, error: $0.value.error) }
             .sorted { $0.part < $1.part }
     }

@@ -50,9 +50,8 @@ package struct Publisher: Sendable {
     private static func rounds(events: [Publication], bundles: [Publication]) -> [[Publication]] {
         var rest = events + bundles
         let awaited = events.firstIndex { Topology.isAwaited(exchange: $0.exchange) }
-        guard events.count <= maxEventsForSplit, rest.count > 1,
-            let first = awaited ?? (bundles.isEmpty ? nil : events.count)
-        else {
+        let firstBundle: Int? = bundles.isEmpty ? nil : events.count
+        guard events.count <= maxEventsForSplit, rest.count > 1, let first = awaited ?? firstBundle else {
             return [rest]
         }
         return [[rest.remove(at: first)], rest]

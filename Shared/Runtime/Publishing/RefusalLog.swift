@@ -41,7 +41,8 @@ final class RefusalLog: Sendable {
         guard times.values.contains(where: Self.isRecent) else { return messages }
         return messages.flatMap { message in
             let wasRefused = Self.isRecent(times[Kind(exchange: message.exchange, routingKey: message.routingKey)])
-            return (wasRefused && !message.isForListeners ? message.fallback : nil) ?? [message]
+            let needsFallback = wasRefused && !message.isForListeners
+            return (needsFallback ? message.fallback : nil) ?? [message]
         }
     }
 

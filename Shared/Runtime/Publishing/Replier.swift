@@ -86,7 +86,8 @@ package final class Replier: Sendable {
             let denial = loss?.code == .server(403) ? loss?.description : nil
             service.health.report("sending replies", denial, until: .now + .seconds(60))
             let isMalformed = connection === direct && loss?.code == .server(541)
-            let repeats = loss == nil || (mayRepeat && !isMalformed)
+            let mayRepeatAfterError = mayRepeat && !isMalformed
+            let repeats = loss == nil || mayRepeatAfterError
             for failure in unconfirmed where !(failure.reason.isLoss && repeats) {
                 drop(to: address, loss?.description ?? failure.reason.description)
             }

@@ -22,8 +22,9 @@ struct WaitingReplies {
     /// Whether so many replies wait for responsive recipients that the handling of queries should pause.
     func isBacklogged(at now: ContinuousClock.Instant = .now) -> Bool {
         let responsive = backlogs.values.filter { now - $0.batchStart < Self.stallTime }
-        return responsive.reduce(0) { $0 + $1.replies.count } >= 256
-            || responsive.reduce(0) { $0 + $1.bytes } >= 256 << 10
+        let replyCount = responsive.reduce(0) { $0 + $1.replies.count }
+        let byteCount = responsive.reduce(0) { $0 + $1.bytes }
+        return replyCount >= 256 || byteCount >= 256 << 10
     }
 
     /// When the latest unfinished batch began; `nil` if all replies have been sent.

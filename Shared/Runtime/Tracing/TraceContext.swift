@@ -22,8 +22,9 @@ struct TraceContext: Sendable, Equatable {
     /// Reads a message's headers; `nil` without a valid `traceparent`.
     init?(traceparent: String, tracestate: String?) {
         let bytes = Array(traceparent.utf8)
-        // Later versions may append fields.
-        guard bytes.count == 55 || bytes.count > 55 && bytes[55] == UInt8(ascii: "-") && !traceparent.hasPrefix("00"),
+        // Version 00 has exactly 55 characters. Later versions may append fields.
+        let hasExtraFields = bytes.count > 55 && bytes[55] == UInt8(ascii: "-") && !traceparent.hasPrefix("00")
+        guard bytes.count == 55 || hasExtraFields,
             bytes[2] == UInt8(ascii: "-"), bytes[35] == UInt8(ascii: "-"), bytes[52] == UInt8(ascii: "-"),
             let version = Self.hexadecimal(bytes[0..<2]), version != 0xff,
             let traceID = Self.hexadecimal(bytes[3..<35]), traceID != 0,

@@ -33,8 +33,8 @@ extension TracingVariables {
         return choice("OTEL_TRACES_EXPORTER", ["otlp", "none"]) == "none" || isDisabled
     }
 
-    /// The configured collector, if any. The `…_TRACES_…` variables take precedence over the general variables, and no
-    /// path is appended to their URL.
+    /// The configured collector, if any. The variables that are specific to traces take precedence over the general
+    /// variables, and no path is appended to their URL.
     fileprivate mutating func collector() -> Collector? {
         guard
             var collector = endpoint("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", path: "")
